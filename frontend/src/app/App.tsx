@@ -63,7 +63,7 @@ function ThemedApp() {
       <LanguageContext value={language}>
         <SetupGate router={router} />
         <Toasts
-          go={(path) => {
+          navigate={(path) => {
             router.history.push(path);
           }}
         />

@@ -44,7 +44,7 @@ export function EmergencyBanner() {
     ...overdueUpdates.map((openMajor) => ({
       record: openMajor.major,
       what: t.majors.one,
-      more: <MajorIncidentDue of={openMajor} />,
+      more: <MajorIncidentDue incident={openMajor} />,
     })),
     ...events
       .filter(({ real, yours }) => real || yours.length > 0)

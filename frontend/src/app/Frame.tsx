@@ -65,7 +65,7 @@ export function Frame() {
       <a className={classes.skip} href="#content">
         {t.frame.skip}
       </a>
-      <Sidebar folded={folded} toggle={narrow ? undefined : toggleFold} />
+      <Sidebar collapsed={folded} toggle={narrow ? undefined : toggleFold} />
       <TopBar open={setOverlay} />
       <main id="content" className={classes.content} tabIndex={-1}>
         <div className={classes.printedZone}>{t.frame.zone(siteZone())}</div>
@@ -130,7 +130,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
         () => {
           open('palette');
         },
-        { opens: 'palette', whileTyping: true },
+        { typeAheadField: 'palette', whileTyping: true },
       ),
       everywhere(
         '/',
@@ -138,9 +138,11 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
         () => {
           open('palette');
         },
-        { opens: 'palette' },
+        { typeAheadField: 'palette' },
       ),
-      everywhere('c', t.shortcuts.create, () => void navigate({ to: '/tickets/new' }), { opens: 'new-ticket' }),
+      everywhere('c', t.shortcuts.create, () => void navigate({ to: '/tickets/new' }), {
+        typeAheadField: 'new-ticket',
+      }),
       everywhere('?', t.shortcuts.help, () => {
         open('shortcuts');
       }),
@@ -186,38 +188,42 @@ function useNativeMenu(open: (overlay: Overlay) => void): void {
 }
 
 /** The main navigation: feature entries, other kinds and administrative entries. Without `toggle` it has no collapse button. */
-function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | undefined }) {
+function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => void) | undefined }) {
   const t = useText();
-  const Fold = folded ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;
+  const Fold = collapsed ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;
   return (
     <nav className={classes.sidebar} aria-label={t.frame.navigation}>
       <Link to="/my-work" className={classes.brand ?? ''}>
         <img src="/holdfast.svg" alt="" width={24} height={24} />
-        {!folded && <span>{t.frame.product}</span>}
+        {!collapsed && <span>{t.frame.product}</span>}
       </Link>
       <ul>
         {navEntries
-          .filter((entry) => entry.lower !== true)
+          .filter((entry) => entry.administrative !== true)
           .map((entry) => (
             <li key={entry.to}>
-              <NavItem place={entry} folded={folded} />
+              <NavItem entry={entry} collapsed={collapsed} />
             </li>
           ))}
         <li>
-          <OtherKindsNav folded={folded} />
+          <OtherKindsNav collapsed={collapsed} />
         </li>
       </ul>
       <ul className={classes.lower}>
         {navEntries
-          .filter((entry) => entry.lower === true)
+          .filter((entry) => entry.administrative === true)
           .map((entry) => (
             <li key={entry.to}>
-              <NavItem place={entry} folded={folded} />
+              <NavItem entry={entry} collapsed={collapsed} />
             </li>
           ))}
       </ul>
       {toggle !== undefined && (
-        <ActionIcon className={classes.fold ?? ''} onClick={toggle} aria-label={folded ? t.frame.unfold : t.frame.fold}>
+        <ActionIcon
+          className={classes.fold ?? ''}
+          onClick={toggle}
+          aria-label={collapsed ? t.frame.unfold : t.frame.fold}
+        >
           <Fold size={18} stroke={1.5} />
         </ActionIcon>
       )}
@@ -265,13 +271,13 @@ function NewMenu() {
         <Button leftSection={<IconPlus size={16} stroke={1.5} aria-hidden />}>{t.frame.new}</Button>
       </Menu.Target>
       <Menu.Dropdown>
-        {entries.map(({ kind, one, form, inNewMenu }, i) => (
+        {entries.map(({ kind, singular, form, inNewMenu }, i) => (
           <Menu.Item
             key={kind}
             onClick={() => void navigate({ to: form?.to ?? '', search: form?.search ?? {} })}
             rightSection={i === 0 ? <Kbd>c</Kbd> : null}
           >
-            {one[language]}
+            {singular[language]}
             {typeof inNewMenu === 'object' && <div className="faint">{inNewMenu[language]}</div>}
           </Menu.Item>
         ))}

@@ -5,25 +5,25 @@ import type { NavEntry } from '@/records/feature';
 import classes from './frame.module.css';
 
 /** A sidebar link. In a collapsed sidebar it shows only the icon. */
-export function NavItem({ place, folded }: { place: NavEntry; folded: boolean }) {
+export function NavItem({ entry, collapsed }: { entry: NavEntry; collapsed: boolean }) {
   const language = useLanguage();
   const path = useRouterState({ select: (state) => state.location.pathname });
-  const active = path === place.to || path.startsWith(`${place.to}/`);
-  const label = place.label[language];
-  const { icon: EntryIcon, badge: Badge } = place;
+  const active = path === entry.to || path.startsWith(`${entry.to}/`);
+  const label = entry.label[language];
+  const { icon: EntryIcon, badge: Badge } = entry;
   return (
-    <Tooltip label={label} position="right" disabled={!folded}>
+    <Tooltip label={label} position="right" disabled={!collapsed}>
       <Link
-        to={place.to}
-        search={place.search ?? {}}
+        to={entry.to}
+        search={entry.search ?? {}}
         className={classes.place ?? ''}
         data-active={active}
         aria-current={active ? 'page' : undefined}
-        {...(folded ? { 'aria-label': label } : {})}
+        {...(collapsed ? { 'aria-label': label } : {})}
       >
         <EntryIcon size={18} stroke={1.5} aria-hidden />
-        {!folded && <span className="ellipsis">{label}</span>}
-        {!folded && Badge !== undefined && <Badge />}
+        {!collapsed && <span className="ellipsis">{label}</span>}
+        {!collapsed && Badge !== undefined && <Badge />}
       </Link>
     </Tooltip>
   );

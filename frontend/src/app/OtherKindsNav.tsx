@@ -11,9 +11,9 @@ import { NavItem } from './NavItem';
 const storageKey = 'sidebar-others';
 
 /** Groups the kinds without their own sidebar entry under one collapsible heading, to keep the sidebar short. */
-export function OtherKindsNav({ folded }: { folded: boolean }) {
+export function OtherKindsNav({ collapsed }: { collapsed: boolean }) {
   const t = useText();
-  const kinds = useAllKinds().filter((kind) => kind.plain || kind.amongOthers === true);
+  const kinds = useAllKinds().filter((kind) => kind.generic || kind.inOtherKinds === true);
   const path = useRouterState({ select: (state) => state.location.pathname });
   const containsCurrent = kinds.some((kind) => path === kind.list.to || path.startsWith(`${kind.list.to}/`));
   const [chosen, setChosen] = useState(() => readStored(storageKey) === 'open');
@@ -29,17 +29,17 @@ export function OtherKindsNav({ folded }: { folded: boolean }) {
           setChosen(!chosen);
           writeStored(storageKey, chosen ? null : 'open');
         }}
-        {...(folded ? { 'aria-label': t.record.others, title: t.record.others } : {})}
+        {...(collapsed ? { 'aria-label': t.record.others, title: t.record.others } : {})}
       >
         <IconFolders size={18} stroke={1.5} aria-hidden />
-        {!folded && <span className="ellipsis">{t.record.others}</span>}
-        {!folded && <Arrow size={14} stroke={1.5} className={classes.arrow} aria-hidden />}
+        {!collapsed && <span className="ellipsis">{t.record.others}</span>}
+        {!collapsed && <Arrow size={14} stroke={1.5} className={classes.arrow} aria-hidden />}
       </UnstyledButton>
       {open && (
-        <ul className={folded ? undefined : classes.within}>
+        <ul className={collapsed ? undefined : classes.within}>
           {kinds.map((kind) => (
             <li key={kind.kind}>
-              <NavItem place={{ ...kind.list, label: kind.many, icon: kind.icon }} folded={folded} />
+              <NavItem entry={{ ...kind.list, label: kind.plural, icon: kind.icon }} collapsed={collapsed} />
             </li>
           ))}
         </ul>

@@ -199,9 +199,9 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     id: `new-${kind.kind}`,
     group: t.palette.commands,
     icon: IconPlus,
-    title: `${t.frame.new}: ${kind.one[language]}`,
+    title: `${t.frame.new}: ${kind.singular[language]}`,
     run: () => {
-      if (kind.opens !== undefined) typeAhead(kind.opens);
+      if (kind.typeAheadField !== undefined) typeAhead(kind.typeAheadField);
       if (kind.form !== undefined) go(kind.form.to, kind.form.search)();
     },
   });
@@ -273,7 +273,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       id: `list-${kind.kind}`,
       group: t.palette.places,
       icon: kind.icon,
-      title: kind.many[language],
+      title: kind.plural[language],
       run: go(kind.list.to, kind.list.search),
     })),
     ...(saved ?? []).map((view): Item => {

@@ -7,6 +7,7 @@ import classes from './sheet.module.css';
 
 const order: readonly Shortcut['group'][] = ['everywhere', 'go', 'list', 'ticket'];
 
+/** Formats one key of a shortcut for display: "mod+k" becomes the platform's `control` key name and "K", and Escape becomes "Esc". */
 function keyName(key: string, control: string): string {
   if (key.startsWith('mod+')) return `${control} ${key.slice(4).toUpperCase()}`;
   return key === 'Escape' ? 'Esc' : key;

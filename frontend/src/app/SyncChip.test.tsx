@@ -50,16 +50,16 @@ describe('the sync chip', () => {
     ],
     [{ inactive: true, state: 'cut_off', waiting: 2 }, 'bad', 'Account inactive'],
     [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Shut out'],
-  ])('with %j is %s and says "%s"', (part, tone, words) => {
-    expect(chipAppearance(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });
+  ])('with %j is %s and says "%s"', (part, tone, label) => {
+    expect(chipAppearance(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, label });
   });
 
   it('reports that the server is not responding', () => {
-    expect(chipAppearance(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', words: 'Not answering' });
+    expect(chipAppearance(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', label: 'Not answering' });
   });
 
   it('is translated into German', () => {
-    expect(chipAppearance(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').words).toBe(
+    expect(chipAppearance(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').label).toBe(
       '1 Änderung wartet',
     );
   });

@@ -28,7 +28,7 @@ type ChipTone = 'quiet' | 'risk' | 'bad';
 export interface ChipAppearance {
   tone: ChipTone;
   icon: Icon;
-  words: string;
+  label: string;
 }
 
 /** Chooses the chip's tone, icon and text. Conditions that need action take precedence over the sync state. */
@@ -38,32 +38,32 @@ export function chipAppearance(
   isConnected: boolean,
   since: string,
 ): ChipAppearance {
-  if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, words: t.frame.chip.unreachable };
-  if (status === undefined) return { tone: 'quiet', icon: IconRefresh, words: t.frame.chip.unknown };
-  if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.shutOut };
-  if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.inactive };
-  if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.leftBehind };
+  if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, label: t.frame.chip.unreachable };
+  if (status === undefined) return { tone: 'quiet', icon: IconRefresh, label: t.frame.chip.unknown };
+  if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.shutOut };
+  if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.inactive };
+  if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.leftBehind };
   if (isNumberingStopped(status))
-    return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.numberingStopped };
-  if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, words: initialSyncLabel(t, status.arriving) };
+    return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
+  if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
   if (status.decisions > 0)
-    return { tone: 'risk', icon: IconGitMerge, words: t.frame.chip.decisions(status.decisions) };
+    return { tone: 'risk', icon: IconGitMerge, label: t.frame.chip.decisions(status.decisions) };
   switch (status.state) {
     case 'cut_off':
       return {
         tone: 'risk',
         icon: IconAlertTriangle,
-        words: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince(since),
+        label: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince(since),
       };
     case 'paused':
-      return { tone: 'quiet', icon: IconCloudOff, words: pausedLabel(t, status.waiting, since) };
+      return { tone: 'quiet', icon: IconCloudOff, label: pausedLabel(t, status.waiting, since) };
     case 'waiting':
-      return { tone: 'quiet', icon: IconUpload, words: t.frame.chip.waiting(status.waiting) };
+      return { tone: 'quiet', icon: IconUpload, label: t.frame.chip.waiting(status.waiting) };
     case 'sharing':
       return {
         tone: 'quiet',
         icon: IconRefresh,
-        words:
+        label:
           status.arriving !== undefined
             ? initialSyncLabel(t, status.arriving)
             : hasNoPeers(status)
@@ -71,7 +71,7 @@ export function chipAppearance(
               : t.frame.chip.sharing,
       };
     case 'up_to_date':
-      return { tone: 'quiet', icon: IconCircleCheck, words: t.frame.chip.up_to_date };
+      return { tone: 'quiet', icon: IconCircleCheck, label: t.frame.chip.up_to_date };
   }
 }
 
@@ -89,6 +89,7 @@ function initialSyncLabel(t: Catalogue, { records, of }: InitialSyncProgress): s
   return records < of ? t.frame.chip.arriving(Math.floor((100 * records) / of)) : t.frame.chip.historyArriving;
 }
 
+/** Says that sync is paused, since when (if `since` is not empty) and how many edits are not synced yet. */
 function pausedLabel(t: Catalogue, waiting: number, since: string): string {
   const offline = since === '' ? t.frame.chip.paused : t.frame.chip.pausedSince(since);
   return waiting > 0 ? `${offline} · ${t.frame.chip.waiting(waiting)}` : offline;
@@ -111,13 +112,13 @@ export function SyncChip() {
         <UnstyledButton
           className={classes.chip ?? ''}
           data-tone={appearance.tone}
-          aria-label={t.frame.chip.label(appearance.words)}
+          aria-label={t.frame.chip.label(appearance.label)}
           onClick={() => {
             setOpen(!open);
           }}
         >
           <ChipIcon size={16} stroke={1.5} aria-hidden />
-          <span>{appearance.words}</span>
+          <span>{appearance.label}</span>
         </UnstyledButton>
       </Popover.Target>
       <Popover.Dropdown p="md">

@@ -13,10 +13,10 @@ afterEach(() => {
 it("replaces a new ticket's provisional number with the committed one", async () => {
   let number = '';
   mockApi({ 'GET /tickets/r1': () => makeTicket({ number, provisional: 'INC-LYO-~7F3A' }) });
-  const { client } = await renderWithProviders(<Toasts go={() => {}} />);
+  const { client } = await renderWithProviders(<Toasts navigate={() => {}} />);
   const say = (shownNumber: string) => `${shownNumber} was created.`;
   act(() => {
-    toast({ tone: 'good', sentence: say('INC-LYO-~7F3A'), ticket: { id: 'r1', say } });
+    toast({ tone: 'good', message: say('INC-LYO-~7F3A'), ticket: { id: 'r1', format: say } });
   });
   expect(await screen.findByText('INC-LYO-~7F3A was created.')).toBeVisible();
   number = 'INC-LYO-00042';

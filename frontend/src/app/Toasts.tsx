@@ -13,13 +13,13 @@ import classes from './toasts.module.css';
 const icons = { bad: IconAlertTriangle, good: IconCircleCheck, idle: IconInfoCircle };
 
 /** Shows the toasts. Errors stay until they are closed or the user leaves the page. */
-export function Toasts({ go }: { go: (path: string) => void }) {
+export function Toasts({ navigate }: { navigate: (path: string) => void }) {
   const shown = useStore(toasts);
   return (
     <Portal>
       <div className={classes.stack} aria-live="polite">
         {shown.map((entry) => (
-          <ToastMessage key={entry.id} entry={entry} go={go} />
+          <ToastMessage key={entry.id} entry={entry} navigate={navigate} />
         ))}
       </div>
     </Portal>
@@ -55,36 +55,36 @@ function remedyAction(t: Catalogue, entry: Toast, go: (path: string) => void): T
   if (remedy === 'copy')
     return {
       label: t.remedies.copy,
-      run: () => void navigator.clipboard.writeText(`${entry.sentence} (${entry.code ?? ''})`).catch(() => undefined),
+      run: () => void navigator.clipboard.writeText(`${entry.message} (${entry.code ?? ''})`).catch(() => undefined),
     };
   return { label: t.remedies.understood, run: () => {} };
 }
 
 /** One toast with its message, error code and action buttons. An error without an action gets the remedy for its code. */
-function ToastMessage({ entry, go }: { entry: Toast; go: (path: string) => void }) {
+function ToastMessage({ entry, navigate }: { entry: Toast; navigate: (path: string) => void }) {
   const t = useText();
   const ToneIcon = icons[entry.tone];
   const fallback = entry.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
   const action =
-    entry.action ?? (entry.tone === 'bad' && entry.code !== undefined ? remedyAction(t, entry, go) : undefined);
+    entry.action ?? (entry.tone === 'bad' && entry.code !== undefined ? remedyAction(t, entry, navigate) : undefined);
   return (
     <div className={classes.toast} data-tone={entry.tone} role={entry.tone === 'bad' ? 'alert' : 'status'}>
       <ToneIcon size={18} stroke={1.5} aria-hidden />
       <div className={classes.text}>
         <div>
-          {entry.sentence === '' ? (
+          {entry.message === '' ? (
             fallback
           ) : entry.ticket === undefined ? (
-            t.errors.said(entry.code ?? '', entry.sentence)
+            t.errors.said(entry.code ?? '', entry.message)
           ) : (
-            <TicketMessage about={entry.ticket} first={entry.sentence} />
+            <TicketMessage ticket={entry.ticket} initialText={entry.message} />
           )}
         </div>
         {entry.code !== undefined && entry.code !== '' && (
           <div className={classes.code}>{t.errors.code(entry.code)}</div>
         )}
       </div>
-      {[action, entry.second].map(
+      {[action, entry.secondaryAction].map(
         (button) =>
           button !== undefined && (
             <UnstyledButton
@@ -111,7 +111,7 @@ function ToastMessage({ entry, go }: { entry: Toast; go: (path: string) => void 
 }
 
 /** A message about a ticket that updates when the provisional number is replaced by the committed one, often while the toast is showing. */
-function TicketMessage({ about, first }: { about: NonNullable<Toast['ticket']>; first: string }) {
-  const { data } = useQuery(queries.ticket(about.id));
-  return data === undefined ? first : about.say(numberOf(data));
+function TicketMessage({ ticket, initialText }: { ticket: NonNullable<Toast['ticket']>; initialText: string }) {
+  const { data } = useQuery(queries.ticket(ticket.id));
+  return data === undefined ? initialText : ticket.format(numberOf(data));
 }

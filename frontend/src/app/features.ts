@@ -69,7 +69,7 @@ export const features: readonly Feature[] = [
   settings,
 ];
 
-export const navEntries = features.flatMap((feature) => feature.places ?? []);
-export const secondaryNavEntries = features.flatMap((feature) => feature.innerPlaces ?? []);
+export const navEntries = features.flatMap((feature) => feature.navEntries ?? []);
+export const secondaryNavEntries = features.flatMap((feature) => feature.paletteEntries ?? []);
 export const kindConfigs = features.flatMap((feature) => feature.kinds ?? []);
 export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...genericScreens];

@@ -43,7 +43,7 @@ export function useNotifications(): void {
       else if (others.length > 0 || location.pathname !== to)
         toast({
           tone: 'idle',
-          sentence: `${title}: ${first.record.number ?? first.record.title}`,
+          message: `${title}: ${first.record.number ?? first.record.title}`,
           action: { label: messages.open, run: () => void navigate({ to }) },
         });
     }

@@ -47,7 +47,7 @@ export function useSlaNotifications(): void {
             t.levels.step(first.party ?? t.common.word(first.label), first.step ?? ''),
           ]
         : [t.levels.ticketsRunOut(others.length + 1), record.title];
-    if (!off.includes('window:clock')) toast({ tone: 'idle', sentence: `${title}: ${body}` });
+    if (!off.includes('window:clock')) toast({ tone: 'idle', message: `${title}: ${body}` });
     if (!off.includes('system:clock')) notify(first.id, title, body);
   }, [notices, t, settings, isPending]);
 }

@@ -58,7 +58,7 @@ export function browserFeed(
       emitConnection(true);
       emit(everything);
     },
-    lost: () => {
+    disconnected: () => {
       emitConnection(false);
     },
     received: (data) => {

@@ -67,6 +67,7 @@ type OptionalArgument<T> = Record<never, never> extends T ? [options?: T] : [opt
 /** Browsers allow 64 KiB for all keepalive requests of a page together. */
 const keepaliveBytesMax = 60 * 1024;
 
+/** Reports whether a body, encoded as JSON, is small enough for a keepalive request, which outlives the page. */
 export function fitsKeepalive(body: unknown): boolean {
   return new TextEncoder().encode(JSON.stringify(body)).length <= keepaliveBytesMax;
 }

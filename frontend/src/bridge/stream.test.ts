@@ -47,7 +47,7 @@ function browser({ grantsAfterAbort = false } = {}) {
       opened: () => {
         heard.push('opened');
       },
-      lost: () => {
+      disconnected: () => {
         heard.push('lost');
       },
       received: (data) => {

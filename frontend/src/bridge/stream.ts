@@ -1,7 +1,7 @@
 /** Callbacks for the events of the server-sent stream. */
 export interface StreamHandlers {
   opened: () => void;
-  lost: () => void;
+  disconnected: () => void;
   received: (data: unknown) => void;
 }
 
@@ -36,7 +36,7 @@ function listen(open: () => EventSource, handlers: StreamHandlers, refused: () =
   source.addEventListener('changed', forward);
   source.onopen = handlers.opened;
   source.onerror = () => {
-    handlers.lost();
+    handlers.disconnected();
     if (source.readyState === closedState) refused();
   };
   return () => {
@@ -86,7 +86,7 @@ export function openSharedStream(open: () => EventSource, handlers: StreamHandle
       handlers.opened();
     } else if (message.say === 'lost') {
       up = false;
-      handlers.lost();
+      handlers.disconnected();
     } else if (message.say === 'standing' && message.up !== up) handle({ say: message.up ? 'opened' : 'lost' });
     else if (message.say === 'who leads' && isLeader && up !== null)
       channel.postMessage({ say: 'standing', up } satisfies Message);
@@ -110,7 +110,7 @@ export function openSharedStream(open: () => EventSource, handlers: StreamHandle
           opened: () => {
             broadcast({ say: 'opened' });
           },
-          lost: () => {
+          disconnected: () => {
             broadcast({ say: 'lost' });
           },
           received: (data) => {

@@ -34,6 +34,7 @@ interface WindowHost {
 const host = (): WindowHost => window as unknown as WindowHost;
 const methods = (): WindowMethods | undefined => host().go?.desktop?.Window;
 
+/** Reports whether the interface runs in the native desktop window rather than in a browser. */
 export function inWindow(): boolean {
   return host().runtime !== undefined && methods() !== undefined;
 }

@@ -13,11 +13,9 @@ function splitDecimal(text: string, decimalSeparator: string): { whole: string; 
 }
 
 /**
- * Reads a number as the language writes it (1,249.5 or 1.249,5) and returns it as a whole count of its last decimal place: with two
- * decimals,
- * 12.5 is 1250. The other language's form is accepted where it can mean nothing else. Returns null for anything that would have to be
- * guessed
- * or rounded, such as an English amount of "1.800".
+ * Parses a localised number (1,249.5 or 1.249,5) into an integer scaled by 10^decimals: with two decimals, 12.5 is 1250. The other
+ * language's format is accepted if it is unambiguous. Returns null for anything that would have to be guessed or rounded, such as an
+ * English amount of "1.800".
  */
 export function parseNumber(typed: string, language: string, decimals: number): number | null {
   const [, minus, text = ''] = /^(?:\+|([-−]))?\s*(.*)$/s.exec(typed.trim()) ?? [];

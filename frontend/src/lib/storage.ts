@@ -33,6 +33,7 @@ export function readStoredJson<T>(key: string, accept: (value: unknown) => value
   }
 }
 
+/** Stores a value as JSON under a key. Returns whether it succeeded. */
 export function writeStoredJson(key: string, value: unknown): boolean {
   return writeStored(key, JSON.stringify(value));
 }

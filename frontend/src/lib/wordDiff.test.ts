@@ -77,7 +77,7 @@ describe('mergeWords', () => {
     ['at both ends', 'middle', 'start middle', 'middle end', 'start middle end', 0],
     ['all of it', 'old', 'mine', 'theirs', 'mine theirs', 1],
     ['one takes away what the other changes', 'a b c', 'a c', 'a x c', 'a x c', 1],
-  ])('%s', (_name, base, ours, theirs, text, clashes) => {
-    expect(mergeWords(base, ours, theirs)).toEqual({ text, clashes });
+  ])('%s', (_name, base, ours, theirs, text, conflicts) => {
+    expect(mergeWords(base, ours, theirs)).toEqual({ text, conflicts });
   });
 });

@@ -82,7 +82,7 @@ export function diffWords(older: string, newer: string): DiffSegment[] {
 export interface MergeResult {
   text: string;
   /** the number of conflicts; at each, the text contains both versions in sequence */
-  clashes: number;
+  conflicts: number;
 }
 
 /** Performs a word-level three-way merge. */
@@ -106,5 +106,5 @@ export function mergeWords(base: string, ours: string, theirs: string): MergeRes
     if (n < b.length) text += longer(o[nj], t[nk]);
     [i, j, k] = n < b.length ? [n + 1, nj + 1, nk + 1] : [n, nj, nk];
   }
-  return { text, clashes: conflicts };
+  return { text, conflicts };
 }

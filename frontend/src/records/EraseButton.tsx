@@ -15,7 +15,7 @@ interface EraseButtonProps {
   /** the entry to erase, if the field is a list */
   item?: string;
   /** names the content in the confirmation dialog */
-  what: string;
+  contentName: string;
 }
 
 /** Permanently erases a text, or a list entry and its file, after asking for a reason. Hidden from users without the permission. */
@@ -24,7 +24,7 @@ export function EraseButton(props: EraseButtonProps) {
   const [open, setOpen] = useState(false);
   const canErase = useQuery(queries.me()).data?.may['record.redact'] === true;
   if (!canErase) return null;
-  const label = t.removal.open(props.what);
+  const label = t.removal.open(props.contentName);
   return (
     <>
       <ActionIcon
@@ -42,7 +42,7 @@ export function EraseButton(props: EraseButtonProps) {
         onClose={() => {
           setOpen(false);
         }}
-        title={t.removal.title(props.what)}
+        title={t.removal.title(props.contentName)}
       >
         <EraseForm
           {...props}
@@ -64,7 +64,7 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
     event.preventDefault();
     api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
       close();
-      toast({ tone: 'good', sentence: t.removal.done });
+      toast({ tone: 'good', message: t.removal.done });
       return client.invalidateQueries({ queryKey: keys.record(record) });
     }, toastError);
   };

@@ -13,9 +13,9 @@ export interface Feature {
   /** the record kinds that the feature displays */
   kinds?: readonly KindConfig[];
   /** the entries of the sidebar */
-  places?: readonly NavEntry[];
+  navEntries?: readonly NavEntry[];
   /** secondary destinations, which the command palette offers when the user searches for them */
-  innerPlaces?: readonly NavEntry[];
+  paletteEntries?: readonly NavEntry[];
   screens?: readonly ScreenRoute[];
 }
 
@@ -31,7 +31,7 @@ export interface NavEntry extends RouteTarget {
   /** the letter after "g" */
   key?: string;
   /** shown below the divider, among the administrative entries */
-  lower?: boolean;
+  administrative?: boolean;
   /** a count shown next to the label */
   badge?: ComponentType;
 }
@@ -56,21 +56,21 @@ export interface KindConfig {
   kind: string;
   icon: Icon;
   /** the singular and plural labels, such as "Service" and "Services" */
-  one: LocalisedText;
-  many: LocalisedText;
+  singular: LocalisedText;
+  plural: LocalisedText;
   /** the label "New service", for languages that inflect "new" */
-  newOne?: LocalisedText;
+  newLabel?: LocalisedText;
   list: RouteTarget;
   /** the path of a record, containing $id; without $id, records have no page and link to the list */
   page: string;
   /** the route of the creation form; omitted if users do not create these records */
   form?: RouteTarget;
   /** the form field that receives keystrokes typed before the form has rendered */
-  opens?: OpenedField;
+  typeAheadField?: OpenedField;
   /** the fields that the form shows initially, if they differ from the default key fields */
-  asks?: readonly string[];
+  formFields?: readonly string[];
   /** the fields that the page shows even when empty, in addition to the key fields */
-  shows?: readonly string[];
+  alwaysShownFields?: readonly string[];
   /** the form's initial values */
   initial?: Values;
   /** form fields that share a row with the next field, such as a number and its unit */
@@ -88,25 +88,25 @@ export interface KindConfig {
   /** the empty list's explanation of what these records are for or where they come from */
   empty?: LocalisedText;
   /** rendered above the list's filters, for example links to related lists */
-  head?: ComponentType;
+  listHeader?: ComponentType;
   /** rendered before the title in each row */
-  face?: ComponentType<RowProps>;
+  rowIcon?: ComponentType<RowProps>;
   /** renders a record as a card, which enables the card layout */
   card?: ComponentType<RowProps>;
   /** rendered next to the list's actions */
-  beside?: ComponentType;
+  listActions?: ComponentType;
   /** additional bulk actions for the selected records */
-  marked?: ComponentType<BulkActionProps>;
+  bulkActions?: ComponentType<BulkActionProps>;
   /** the state in which the tasks become a checklist: they move to the top and each can be marked as failed */
   checklistIn?: string;
   /** sections at the top of the page, for things that need action */
-  foremost?: readonly ComponentType<SectionProps>[];
+  topSections?: readonly ComponentType<SectionProps>[];
   /** sections between the long texts and the conversation */
   sections?: readonly ComponentType<SectionProps>[];
   /** the fields that the sections display, which are omitted from the rest of the page and from forms */
-  apart?: readonly string[];
+  sectionFields?: readonly string[];
   /** lists the kind under the sidebar's other records, because it has no entry of its own */
-  amongOthers?: true;
+  inOtherKinds?: true;
   /** records of this kind can be imported from a spreadsheet */
   imported?: boolean;
 }
@@ -116,7 +116,7 @@ export interface RowProps {
 }
 
 export interface BulkActionProps {
-  meant: BulkTarget;
+  target: BulkTarget;
   count: number;
 }
 

@@ -11,9 +11,9 @@ import { standardRoutes, type KindConfig } from './feature';
 export const KindsContext = createContext<readonly KindConfig[]>([]);
 
 /** Returns the configuration for a kind that no feature registers, which uses the generic screens. */
-export function genericKindConfig(kind: string, label: string, many = label): KindConfig {
-  const labels = { one: { en: label, de: label }, many: { en: many, de: many } };
-  return { kind, icon: IconFileText, ...(kindLabels[kind] ?? labels), ...standardRoutes(`/records/${kind}`) };
+export function genericKindConfig(kind: string, label: string, plural = label): KindConfig {
+  const labels = kindLabels[kind] ?? { one: { en: label, de: label }, many: { en: plural, de: plural } };
+  return { kind, icon: IconFileText, singular: labels.one, plural: labels.many, ...standardRoutes(`/records/${kind}`) };
 }
 
 /** Returns the configuration that a feature registered for a kind. */
@@ -32,7 +32,7 @@ export interface ResolvedKind extends KindConfig {
   /** the server's definition of the kind; undefined while loading */
   detail: KindDetail | undefined;
   /** no feature registers the kind */
-  plain: boolean;
+  generic: boolean;
 }
 
 /** Returns all record kinds: those of the features in sidebar order, then the server's other kinds. */
@@ -43,11 +43,15 @@ export function useAllKinds(): readonly ResolvedKind[] {
     const details = data ?? [];
     const others = details.filter((detail) => !shown.some((config) => config.kind === detail.name));
     return [
-      ...shown.map((config) => ({ ...config, detail: details.find(({ name }) => name === config.kind), plain: false })),
+      ...shown.map((config) => ({
+        ...config,
+        detail: details.find(({ name }) => name === config.kind),
+        generic: false,
+      })),
       ...others.map((detail) => ({
         ...genericKindConfig(detail.name, detail.label, detail.many),
         detail,
-        plain: true,
+        generic: true,
       })),
     ];
   }, [shown, data]);
@@ -56,12 +60,12 @@ export function useAllKinds(): readonly ResolvedKind[] {
 /** Returns a kind's configuration and definition. An unknown kind gets the generic configuration and no definition. */
 export function useKind(name: string): ResolvedKind {
   const found = useAllKinds().find((config) => config.kind === name);
-  return found ?? { ...genericKindConfig(name, name), detail: undefined, plain: true };
+  return found ?? { ...genericKindConfig(name, name), detail: undefined, generic: true };
 }
 
 /** Returns the label for creating a record of a kind, such as "New service". */
-export const newRecordLabel = (t: Catalogue, language: Language, { newOne, one }: KindConfig): string =>
-  newOne?.[language] ?? t.record.newOf(one[language]);
+export const newRecordLabel = (t: Catalogue, language: Language, { newLabel, singular }: KindConfig): string =>
+  newLabel?.[language] ?? t.record.newOf(singular[language]);
 
 /** Reports whether the user may create a record of a kind. True while loading, because the server enforces the permission. */
 export function mayCreate({ form, detail }: ResolvedKind): boolean {

@@ -21,7 +21,7 @@ it('reports that creating a ticket cannot be undone, using its current number', 
   await renderWithProviders(<Undo />);
   await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => {
-    expect(toasts.get().map((one) => one.sentence)).toEqual([
+    expect(toasts.get().map((one) => one.message)).toEqual([
       '“create” on INC-LYO-00042 VPN drops cannot be undone. Ctrl Z once more undoes what was before it.',
     ]);
   });
@@ -34,7 +34,7 @@ it('reports two irreversible edits of one record only once', async () => {
   pushIrreversible('settle', makeRecord([]));
   await renderWithProviders(<Undo />);
   const undo = screen.getByRole('button', { name: 'Undo' });
-  const lastToast = () => toasts.get().at(-1)?.sentence ?? '';
+  const lastToast = () => toasts.get().at(-1)?.message ?? '';
   await userEvent.click(undo);
   await waitFor(() => {
     expect(lastToast()).toContain('cannot be undone');
@@ -48,7 +48,7 @@ it('reports two irreversible edits of one record only once', async () => {
 it('dismisses the toast of the undone edit and keeps older toasts', async () => {
   mockApi({ 'POST /records/changes/undo': { changed: 3, refused: 0, reasons: [], edits: [] } });
   for (const sentence of ['2 tickets changed', '3 tickets changed']) {
-    pushUndo({ action: 'edit', done: [], together: [] });
+    pushUndo({ action: 'edit', done: [], bulkEdits: [] });
     toastWithUndo(textsIn('en'), sentence, () => undefined);
   }
   await renderWithProviders(<Undo />);
@@ -56,6 +56,6 @@ it('dismisses the toast of the undone edit and keeps older toasts', async () => 
   await waitFor(() => {
     expect(toasts.get()).toHaveLength(2);
   });
-  expect(toasts.get().map((one) => one.sentence)).toEqual(['2 tickets changed', expect.stringContaining('3')]);
+  expect(toasts.get().map((one) => one.message)).toEqual(['2 tickets changed', expect.stringContaining('3')]);
   expect(toasts.get()[1]?.undoes).toBeUndefined();
 });

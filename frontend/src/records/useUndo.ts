@@ -16,7 +16,7 @@ const shownMax = 60;
 /** Shows a success toast with an Undo button. */
 export function toastWithUndo(t: Catalogue, sentence: string, undo: () => void): void {
   const undoes = undoStack.get().at(-1);
-  toast({ tone: 'good', sentence, action: { label: t.common.undo, run: undo }, undoes });
+  toast({ tone: 'good', message: sentence, action: { label: t.common.undo, run: undo }, undoes });
 }
 
 /** Returns a function that undoes the user's latest edit on any record and reports the result in a toast. */
@@ -37,11 +37,11 @@ export function useUndo(): () => void {
   };
 
   const revert = async (entry: Undoable, isRedo: boolean) => {
-    const { done, kept } = await applyUndo(client, entry, updateCachedRecord);
-    for (const { record, field } of kept) {
+    const { done, skipped } = await applyUndo(client, entry, updateCachedRecord);
+    for (const { record, field } of skipped) {
       toast({
         tone: 'idle',
-        sentence: t.undo.changedSince(
+        message: t.undo.changedSince(
           fieldLabel(t, field.name, field.label),
           recordLabel(record),
           field.by?.title ?? t.common.unknownPerson,
@@ -56,7 +56,7 @@ export function useUndo(): () => void {
     const redo = isRedo
       ? {}
       : {
-          second: {
+          secondaryAction: {
             label: t.undo.redo,
             run: () => {
               revert({ action: entry.action, done }, true).catch(toastError);
@@ -71,21 +71,21 @@ export function useUndo(): () => void {
       done.length > 1
         ? t.undo.many(done.length, isRedo)
         : (isRedo ? t.undo.redone : t.undo.undone)(what, recordLabel(first.record));
-    toast({ tone: 'good', sentence, action: open(first.record), ...redo });
+    toast({ tone: 'good', message: sentence, action: open(first.record), ...redo });
   };
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
     const { changed, refused, edits: undoEdits } = await undoBulkEdit(client, edits);
-    if (refused > 0) toast({ tone: 'idle', sentence: t.undo.manyKept(refused) });
+    if (refused > 0) toast({ tone: 'idle', message: t.undo.manyKept(refused) });
     if (changed === 0) return;
-    if (isRedo) pushUndo({ action: entry.action, done: [], together: undoEdits });
+    if (isRedo) pushUndo({ action: entry.action, done: [], bulkEdits: undoEdits });
     const redo = {
       label: t.undo.redo,
       run: () => {
         revertBulk(entry, undoEdits, true).catch(toastError);
       },
     };
-    toast({ tone: 'good', sentence: t.undo.many(changed, isRedo), ...(isRedo ? {} : { action: redo }) });
+    toast({ tone: 'good', message: t.undo.many(changed, isRedo), ...(isRedo ? {} : { action: redo }) });
   };
 
   /** Reports that an action cannot be undone. The record is fetched because its provisional number may have been replaced. */
@@ -93,7 +93,7 @@ export function useUndo(): () => void {
     const record = refOf(await api.record(id));
     toast({
       tone: 'idle',
-      sentence: t.undo.lasting(actionLabel(t, action), recordLabel(record)),
+      message: t.undo.lasting(actionLabel(t, action), recordLabel(record)),
       action: open(record),
     });
   };
@@ -101,13 +101,13 @@ export function useUndo(): () => void {
   const undoNewest = () => {
     const entry = popUndo();
     dismissUndoToast(entry);
-    if (entry?.together !== undefined) {
-      revertBulk(entry, entry.together, false).catch(toastError);
+    if (entry?.bulkEdits !== undefined) {
+      revertBulk(entry, entry.bulkEdits, false).catch(toastError);
       return;
     }
     const record = entry?.done[0]?.record;
-    if (entry === null || record === undefined) toast({ tone: 'idle', sentence: t.common.nothingToUndo });
-    else if (entry.lasting === true) reportIrreversible(entry.action, record).catch(toastError);
+    if (entry === null || record === undefined) toast({ tone: 'idle', message: t.common.nothingToUndo });
+    else if (entry.irreversible === true) reportIrreversible(entry.action, record).catch(toastError);
     else revert(entry, false).catch(toastError);
   };
   return () => {

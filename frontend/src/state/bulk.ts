@@ -16,7 +16,7 @@ export function trackBulkEdit(
   request: Promise<BulkEditResult>,
 ): Promise<BulkEditResult> {
   const tracked = request.then((result) => {
-    if (result.edits.length > 0) pushUndo({ action, done: [], together: result.edits });
+    if (result.edits.length > 0) pushUndo({ action, done: [], bulkEdits: result.edits });
     return result;
   });
   return trackEdit(tracked).then(async (result) => {

@@ -5,6 +5,7 @@ let now = Date.now();
 let timer: ReturnType<typeof setInterval> | null = null;
 const listeners = new Set<() => void>();
 
+/** Updates the shared current time and notifies all listeners. */
 function tick(): void {
   now = Date.now();
   for (const listener of listeners) listener();

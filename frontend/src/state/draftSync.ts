@@ -15,7 +15,7 @@ export interface LocalDraft {
   /** Undefined when the draft was deleted. */
   value: unknown;
   /** The sequence number of the update on this page; 0 when the draft was loaded from the program. */
-  turn: number;
+  sequence: number;
 }
 
 /** How long typing is collected before it is sent, and how long to wait after a failure. */
@@ -32,6 +32,7 @@ let sending = Promise.resolve();
 /** Keys for which an error has been shown already. */
 const reported = new Set<string>();
 
+/** Returns the drafts in memory by key, including those that are not saved to the program yet. */
 export function allDrafts(): ReadonlyMap<string, LocalDraft> {
   return localDrafts;
 }
@@ -39,7 +40,7 @@ export function allDrafts(): ReadonlyMap<string, LocalDraft> {
 /** Stores a draft in memory and schedules saving it to the program. An undefined value deletes the draft. */
 export function setDraft(key: string, value: unknown, at = Date.now()): void {
   if (value === undefined && !localDrafts.has(key)) return;
-  localDrafts.set(key, { at, value, turn: ++sequence });
+  localDrafts.set(key, { at, value, sequence: ++sequence });
   unsent.add(key);
   // Send a deletion at once, so that a submitted or discarded draft does not come back.
   scheduleFlush(value === undefined ? 0 : debounceMs);
@@ -84,7 +85,7 @@ async function send(key: string): Promise<boolean> {
     reported.add(key);
     if (status >= 500) return false;
   }
-  if (localDrafts.get(key)?.turn === draft.turn) unsent.delete(key);
+  if (localDrafts.get(key)?.sequence === draft.sequence) unsent.delete(key);
   else scheduleFlush(debounceMs);
   writeStored(legacyPrefix + key, null);
   return true;
@@ -95,7 +96,7 @@ const bodyOf = (key: string, draft: LocalDraft) => ({
   at: new Date(draft.at).toISOString(),
   value: draft.value ?? null,
   page: pageId,
-  turn: draft.turn,
+  turn: draft.sequence,
 });
 
 /**
@@ -126,11 +127,11 @@ export function flushDraftsOnExit(): () => void {
 export async function fetchDrafts(signal?: AbortSignal): Promise<void> {
   const [since, busy] = [sequence, new Set(unsent)];
   const { drafts } = await api.drafts(signal);
-  const isNewerLocally = (key: string) => busy.has(key) || (localDrafts.get(key)?.turn ?? 0) > since;
+  const isNewerLocally = (key: string) => busy.has(key) || (localDrafts.get(key)?.sequence ?? 0) > since;
   const savedKeys = new Set(drafts.map((draft) => draft.key));
   for (const key of localDrafts.keys()) if (!savedKeys.has(key) && !isNewerLocally(key)) localDrafts.delete(key);
   for (const { key, at, value } of drafts)
-    if (!isNewerLocally(key)) localDrafts.set(key, { at: Date.parse(at), value, turn: 0 });
+    if (!isNewerLocally(key)) localDrafts.set(key, { at: Date.parse(at), value, sequence: 0 });
   migrateLegacyDrafts();
 }
 

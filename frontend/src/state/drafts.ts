@@ -1,15 +1,17 @@
 import { useCallback, useState } from 'react';
 import { allDrafts, setDraft } from './draftSync';
 
-/** Drafts survive navigation, reloads and crashes, and are shared between browsers; see `draftSync.ts`. */
+/** Returns the draft under a key, or undefined. Drafts survive reloads and crashes and are shared between browsers; see `draftSync.ts`. */
 export function readDraft(key: string): unknown {
   return allDrafts().get(key)?.value;
 }
 
+/** Stores a draft in memory at once and saves it to the program shortly afterwards. */
 export function writeDraft(key: string, value: unknown): void {
   setDraft(key, value);
 }
 
+/** Deletes a draft from memory at once and from the program shortly afterwards. */
 export function dropDraft(key: string): void {
   setDraft(key, undefined);
 }

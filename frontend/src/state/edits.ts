@@ -21,7 +21,7 @@ export interface RecordEdits {
   /** Saves a field's new value, relative to its state when editing began. */
   setField: (field: FieldView, before: Baseline, value: FieldValue, options?: SaveOptions) => Promise<boolean>;
   /** Resolves a field's conflict in favour of `value`. This cannot be undone. */
-  settle: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
+  resolveConflict: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
   /** Dismisses a parked edit. This cannot be undone. */
   dismiss: (edit: string) => Promise<boolean>;
 }
@@ -82,7 +82,10 @@ async function storeEdit(
   return true;
 }
 
-/** Adds the record's `sight` to a transition, which ties an approval decision to what the user was shown. */
+/**
+ * Adds the cached record's `sight` token to a transition, so that the server rejects the decision if the record has changed since it was
+ * shown. Other mutations are returned unchanged.
+ */
 function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown])[]): Mutation {
   const sight = shown
     .flatMap(([, value]) => (isRecord(value) ? [value.sight] : []))
@@ -104,7 +107,7 @@ export function useRecordEdits(id: string): RecordEdits {
       save,
       setField: (field, before, value, options) =>
         save(field.name === 'assignee' ? 'assign' : 'edit', mutationsFor(field, before, value), options),
-      settle: (field, value, display) =>
+      resolveConflict: (field, value, display) =>
         save('settle', [resolveConflict(field, seenOfAll(field), value)], { final: true, display }),
       dismiss: (edit) => save('settle', [{ op: 'settle', edit }], { final: true }),
     };

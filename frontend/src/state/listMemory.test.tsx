@@ -16,8 +16,8 @@ const rows = (ids: string[], offset: number, total: number) => ({
 const openTickets = { request: { view: 'open', sort: '-changedAt' } };
 
 function Beside({ id, usual = openTickets }: { id: string; usual?: Parameters<typeof useNeighbours>[1] }) {
-  const { before, after, place, total } = useNeighbours(id, usual);
-  return <p>{`${before ?? '–'} < ${id} < ${after ?? '–'}, ${String(place + 1)}/${String(total)}`}</p>;
+  const { before, after, position, total } = useNeighbours(id, usual);
+  return <p>{`${before ?? '–'} < ${id} < ${after ?? '–'}, ${String(position + 1)}/${String(total)}`}</p>;
 }
 
 afterEach(() => {

@@ -14,10 +14,12 @@ export interface ListPosition {
 const positions = new Map<string, ListPosition>();
 const startPosition: ListPosition = { scroll: 0, cursor: 0, selected: new Set() };
 
+/** Returns a list's remembered scroll position, active row and selection, or the top of the list if there is none. */
 export function positionIn(list: string): ListPosition {
   return positions.get(list) ?? startPosition;
 }
 
+/** Updates a list's remembered scroll position, active row or selection. They are kept in memory until the page reloads. */
 export function rememberPosition(list: string, part: Partial<ListPosition>): void {
   positions.set(list, { ...positionIn(list), ...part });
 }
@@ -51,7 +53,7 @@ const lastSeen = new Map<string, string>();
 /** True between a list's `rememberNeighbours` and the navigation that follows it. */
 let opening = false;
 
-/** A list calls this when it opens one of its records. */
+/** Remembers the list from which a record is being opened, so that its page can offer the previous and next record. */
 export function rememberNeighbours(next: Neighbours): void {
   neighbours = next;
   opening = true;
@@ -64,7 +66,7 @@ export function fixedNeighbours(ids: readonly string[]): Neighbours {
 
 const isTicket = (path: string): boolean => /^\/tickets\/(?!new$)/.test(path);
 
-/** Must be called on every navigation, so that a ticket can return to the screen that it was opened from. */
+/** Remembers the address being left and, when a ticket is opened, the screen to return to. It must be called on every navigation. */
 export function trackNavigation(left: { pathname: string; href: string } | undefined, to: string): void {
   if (left !== undefined) lastSeen.set(left.pathname, left.href);
   if (
@@ -85,6 +87,7 @@ export function lastAddressOf(list: string): string | undefined {
   return lastSeen.get(list);
 }
 
+/** Returns the address of the screen from which a ticket was last opened; initially that of the ticket list. */
 export function ticketReturnAddress(): string {
   return returnAddress;
 }
@@ -112,7 +115,7 @@ type ListSource = Pick<Neighbours, 'request' | 'kinds'>;
 export function useNeighbours(
   id: string,
   defaultList: ListSource,
-): { before: string | undefined; after: string | undefined; place: number; total: number } {
+): { before: string | undefined; after: string | undefined; position: number; total: number } {
   const opened = neighbours.ids.includes(id);
   const known = opened ? neighbours : unlistedNeighbours;
   const at = known.ids.indexOf(id);
@@ -141,7 +144,7 @@ export function useNeighbours(
   return {
     before: index > 0 ? current.ids[index - 1] : undefined,
     after: index >= 0 ? current.ids[index + 1] : undefined,
-    place: index < 0 ? -1 : current.first + index,
+    position: index < 0 ? -1 : current.first + index,
     total: current.total,
   };
 }

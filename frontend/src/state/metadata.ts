@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { Choice, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 
+/** Returns the server's metadata, such as the current user, their permissions and the field choices; undefined while loading. */
 export function useMeta(): Meta | undefined {
   return useQuery(queries.meta()).data;
 }

@@ -15,6 +15,7 @@ async function addPerson(client: QueryClient, { id, name }: NewPerson): Promise<
   void client.invalidateQueries({ queryKey: keys.listOf('person') });
 }
 
+/** Returns a function that creates a person record from a name and an id. */
 export function useAddPerson(): (person: NewPerson) => Promise<void> {
   const client = useQueryClient();
   return useCallback((person: NewPerson) => addPerson(client, person), [client]);

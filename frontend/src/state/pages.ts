@@ -10,13 +10,13 @@ export interface PagedRows<R extends Row = Row> {
   total: number | undefined;
   facets: Record<string, FacetCount[]>;
   /** The rows of the first page. */
-  first: readonly R[];
+  firstRows: readonly R[];
   /** Returns the row at an index, or undefined while its page is loading. */
   rowAt: (index: number) => R | undefined;
   /** The groups, when the list is grouped. */
   groups: readonly FacetCount[];
   /** Obsolete filters that the program ignored. */
-  leftOut: readonly string[];
+  ignoredFilters: readonly string[];
   error: unknown;
   refetch: () => void;
 }
@@ -96,10 +96,10 @@ function usePagedRows(
   return {
     total: head.data?.total,
     facets: head.data?.facets ?? noFacets,
-    first: headRows ?? none,
+    firstRows: headRows ?? none,
     rowAt,
     groups: head.data?.groups ?? none,
-    leftOut: head.data?.leftOut ?? none,
+    ignoredFilters: head.data?.leftOut ?? none,
     error: head.error,
     refetch: () => void head.refetch(),
   };

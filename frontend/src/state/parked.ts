@@ -37,21 +37,22 @@ const temporaryReasons: ReadonlySet<string> = new Set(['newer', 'unknown_kind', 
 
 export interface ParkedOptions {
   /** The recommended action: retry, open the record, or dismiss. */
-  first: 'again' | 'look' | 'dismiss';
+  recommended: 'again' | 'look' | 'dismiss';
   /** How the edit can be retried; null when a retry is certain to fail. */
-  again: 'again' | 'takeOver' | null;
+  retry: 'again' | 'takeOver' | null;
 }
 
 /** Returns the actions to offer for an edit that was parked with this reason code. */
 export function optionsForReason(code: string): ParkedOptions {
-  if (permanentReasons.has(code)) return { first: 'dismiss', again: null };
-  if (authorReasons.has(code)) return { first: code === 'device_compromised' ? 'dismiss' : 'again', again: 'takeOver' };
-  return { first: temporaryReasons.has(code) ? 'again' : 'look', again: 'again' };
+  if (permanentReasons.has(code)) return { recommended: 'dismiss', retry: null };
+  if (authorReasons.has(code))
+    return { recommended: code === 'device_compromised' ? 'dismiss' : 'again', retry: 'takeOver' };
+  return { recommended: temporaryReasons.has(code) ? 'again' : 'look', retry: 'again' };
 }
 
 interface ParkedActions {
   /** Retries the edit against the record's current state. */
-  again: () => void;
+  retry: () => void;
   /** Saves the edit's text as a note on the ticket, and dismisses the edit. */
   saveAsNote: () => void;
   busy: boolean;
@@ -67,7 +68,7 @@ export function useParkedActions(parked: ParkedEdit): ParkedActions {
     setBusy(true);
     step()
       .then(() => {
-        toast({ tone: 'good', sentence: done });
+        toast({ tone: 'good', message: done });
         for (const queryKey of [keys.record(id), keys.allConflicts, keys.syncAll, keys.tickets])
           void client.invalidateQueries({ queryKey });
       }, toastError)
@@ -80,7 +81,7 @@ export function useParkedActions(parked: ParkedEdit): ParkedActions {
     await api.edit(id, { action: 'settle', changes: [{ op: 'settle', edit: parked.edit }] });
   };
   return {
-    again: () => {
+    retry: () => {
       run(() => api.retryParked(parked.edit), t.waiting.againDone);
     },
     saveAsNote: () => {

@@ -14,7 +14,7 @@ export interface Shortcut {
   /** Also active while a text field has the focus. For chords only. */
   whileTyping?: boolean;
   /** The field that the shortcut opens. Keys typed before it renders are buffered for it. */
-  opens?: OpenedField;
+  typeAheadField?: OpenedField;
 }
 
 /** The active shortcuts, in layers. Later layers take precedence. */
@@ -91,7 +91,7 @@ export function handleKey(event: KeyboardEvent): void {
     usable.find((shortcut) => shortcut.keys === chord);
   if (found !== undefined) {
     event.preventDefault();
-    if (found.opens !== undefined) typeAhead(found.opens);
+    if (found.typeAheadField !== undefined) typeAhead(found.typeAheadField);
     found.run();
     return;
   }

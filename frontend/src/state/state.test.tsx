@@ -118,7 +118,7 @@ describe('saveEdit', () => {
     mockApi({ 'POST /records/r1/changes': () => errorResponse(507, 'disk_full', 'The disk is full.') });
     await expect(saveEdit(client, 'r1', 'edit', [set])).resolves.toBe(false);
     expect(client.getQueryData(keys.ticket('r1'))).toEqual(stored);
-    expect(toasts.get()).toMatchObject([{ tone: 'bad', sentence: 'The disk is full.', code: 'disk_full' }]);
+    expect(toasts.get()).toMatchObject([{ tone: 'bad', message: 'The disk is full.', code: 'disk_full' }]);
   });
 
   it('can be taken back as a new edit that has seen the field as it is now', async () => {
@@ -222,18 +222,18 @@ describe('shortcuts', () => {
 describe('toasts', () => {
   it('keep errors until they are closed', () => {
     vi.useFakeTimers();
-    toast({ tone: 'bad', sentence: 'a' });
-    toast({ tone: 'good', sentence: 'b' });
+    toast({ tone: 'bad', message: 'a' });
+    toast({ tone: 'good', message: 'b' });
     vi.advanceTimersByTime(60_000);
-    expect(toasts.get().map((one) => one.sentence)).toEqual(['a']);
+    expect(toasts.get().map((one) => one.message)).toEqual(['a']);
     dismissToast(toasts.get()[0]?.id ?? 0);
     expect(toasts.get()).toEqual([]);
     vi.useRealTimers();
   });
 
   it('say what the program said', () => {
-    expect(describeError(new ApiError('No.', 'forbidden', 403))).toEqual({ sentence: 'No.', code: 'forbidden' });
-    expect(describeError(new TypeError('x'))).toEqual({ sentence: '', code: 'TypeError' });
+    expect(describeError(new ApiError('No.', 'forbidden', 403))).toEqual({ message: 'No.', code: 'forbidden' });
+    expect(describeError(new TypeError('x'))).toEqual({ message: '', code: 'TypeError' });
   });
 });
 
@@ -248,12 +248,12 @@ describe('pagesFor', () => {
 describe('errors in the corner', () => {
   it('stay with the page that they are about', () => {
     toasts.set([]);
-    toast({ tone: 'bad', sentence: 'It could not be saved.' });
-    toast({ tone: 'good', sentence: 'Saved.' });
+    toast({ tone: 'bad', message: 'It could not be saved.' });
+    toast({ tone: 'good', message: 'Saved.' });
     dismissErrorsOnNavigation();
-    expect(toasts.get().map((one) => one.sentence)).toEqual(['It could not be saved.', 'Saved.']);
+    expect(toasts.get().map((one) => one.message)).toEqual(['It could not be saved.', 'Saved.']);
     dismissErrorsOnNavigation(Date.now() + 5000);
-    expect(toasts.get().map((one) => one.sentence)).toEqual(['Saved.']);
+    expect(toasts.get().map((one) => one.message)).toEqual(['Saved.']);
     toasts.set([]);
   });
 });

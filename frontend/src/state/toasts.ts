@@ -6,15 +6,15 @@ export interface Toast {
   since: number;
   tone: 'bad' | 'good' | 'idle';
   /** When empty, the catalogue's message for `code` is shown. */
-  sentence: string;
+  message: string;
   code?: string;
   action?: { label: string; run: () => void };
-  /** A ticket that the message names. `say` renders the message again once the ticket has its number. */
-  ticket?: { id: string; say: (number: string) => string };
+  /** A ticket that the message names. `format` renders the message again once the ticket has its number. */
+  ticket?: { id: string; format: (number: string) => string };
   /** The undo entry that the action reverses. The toast is dismissed once that entry is undone. */
   undoes?: unknown;
   /** A secondary action. */
-  second?: { label: string; run: () => void };
+  secondaryAction?: { label: string; run: () => void };
 }
 
 /** The visible toasts, oldest first. */
@@ -38,9 +38,10 @@ export function toast(entry: Omit<Toast, 'id' | 'since'>): void {
     }, shownMs);
 }
 
+/** Reports whether two toasts have the same message, code, tone, ticket and action label. */
 function isDuplicate(existing: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
   return (
-    existing.sentence === entry.sentence &&
+    existing.message === entry.message &&
     existing.code === entry.code &&
     existing.tone === entry.tone &&
     existing.ticket?.id === entry.ticket?.id &&
@@ -50,8 +51,8 @@ function isDuplicate(existing: Toast, entry: Omit<Toast, 'id' | 'since'>): boole
 
 /** Shows an error's message and code. It stays until the user closes it or navigates away. */
 export function toastError(error: unknown): void {
-  const { sentence, code } = describeError(error);
-  toast({ tone: 'bad', sentence, code });
+  const { message, code } = describeError(error);
+  toast({ tone: 'bad', message, code });
 }
 
 /**
@@ -71,7 +72,7 @@ export function dismissUndoToast(undone: unknown): void {
 }
 
 /** Returns an error's message and code. The message is empty when the program sent none. */
-export function describeError(error: unknown): { sentence: string; code: string } {
-  if (error instanceof ApiError) return { sentence: error.sentence, code: error.code };
-  return { sentence: '', code: error instanceof Error ? error.name : 'unknown' };
+export function describeError(error: unknown): { message: string; code: string } {
+  if (error instanceof ApiError) return { message: error.sentence, code: error.code };
+  return { message: '', code: error instanceof Error ? error.name : 'unknown' };
 }

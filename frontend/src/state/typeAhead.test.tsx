@@ -23,7 +23,7 @@ function Field() {
 
 function Page({ rename, open, drawn }: { rename: () => void; open: () => void; drawn: boolean }) {
   useShortcuts([
-    { keys: 'mod+k', label: 'palette', group: 'everywhere', run: open, opens: 'palette' },
+    { keys: 'mod+k', label: 'palette', group: 'everywhere', run: open, typeAheadField: 'palette' },
     { keys: 'e', label: 'rename', group: 'ticket', run: rename },
   ]);
   return drawn ? <Field /> : null;

@@ -14,7 +14,7 @@ export interface AppliedEdit {
   /**
    * The other non-empty fields before a transition. Leaving a state clears the fields that only that state requires.
    */
-  beside?: readonly FieldView[];
+  otherFields?: readonly FieldView[];
 }
 
 /** One entry of the undo stack, for one record or for many. */
@@ -22,15 +22,16 @@ export interface Undoable {
   action: string;
   done: readonly AppliedEdit[];
   /** The edits of a bulk edit, which the program undoes together. */
-  together?: readonly RecordEditRef[];
+  bulkEdits?: readonly RecordEditRef[];
   /** The action cannot be undone, like a sent reply. Undo stops here and says so. */
-  lasting?: boolean;
+  irreversible?: boolean;
 }
 
 const undoStackMax = 30;
 
 export const undoStack = createStore<readonly Undoable[]>([]);
 
+/** Adds an entry to the undo stack, dropping the oldest beyond `undoStackMax`. */
 export function pushUndo(entry: Undoable): void {
   undoStack.set((before) => [...before, entry].slice(-undoStackMax));
 }
@@ -61,10 +62,11 @@ export function popUndo(): Undoable | null {
 /** Records an action that cannot be undone, so that undo does not silently skip it. */
 export function pushIrreversible(action: string, record: RecordView): void {
   const last = undoStack.get().at(-1);
-  if (last?.lasting === true && last.action === action && last.done[0]?.record.id === record.id) return; // One entry covers repeats.
-  pushUndo({ action, lasting: true, done: [{ record: refOf(record), changes: [], before: [], after: [] }] });
+  if (last?.irreversible === true && last.action === action && last.done[0]?.record.id === record.id) return; // One entry covers repeats.
+  pushUndo({ action, irreversible: true, done: [{ record: refOf(record), changes: [], before: [], after: [] }] });
 }
 
+/** Returns a reference to a record: its id, kind, title and committed or provisional number. */
 export function refOf(record: RecordView): Ref {
   return { id: record.id, kind: record.kind, title: record.title, number: record.number ?? record.provisional };
 }
@@ -90,7 +92,10 @@ export function describeEdit(
   const touched = (fields: readonly FieldView[]) => fields.filter((field) => names.includes(field.name));
   const done = { record: refOf(stored), changes, before: touched(before), after: touched(stored.fields) };
   if (!changes.some((change) => change.op === 'transition')) return done;
-  return { ...done, beside: before.filter((field) => !names.includes(field.name) && !sameValue(field.value, null)) };
+  return {
+    ...done,
+    otherFields: before.filter((field) => !names.includes(field.name) && !sameValue(field.value, null)),
+  };
 }
 
 /** Returns the mutations that restore the fields that a transition cleared, such as the reason for a hold. */
@@ -111,7 +116,7 @@ const replacesValue = (change: Mutation): boolean => ['set', 'text', 'claim', 't
 
 /** Returns the mutations that undo an edit, or the field that has been edited since and prevents it. */
 export function planUndo(
-  { changes, before, after, beside = [] }: AppliedEdit,
+  { changes, before, after, otherFields = [] }: AppliedEdit,
   currentFields: readonly FieldView[],
 ): { changes: Mutation[] } | { since: FieldView } {
   const inverses: Mutation[] = [];
@@ -127,7 +132,7 @@ export function planUndo(
       else if (name === 'status')
         inverses.push(
           { op: 'transition', to: rawText(was.value), from: rawText(is.value), with: {} },
-          ...restoreClearedFields(beside, currentFields, is),
+          ...restoreClearedFields(otherFields, currentFields, is),
         );
       else if (!sameValue(was.value, is.value))
         inverses.push({ op: 'set', field: name, value: was.value, seen: is.seen });
@@ -154,7 +159,7 @@ export interface UndoResult {
   /** The edits that the undo made. Undoing them is a redo. */
   done: AppliedEdit[];
   /** The fields that were skipped because they have been edited since. */
-  kept: { record: Ref; field: FieldView }[];
+  skipped: { record: Ref; field: FieldView }[];
 }
 
 /** Undoes an entry by saving ordinary edits against each record's current state. */
@@ -163,11 +168,11 @@ export async function applyUndo(
   entry: Undoable,
   onSaved: (client: QueryClient, record: RecordView) => void,
 ): Promise<UndoResult> {
-  const result: UndoResult = { done: [], kept: [] };
+  const result: UndoResult = { done: [], skipped: [] };
   for (const applied of entry.done) {
     const record = await api.record(applied.record.id);
     const plan = planUndo(applied, record.fields);
-    if ('since' in plan) result.kept.push({ record: refOf(record), field: plan.since });
+    if ('since' in plan) result.skipped.push({ record: refOf(record), field: plan.since });
     else if (plan.changes.length > 0) {
       const stored = await api.edit(applied.record.id, { action: 'undo', changes: plan.changes });
       onSaved(client, stored);

@@ -28,10 +28,12 @@ export interface PendingUpload {
 /** The uploads in progress or failed, oldest first. */
 export const uploads = createStore<readonly PendingUpload[]>([]);
 
+/** Merges `part` into the entry of `uploads` with this item id. */
 function updateUpload(item: string, part: Partial<PendingUpload>): void {
   uploads.set((all) => all.map((upload) => (upload.item === item ? { ...upload, ...part } : upload)));
 }
 
+/** Removes an entry from `uploads`, without cancelling its request. */
 function removeUpload(item: string): void {
   uploads.set((all) => all.filter((upload) => upload.item !== item));
 }

@@ -6,12 +6,12 @@ import classes from './ConfirmButton.module.css';
 interface ConfirmButtonProps {
   label: string;
   /** explains the consequence */
-  sentence: string;
+  message: string;
   /** the label of the confirming button; defaults to `label` */
   confirm?: string;
   onConfirm: () => void;
   /** the object of the action, added to the accessible names */
-  about?: string;
+  objectName?: string;
   danger?: boolean;
   variant?: ButtonProps['variant'];
   size?: ButtonProps['size'];
@@ -21,10 +21,10 @@ interface ConfirmButtonProps {
 /** A button that asks for confirmation inline. Escape cancels. */
 export function ConfirmButton({
   label,
-  sentence,
+  message,
   confirm = label,
   onConfirm,
-  about,
+  objectName,
   danger = false,
   variant = 'default',
   size = 'xs',
@@ -38,7 +38,7 @@ export function ConfirmButton({
     if (asked.current) first.current?.focus();
     asked.current = asking || asked.current;
   }, [asking]);
-  const ariaLabel = (words: string) => (about === undefined ? {} : { 'aria-label': `${words}: ${about}` });
+  const ariaLabel = (words: string) => (objectName === undefined ? {} : { 'aria-label': `${words}: ${objectName}` });
   if (!asking) {
     return (
       <Button
@@ -69,8 +69,8 @@ export function ConfirmButton({
   return (
     // Escape bubbles up from the buttons inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <div role="group" aria-label={sentence} className={classes.ask} onKeyDown={onKeyDown}>
-      <span>{sentence}</span>
+    <div role="group" aria-label={message} className={classes.ask} onKeyDown={onKeyDown}>
+      <span>{message}</span>
       <Button
         ref={first}
         size={size ?? 'xs'}

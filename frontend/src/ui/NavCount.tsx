@@ -2,7 +2,9 @@ import { useLanguage } from '@/state/language';
 import classes from './NavCount.module.css';
 
 /** The count next to a sidebar entry. Renders nothing for zero. */
-export function NavCount({ of }: { of: number | undefined }) {
+export function NavCount({ count }: { count: number | undefined }) {
   const language = useLanguage();
-  return of === undefined || of === 0 ? null : <span className={classes.count}>{of.toLocaleString(language)}</span>;
+  return count === undefined || count === 0 ? null : (
+    <span className={classes.count}>{count.toLocaleString(language)}</span>
+  );
 }

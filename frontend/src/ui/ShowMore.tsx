@@ -6,7 +6,7 @@ interface ShowMoreState<T> {
   shown: readonly T[];
   all: number;
   step: number;
-  more: () => void;
+  showMore: () => void;
 }
 
 /** Reveals a long list `step` items at a time, so that hundreds of items render as fast as ten. */
@@ -16,7 +16,7 @@ export function useShowMore<T>(list: readonly T[], step: number): ShowMoreState<
     shown: list.slice(0, limit),
     all: list.length,
     step,
-    more: () => {
+    showMore: () => {
       setLimit((current) => current + step);
     },
   };
@@ -24,10 +24,10 @@ export function useShowMore<T>(list: readonly T[], step: number): ShowMoreState<
 
 /** Shows how many items are visible and a button to reveal more. Renders nothing once all are visible. */
 export function ShowMore<T>({
-  part: { shown, all, step, more },
+  state: { shown, all, step, showMore },
   last = false,
 }: {
-  part: ShowMoreState<T>;
+  state: ShowMoreState<T>;
   /** hides the button because no more items can be loaded */ last?: boolean;
 }) {
   const t = useText();
@@ -37,7 +37,7 @@ export function ShowMore<T>({
     <p className="muted" style={{ marginTop: 12 }}>
       {t.common.shownOf(shown.length.toLocaleString(language), all.toLocaleString(language))}{' '}
       {!last && (
-        <Button size="compact-sm" variant="default" onClick={more}>
+        <Button size="compact-sm" variant="default" onClick={showMore}>
           {t.common.showNext(Math.min(step, all - shown.length).toLocaleString(language))}
         </Button>
       )}

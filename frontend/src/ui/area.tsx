@@ -3,11 +3,11 @@ import type { ReactNode } from 'react';
 import classes from './area.module.css';
 import { Page } from './page';
 
-/** The navigation between the screens of an area. */
-export function AreaNav({ label, ways }: { label: string; ways: readonly { to: string; label: string }[] }) {
+/** A row of links between related screens, such as contracts, licences and suppliers. */
+export function AreaNav({ label, links }: { label: string; links: readonly { to: string; label: string }[] }) {
   return (
     <nav className={classes.ways} aria-label={label}>
-      {ways.map((link) => (
+      {links.map((link) => (
         <Link key={link.to} to={link.to} activeOptions={{ exact: true, includeSearch: false }}>
           {link.label}
         </Link>
@@ -22,10 +22,10 @@ export interface AreaPageProps {
   children: ReactNode;
 }
 
-/** The page layout for an area's screens other than lists. */
-export function AreaPage({ title, actions, ways, children }: AreaPageProps & { ways: ReactNode }) {
+/** The layout of a screen that belongs to a group of related screens, with `nav` as the links between them. Lists have their own layout. */
+export function AreaPage({ title, actions, nav, children }: AreaPageProps & { nav: ReactNode }) {
   return (
-    <Page title={title} actions={actions} ways={ways} bare>
+    <Page title={title} actions={actions} nav={nav} bare>
       <div className={classes.body}>{children}</div>
     </Page>
   );

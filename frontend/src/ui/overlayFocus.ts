@@ -19,7 +19,10 @@ function initialTarget(overlay: HTMLElement, prefer: string): HTMLElement {
   );
 }
 
-/** Mantine's timer still fires and focuses the marked element. The mark follows the focus, so that the timer cannot undo a quick Tab. */
+/**
+ * Moves an overlay's `data-autofocus` attribute to the target. Mantine focuses that element after a delay, which would otherwise undo a
+ * quick Tab.
+ */
 function mark(overlay: HTMLElement, target: EventTarget | null): void {
   if (!(target instanceof HTMLElement)) return;
   for (const marked of overlay.querySelectorAll('[data-autofocus]')) marked.removeAttribute('data-autofocus');

@@ -18,12 +18,12 @@ interface PageProps {
   /** limits the content to a readable width */
   narrow?: boolean;
   /** the navigation to the area's other screens */
-  ways?: ReactNode;
+  nav?: ReactNode;
   children: ReactNode;
 }
 
 /** The layout of a screen: a header with title, count and actions above the content. */
-export function Page({ title, count, tools, actions, ways, bare = false, narrow = false, children }: PageProps) {
+export function Page({ title, count, tools, actions, nav, bare = false, narrow = false, children }: PageProps) {
   const setWindowTitle = use(WindowTitleContext);
   useEffect(() => {
     setWindowTitle(`${title} · Holdfast`);
@@ -36,7 +36,7 @@ export function Page({ title, count, tools, actions, ways, bare = false, narrow 
         {tools}
         {actions !== undefined && <div className={classes.actions}>{actions}</div>}
       </header>
-      {ways}
+      {nav}
       {bare ? (
         children
       ) : (

@@ -37,14 +37,14 @@ export function Empty({ title, hint, icon: StateIcon, action, compact = false, s
 export function ErrorState({ error, retry, screen = false }: { error: unknown; retry?: () => void; screen?: boolean }) {
   const t = useText();
   const Title = screen ? 'h1' : 'div';
-  const { sentence, code } = describeError(error);
+  const { message, code } = describeError(error);
   const isUnreachable = code === 'unreachable';
   const StateIcon = isUnreachable ? IconPlugConnectedX : IconAlertTriangle;
   return (
     <div className={classes.state} role="alert">
       <StateIcon className={classes.bad} size={32} stroke={1.5} aria-hidden />
       <Title className={classes.title}>{isUnreachable ? t.errors.unreachableTitle : t.errors.loadFailed}</Title>
-      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : t.errors.said(code, sentence)}</div>
+      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : t.errors.said(code, message)}</div>
       {retry !== undefined && (
         <div className={classes.keys}>
           <Button variant="default" onClick={retry}>

@@ -11,7 +11,7 @@ interface VirtualRowsOptions {
   count: number;
   /** the heights in pixels of a row and of the header */
   size: number;
-  head: number;
+  headerHeight: number;
   /** the visible range; the caller owns this state because it needs it to fetch the rows */
   shown: VisibleRange;
   setShown: Dispatch<SetStateAction<VisibleRange>>;
@@ -45,8 +45,15 @@ const same = (a: VisibleRange, b: VisibleRange): boolean =>
   a.first === b.first && a.last === b.last && a.shift === b.shift;
 
 /** Virtualises a long list by returning only the visible rows and a few around them. */
-export function useVirtualRows({ scroller, count, size, head, shown, setShown }: VirtualRowsOptions): VirtualRows {
-  const extentOf = (element: HTMLDivElement) => ({ count, size, view: element.clientHeight - head });
+export function useVirtualRows({
+  scroller,
+  count,
+  size,
+  headerHeight,
+  shown,
+  setShown,
+}: VirtualRowsOptions): VirtualRows {
+  const extentOf = (element: HTMLDivElement) => ({ count, size, view: element.clientHeight - headerHeight });
   const measure = () => {
     const element = scroller.current;
     if (element === null) return;

@@ -9,9 +9,9 @@ export function ChangeNav() {
   const changes = useKind('change');
   const others = [useKind('meeting'), useKind('release')];
   const ways = [
-    { to: changes.list.to, label: changes.many[language] },
+    { to: changes.list.to, label: changes.plural[language] },
     { to: '/changes/schedule', label: t.changes.toSchedule },
-    ...others.map(({ list, many }) => ({ to: list.to, label: many[language] })),
+    ...others.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
   ];
-  return <AreaNav label={changes.many[language]} ways={ways} />;
+  return <AreaNav label={changes.plural[language]} links={ways} />;
 }

@@ -62,7 +62,7 @@ export function MessageLog({ record }: { record: { id: string } }) {
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

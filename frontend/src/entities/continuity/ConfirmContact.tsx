@@ -8,15 +8,15 @@ import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
 /** A form in which users confirm or correct their emergency phone number. */
-export function ConfirmContact({ own }: { own: EmergencyContact }) {
+export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
   const t = useText();
   const language = useLanguage();
-  const [phone, setPhone] = useState(own.phone);
+  const [phone, setPhone] = useState(contact.phone);
   const confirming = useMutation({ mutationFn: () => continuityApi.confirmContact(phone), onError: toastError });
   const hint =
-    own.stale || own.confirmed === undefined
+    contact.stale || contact.confirmed === undefined
       ? t.continuity.ownPhoneHint
-      : t.continuity.confirmed(formatDate(new Date(own.confirmed), language));
+      : t.continuity.confirmed(formatDate(new Date(contact.confirmed), language));
   return (
     <form
       onSubmit={(event) => {
@@ -35,7 +35,7 @@ export function ConfirmContact({ own }: { own: EmergencyContact }) {
             setPhone(event.currentTarget.value);
           }}
         />
-        <Button type="submit" variant={own.stale ? 'filled' : 'default'} disabled={confirming.isPending}>
+        <Button type="submit" variant={contact.stale ? 'filled' : 'default'} disabled={confirming.isPending}>
           {t.continuity.confirm}
         </Button>
       </Group>

@@ -2,11 +2,11 @@ import type { EmergencyContact } from '@/bridge/api.gen';
 import classes from '@/ui/area.module.css';
 
 /** Shows a person's name and phone number. */
-export function ContactLine({ reach }: { reach: EmergencyContact | undefined }) {
-  if (reach === undefined) return null;
+export function ContactLine({ contact }: { contact: EmergencyContact | undefined }) {
+  if (contact === undefined) return null;
   return (
     <>
-      {reach.person.title} <span className={`num ${classes.phone ?? ''}`}>{reach.phone}</span>{' '}
+      {contact.person.title} <span className={`num ${classes.phone ?? ''}`}>{contact.phone}</span>{' '}
     </>
   );
 }

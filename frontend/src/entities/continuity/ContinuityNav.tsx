@@ -17,8 +17,8 @@ const links = [
 export function ContinuityNav() {
   const t = useText();
   return (
-    <AreaNav label={t.continuity.title} ways={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
+    <AreaNav label={t.continuity.title} links={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
   );
 }
 
-export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} ways={<ContinuityNav />} />;
+export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} nav={<ContinuityNav />} />;

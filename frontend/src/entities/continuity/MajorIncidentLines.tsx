@@ -12,7 +12,7 @@ import classes from '@/ui/area.module.css';
 import { useCreateAndOpen } from './useCreateAndOpen';
 
 /** Shows when a major incident's next status update or review is due, if either is. */
-export function MajorIncidentDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
+export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incident: OpenMajor }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -48,7 +48,7 @@ export function MajorIncidentLines({ majors }: { majors: readonly OpenMajor[] })
       {openMajor.reviewDue === undefined && (
         <span className="muted">{t.common.word(openMajor.major.statusLabel ?? '')}</span>
       )}
-      <MajorIncidentDue of={openMajor} />
+      <MajorIncidentDue incident={openMajor} />
     </li>
   ));
 }

@@ -14,15 +14,15 @@ import { ActivatePlanButtons } from './StartButtons';
 
 /** Lists the continuity plans that can be activated, with the readiness of each. */
 export function PlanList({
-  here = false,
+  thisSiteOnly = false,
   major,
 }: {
-  /** only the plans for this site */ here?: boolean;
+  /** only the plans for this site */ thisSiteOnly?: boolean;
   major?: string;
 }) {
   const t = useText();
   const query = useQuery(continuityQueries.readiness());
-  const plans = (query.data?.plans ?? []).filter((readiness) => readiness.here || !here);
+  const plans = (query.data?.plans ?? []).filter((readiness) => readiness.here || !thisSiteOnly);
   return (
     <Loaded query={query} lines={2}>
       {() =>
@@ -34,7 +34,7 @@ export function PlanList({
               <li key={readiness.plan.id}>
                 <div className={classes.wide}>
                   <RecordLink record={readiness.plan} />
-                  <ReadinessSummary one={readiness} />
+                  <ReadinessSummary readiness={readiness} />
                 </div>
                 {readiness.steps > 0 && <ActivatePlanButtons plan={readiness.plan.id} major={major} />}
               </li>
@@ -50,7 +50,7 @@ export function PlanList({
  * Shows a plan's status, recovery time and exercise dates. It warns if the plan was never exercised, is overdue, misses its RTO or has
  * findings.
  */
-function ReadinessSummary({ one: readiness }: { one: PlanReadiness }) {
+function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();

@@ -53,7 +53,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
       await client.invalidateQueries();
       toast({
         tone: 'good',
-        sentence: `${out ? t.stock.handedOut : t.stock.takenBack}: ${receipt.title}`,
+        message: `${out ? t.stock.handedOut : t.stock.takenBack}: ${receipt.title}`,
         action: { label: t.stock.sheet, run: () => void saveReceipt(receipt) },
       });
       close();

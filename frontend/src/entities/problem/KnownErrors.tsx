@@ -16,7 +16,7 @@ interface KnownErrorsProps {
   text: string;
   service: string;
   /** the current reply; workarounds that it already contains are hidden */
-  written?: string;
+  replyText?: string;
   /** inserts a workaround, for example into a reply */
   onUse?: (known: KnownError) => void;
   /** links the ticket to the problem */
@@ -26,16 +26,16 @@ interface KnownErrorsProps {
 }
 
 /** Suggests known errors whose description matches the typed text, so that the requester gets a workaround at once. */
-export function KnownErrors({ text, service, written, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
+export function KnownErrors({ text, service, replyText, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
   const t = useText();
   const [q] = useDebouncedValue(text.trim(), debounceMs);
   const { data } = useQuery({ ...queries.knownErrors(q, service), enabled: q.length >= minQueryLength });
-  const offered = (data ?? []).filter((known) => written?.includes(known.text.trim()) !== true);
+  const offered = (data ?? []).filter((known) => replyText?.includes(known.text.trim()) !== true);
   if (q.length < minQueryLength || offered.length === 0) return null;
   return (
     <section
       className={classes.known}
-      aria-label={written === undefined ? t.problems.known : t.ticket.workaroundsForText}
+      aria-label={replyText === undefined ? t.problems.known : t.ticket.workaroundsForText}
     >
       <span className="muted">{t.problems.knownHint}</span>
       <ul>

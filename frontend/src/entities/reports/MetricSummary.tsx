@@ -10,10 +10,10 @@ export interface MetricSummaryItem {
 }
 
 /** Shows a row of labelled metrics. */
-export function MetricSummary({ figures }: { figures: readonly MetricSummaryItem[] }) {
+export function MetricSummary({ metrics }: { metrics: readonly MetricSummaryItem[] }) {
   return (
     <dl className={classes.figures}>
-      {figures.map(({ label, value, hint, bad = false }) => (
+      {metrics.map(({ label, value, hint, bad = false }) => (
         <div key={label}>
           <dt>{label}</dt>
           <dd className={`num ${bad ? (classes.bad ?? '') : ''}`}>{value}</dd>

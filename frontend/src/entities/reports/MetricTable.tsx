@@ -4,14 +4,14 @@ import classes from './reports.module.css';
 export interface MetricTableColumn {
   label: string;
   /** the column is numeric and right-aligned */
-  figure?: true;
+  numeric?: true;
 }
 
 export interface MetricTableRow {
   key: string;
   cells: readonly ReactNode[];
   /** the row is a total */
-  sum?: true;
+  isTotal?: true;
 }
 
 /** A report table with totals at the end. */
@@ -24,7 +24,7 @@ export function MetricTable({
   columns: readonly MetricTableColumn[];
   rows: readonly MetricTableRow[];
 }) {
-  const cellClass = (i: number) => (columns[i]?.figure === true ? `num ${classes.right ?? ''}` : undefined);
+  const cellClass = (i: number) => (columns[i]?.numeric === true ? `num ${classes.right ?? ''}` : undefined);
   return (
     // Focusable so that a wide table can be scrolled with the keyboard.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -41,7 +41,7 @@ export function MetricTable({
         </thead>
         <tbody>
           {rows.map((row) => (
-            <tr key={row.key} className={row.sum === true ? classes.sum : undefined}>
+            <tr key={row.key} className={row.isTotal === true ? classes.sum : undefined}>
               {row.cells.map((cell, i) => (
                 <td key={columns[i]?.label} className={cellClass(i)}>
                   {cell}

@@ -9,6 +9,6 @@ const lights = {
 } as const;
 
 /** A red, amber or green status, shown by colour, icon and label. */
-export function StatusLight({ is, label }: { is: keyof typeof lights; label: string }) {
-  return <ToneBadge {...lights[is]} label={label} />;
+export function StatusLight({ status, label }: { status: keyof typeof lights; label: string }) {
+  return <ToneBadge {...lights[status]} label={label} />;
 }

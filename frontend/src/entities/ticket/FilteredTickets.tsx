@@ -14,17 +14,17 @@ const shownMax = 8;
 
 interface FilteredTicketsProps {
   title: string;
-  nothing: string;
+  emptyText: string;
   view: 'open' | 'all';
   filter: Omit<TicketFilters, 'import'>;
   /** additional actions in the header */
-  beside?: ReactNode;
+  actions?: ReactNode;
   /** tickets that are related by a link, which the filter does not find */
   linked?: readonly Row[];
 }
 
 /** Lists the most recently edited tickets that match a filter, with a link to the full list. */
-export function FilteredTickets({ title, nothing, view, filter, beside, linked = [] }: FilteredTicketsProps) {
+export function FilteredTickets({ title, emptyText, view, filter, actions, linked = [] }: FilteredTicketsProps) {
   const t = useText();
   const request = { view, sort: '-changedAt', ...filter };
   const tickets = useQuery(queries.ticketPage(request, 0, shownMax));
@@ -40,14 +40,14 @@ export function FilteredTickets({ title, nothing, view, filter, beside, linked =
               {t.tickets.work.seeAll(total)}
             </Link>
           )}{' '}
-          {beside}
+          {actions}
         </>
       }
     >
       <Loaded query={tickets} lines={3}>
         {({ rows }) =>
           rows.length + linked.length === 0 ? (
-            <Empty compact title={nothing} />
+            <Empty compact title={emptyText} />
           ) : (
             <TicketLines
               rows={[...rows, ...linked]}

@@ -21,7 +21,7 @@ export function ShiftNotes() {
     if (me === null) return;
     await client.fetchQuery(queries.detail(id)); // so that undo knows the previous state
     const step = { op: 'transition', to: 'taken', from: 'waiting', with: { assignee: me.id } } as const;
-    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', sentence: t.handover.taken });
+    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', message: t.handover.taken });
   };
   return notes.map((note) => (
     <section key={note.id} className={classes.note} aria-label={t.handover.from(note.by?.title ?? '')}>

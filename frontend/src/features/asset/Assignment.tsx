@@ -18,7 +18,7 @@ export function Assignment({ record }: SectionProps) {
         {record.duplicateOf.map((other) => (
           <MergeButton key={other.id} asset={record} into={other} />
         ))}
-        <PrintLabelsButton meant={{ records: [record.id] }} count={1} />
+        <PrintLabelsButton target={{ records: [record.id] }} count={1} />
       </div>
       <Receipts filter={`devices:${record.id}`} />
     </>

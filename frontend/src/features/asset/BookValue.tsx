@@ -31,14 +31,14 @@ export function BookValue({ record }: SectionProps) {
     metrics.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
   return (
     <Section title={c.worth}>
-      <MetricSummary figures={metrics} />
+      <MetricSummary metrics={metrics} />
       <MetricTable
         label={c.worth}
         columns={[
           { label: c.year },
-          { label: c.before, figure: true },
-          { label: c.writtenOff, figure: true },
-          { label: c.after, figure: true },
+          { label: c.before, numeric: true },
+          { label: c.writtenOff, numeric: true },
+          { label: c.after, numeric: true },
         ]}
         rows={data.years.map((year) => ({
           key: year.first,

@@ -108,20 +108,20 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
   const amount = (cents: number) => formatAmount(cents, language, list.currency);
   const amounts = (sum: Pick<BookValueTotal, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
-  const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, figure: true as const }));
+  const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, numeric: true as const }));
   const total = [c.total, list.total.count.toLocaleString(language), ...amounts(list.total)];
   return (
     <>
       <Section title={c.byClass}>
         <MetricTable
           label={c.byClass}
-          columns={[{ label: t.fields.class }, { label: c.count, figure: true }, ...amountColumns]}
+          columns={[{ label: t.fields.class }, { label: c.count, numeric: true }, ...amountColumns]}
           rows={[
             ...list.classes.map((sum) => ({
               key: sum.class,
               cells: [t.common.word(sum.label), sum.count.toLocaleString(language), ...amounts(sum)],
             })),
-            { key: 'total', sum: true as const, cells: total },
+            { key: 'total', isTotal: true as const, cells: total },
           ]}
         />
       </Section>

@@ -54,8 +54,8 @@ export function DataQualityScreen() {
                           <RecordLink record={issue.asset} /> <span className="muted num">{issue.asset.tag}</span>
                         </span>
                         {issue.other !== null && <RecordLink record={issue.other} className="muted" />}
-                        <InconsistentDates one={issue} />
-                        <FixButton one={issue} />
+                        <InconsistentDates issue={issue} />
+                        <FixButton issue={issue} />
                       </li>
                     ))}
                   </ul>
@@ -70,7 +70,7 @@ export function DataQualityScreen() {
 }
 
 /** Shows an issue's purchase and warranty dates, or nothing if it lacks either. */
-function InconsistentDates({ one: { bought, warranty } }: { one: DataQualityIssue }) {
+function InconsistentDates({ issue: { bought, warranty } }: { issue: DataQualityIssue }) {
   const t = useText();
   const language = useLanguage();
   if (bought === undefined || warranty === undefined) return null;
@@ -87,7 +87,7 @@ const fixes: Record<'retired' | 'warranty', Mutation[]> = {
  * The button that fixes an issue: it merges a duplicate, checks in a leaver's device, returns a retired asset to stock, or clears the
  * warranty date.
  */
-function FixButton({ one: { what, asset, other } }: { one: DataQualityIssue }) {
+function FixButton({ issue: { what, asset, other } }: { issue: DataQualityIssue }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
@@ -96,7 +96,7 @@ function FixButton({ one: { what, asset, other } }: { one: DataQualityIssue }) {
   const fix = async () => {
     try {
       const { reasons } = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
-      for (const { code, sentence } of reasons) toast({ tone: 'bad', sentence, code });
+      for (const { code, sentence } of reasons) toast({ tone: 'bad', message: sentence, code });
       if (reasons.length === 0) toastWithUndo(t, `${t.stock.done}: ${asset.title}`, undo);
     } catch (error) {
       toastError(error);

@@ -15,7 +15,7 @@ type Sheet = keyof typeof labelsPerSheet;
 const isSheet = (key: string | null): key is Sheet => key !== null && key in labelsPerSheet;
 
 /** A button that opens the dialog for printing labels for the selected assets. */
-export function PrintLabelsButton({ meant, count }: BulkActionProps) {
+export function PrintLabelsButton({ target, count }: BulkActionProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const close = () => {
@@ -33,23 +33,23 @@ export function PrintLabelsButton({ meant, count }: BulkActionProps) {
         {t.stock.labels}
       </Button>
       <Dialog opened={open} onClose={close} title={t.stock.labelsTitle(count)} size="sm">
-        <LabelSheetForm meant={meant} close={close} />
+        <LabelSheetForm target={target} close={close} />
       </Dialog>
     </>
   );
 }
 
 /** Asks for the sheet format and the first free label, then saves the selected assets' labels as a PDF. */
-function LabelSheetForm({ meant, close }: { meant: BulkActionProps['meant']; close: () => void }) {
+function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [sheet, setSheet] = useState<Sheet>('L7160');
   const [first, setFirst] = useState(1);
   const print = async () => {
     const selection =
-      'records' in meant
-        ? { record: [...meant.records] }
-        : { view: meant.list.view, q: meant.list.q, filter: [...(meant.list.filter ?? [])] };
+      'records' in target
+        ? { record: [...target.records] }
+        : { view: target.list.view, q: target.list.q, filter: [...(target.list.filter ?? [])] };
     await savePdf(
       t,
       t.stock.labels.replace(/\s?…$/, ''),

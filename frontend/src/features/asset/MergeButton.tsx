@@ -21,7 +21,7 @@ export function MergeButton({ asset, into }: { asset: AssetRef; into: AssetRef }
     try {
       await api.mergeAsset(asset.id, into.id, language);
       await client.invalidateQueries();
-      toast({ tone: 'good', sentence: t.stock.merged(asset.title, into.title) });
+      toast({ tone: 'good', message: t.stock.merged(asset.title, into.title) });
     } catch (error) {
       toastError(error);
     } finally {

@@ -12,9 +12,9 @@ import { DataQualityScreen, DataQualityLink } from './DataQuality';
 const assets: KindConfig = {
   kind: 'asset',
   icon: IconDevices,
-  one: { en: 'Asset', de: 'Asset' },
-  many: { en: 'Assets', de: 'Assets' },
-  newOne: { en: 'New asset', de: 'Neues Asset' },
+  singular: { en: 'Asset', de: 'Asset' },
+  plural: { en: 'Assets', de: 'Assets' },
+  newLabel: { en: 'New asset', de: 'Neues Asset' },
   empty: {
     en: 'Devices, servers and programs stand here, with who has them and what hangs on them. A table of them can be imported.',
     de: 'Hier stehen Geräte, Server und Programme, mit denen, die sie haben, und dem, was daran hängt. Eine Tabelle davon lässt sich importieren.',
@@ -23,16 +23,16 @@ const assets: KindConfig = {
   inNewMenu: { en: 'A device, a server, a program', de: 'Ein Gerät, ein Server, ein Programm' },
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
   filters: ['status', 'class', 'location', 'user'],
-  beside: AssetListLinks,
-  marked: PrintLabelsButton,
+  listActions: AssetListLinks,
+  bulkActions: PrintLabelsButton,
   sections: [Assignment, AssetTickets, BookValue, InstalledSoftware],
-  apart: ['software'],
+  sectionFields: ['software'],
   imported: true,
 };
 
 export const asset: Feature = {
   kinds: [assets],
-  places: [{ to: '/assets', label: assets.many, icon: IconDevices, key: 'a' }],
+  navEntries: [{ to: '/assets', label: assets.plural, icon: IconDevices, key: 'a' }],
   screens: [
     { path: '/assets/values', show: BookValuesScreen },
     { path: '/assets/tidy', show: DataQualityScreen },

@@ -11,7 +11,7 @@ export function OpenTickets({ id }: { id: string }) {
   return (
     <FilteredTickets
       title={t.catalogue.openTickets}
-      nothing={t.catalogue.noOpenTickets}
+      emptyText={t.catalogue.noOpenTickets}
       view="open"
       filter={{ service: [id] }}
       linked={(data?.rows ?? []).filter((row) => row.values['service'] !== id)}

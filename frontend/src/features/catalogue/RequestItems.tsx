@@ -113,7 +113,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         });
         discardDraft();
         void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({ tone: 'good', sentence: t.requests.sent(created.title) });
+        toast({ tone: 'good', message: t.requests.sent(created.title) });
         await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
     } catch (error) {

@@ -8,9 +8,9 @@ import { NewServiceScreen, ServiceScreen } from './ServiceScreen';
 const services: KindConfig = {
   kind: 'service',
   icon: IconLayoutGrid,
-  one: { en: 'Service', de: 'Service' },
-  many: { en: 'Services', de: 'Services' },
-  newOne: { en: 'New service', de: 'Neuer Service' },
+  singular: { en: 'Service', de: 'Service' },
+  plural: { en: 'Services', de: 'Services' },
+  newLabel: { en: 'New service', de: 'Neuer Service' },
   ...standardRoutes('/catalogue'),
   inNewMenu: true,
   columns: ['number', 'title', 'stage', 'category', 'owner', 'team', 'changedAt'],
@@ -27,7 +27,7 @@ const catalogueLabel = { en: 'Catalogue', de: 'Katalog' };
 
 export const catalogue: Feature = {
   kinds: [services],
-  places: [{ to: '/catalogue', label: catalogueLabel, icon: IconLayoutGrid, key: 'c' }],
+  navEntries: [{ to: '/catalogue', label: catalogueLabel, icon: IconLayoutGrid, key: 'c' }],
   screens: [
     ...recordScreens(services, { title: catalogueLabel, page: ServiceScreen, form: NewServiceScreen }),
     {

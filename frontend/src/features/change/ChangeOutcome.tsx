@@ -20,7 +20,7 @@ export function ChangeOutcome({ record }: SectionProps) {
       {data.caused > 0 && <div>{t.changes.caused(data.caused)}</div>}
       {data.suspects.length > 0 && (
         <Section title={t.changes.suspects} hint={t.changes.suspectsHint}>
-          <SuggestedCauses id={record.id} as="causes" proposed={data.suspects} />
+          <SuggestedCauses id={record.id} linkType="causes" proposed={data.suspects} />
           {data.more > 0 && <span className="muted">{t.changes.moreSuspects(data.more)}</span>}
         </Section>
       )}

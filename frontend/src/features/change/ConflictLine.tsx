@@ -3,26 +3,26 @@ import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 
 /** Describes one schedule conflict, with a link to the other change if there is one. */
-export function ConflictLine({ clash }: { clash: ScheduleConflict }) {
+export function ConflictLine({ conflict }: { conflict: ScheduleConflict }) {
   const t = useText();
-  const reason = t.changes.reason(clash.kind, {
-    minutes: clash.minutes,
-    asset: clash.asset?.title ?? '',
-    touches: clash.touches?.title ?? '',
-    label: clash.label ?? '',
+  const reason = t.changes.reason(conflict.kind, {
+    minutes: conflict.minutes,
+    asset: conflict.asset?.title ?? '',
+    touches: conflict.touches?.title ?? '',
+    label: conflict.label ?? '',
   });
   return (
     <>
-      {clash.other !== null && (
+      {conflict.other !== null && (
         <>
-          <RecordLink record={clash.other}>
-            {numberOf(clash.other)} {clash.other.title}
+          <RecordLink record={conflict.other}>
+            {numberOf(conflict.other)} {conflict.other.title}
           </RecordLink>
           {': '}
         </>
       )}
       {reason}
-      {clash.blocks && ` ${t.changes.blocks}`}
+      {conflict.blocks && ` ${t.changes.blocks}`}
     </>
   );
 }

@@ -53,7 +53,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     <Page
       title={t.changes.schedule}
       actions={<CalendarExport />}
-      ways={<ChangeNav />}
+      nav={<ChangeNav />}
       tools={
         <div className={classes.tools}>
           <ActionIcon
@@ -126,7 +126,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
         <Tracks
           key={first + end + by}
           schedule={data}
-          sought={searchText}
+          searchText={searchText}
           span={span}
           from={from.getTime()}
           to={to.getTime()}
@@ -148,14 +148,14 @@ function filterRows(rows: readonly ScheduleRow[], search: string): ScheduleRow[]
 
 interface TracksProps {
   schedule: Schedule;
-  sought: string;
+  searchText: string;
   span: Span;
   from: number;
   to: number;
 }
 
 /** Renders the rows of the schedule. While a change is dragged, a status line shows the conflicts at the new time. */
-function Tracks({ schedule, sought: searchText, span, from, to }: TracksProps) {
+function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
@@ -189,7 +189,7 @@ function Tracks({ schedule, sought: searchText, span, from, to }: TracksProps) {
     hour: 'numeric',
     minute: '2-digit',
   });
-  const conflict = landing?.clashes[0];
+  const conflict = landing?.conflicts[0];
   const emptyRow = { about: null, changes: [], periods: [...schedule.periods.keys()] };
   return (
     <div className={classes.schedule}>
@@ -202,8 +202,8 @@ function Tracks({ schedule, sought: searchText, span, from, to }: TracksProps) {
                 t.changes.fits
               ) : (
                 <strong>
-                  {landing.clashes.length > 1 && `${t.changes.inTheWay(landing.clashes.length)} · `}
-                  <ConflictLine clash={conflict} />
+                  {landing.conflicts.length > 1 && `${t.changes.inTheWay(landing.conflicts.length)} · `}
+                  <ConflictLine conflict={conflict} />
                 </strong>
               )}
             </>
@@ -236,12 +236,12 @@ function Tracks({ schedule, sought: searchText, span, from, to }: TracksProps) {
               from={from}
               to={to}
               dragged={draggedInRow}
-              clashing={draggedInRow !== null && conflict !== undefined}
+              hasConflict={draggedInRow !== null && conflict !== undefined}
             />
           );
         })}
       </div>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
       {paging.all === 0 && <Empty title={t.changes.nothingScheduled} hint={t.changes.nothingHint} />}
     </div>
   );

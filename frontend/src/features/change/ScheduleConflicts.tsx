@@ -32,7 +32,7 @@ export function ScheduleConflicts({ record, edits }: SectionProps) {
       <ul>
         {clashes.map((conflict, i) => (
           <li key={i}>
-            <ConflictLine clash={conflict} />
+            <ConflictLine conflict={conflict} />
           </li>
         ))}
       </ul>

@@ -32,11 +32,11 @@ interface TrackProps {
   to: number;
   /** The change being dragged, if it belongs to this row. */
   dragged: Dragged | null;
-  clashing: boolean;
+  hasConflict: boolean;
 }
 
 /** One schedule row: the changes of a service, asset, team or person, drawn over the maintenance windows and blackouts that apply. */
-export const Track = memo(function Track({ row, periods, from, to, dragged, clashing }: TrackProps) {
+export const Track = memo(function Track({ row, periods, from, to, dragged, hasConflict }: TrackProps) {
   const t = useText();
   const pathOf = useRecordPath();
   const bars = layOutBars(row.changes, new Date(from), new Date(to));
@@ -62,7 +62,7 @@ export const Track = memo(function Track({ row, periods, from, to, dragged, clas
               />
             )),
         )}
-        {bars.map(({ one: change, left, width, lane, title }) => (
+        {bars.map(({ item: change, left, width, lane, title }) => (
           <a
             key={change.id}
             href={pathOf(change)}
@@ -74,7 +74,7 @@ export const Track = memo(function Track({ row, periods, from, to, dragged, clas
             data-title={title}
             data-phase={change.statusPhase}
             data-outage={change.outage}
-            data-clashing={dragged?.id === change.id ? clashing : change.clashes > 0}
+            data-clashing={dragged?.id === change.id ? hasConflict : change.clashes > 0}
             data-free={isMovable(change)}
             style={{
               left: percent(left + (dragged?.id === change.id ? dragged.by / (to - from) : 0)),

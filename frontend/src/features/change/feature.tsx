@@ -13,9 +13,9 @@ import { BackoutPlan } from './BackoutPlan';
 const changes: KindConfig = {
   kind: 'change',
   icon: IconReplace,
-  one: { en: 'Change', de: 'Änderung' },
-  many: { en: 'Changes', de: 'Änderungen' },
-  newOne: { en: 'New change', de: 'Neue Änderung' },
+  singular: { en: 'Change', de: 'Änderung' },
+  plural: { en: 'Changes', de: 'Änderungen' },
+  newLabel: { en: 'New change', de: 'Neue Änderung' },
   empty: {
     en: 'Plan here what is to become different, so that everybody knows when, and what it may disturb.',
     de: 'Planen Sie hier, was anders werden soll, damit alle wissen, wann, und was es stören kann.',
@@ -23,7 +23,7 @@ const changes: KindConfig = {
   ...standardRoutes('/changes'),
   inNewMenu: { en: 'Something is to become different', de: 'Etwas soll anders werden' },
   columns: ['number', 'title', 'status', 'type', 'risk', 'start', 'implementer'],
-  asks: [
+  formFields: [
     'title',
     'type',
     'procedure',
@@ -38,18 +38,18 @@ const changes: KindConfig = {
     'implementer',
     'team',
   ],
-  head: ChangeNav,
-  beside: SuccessRate,
+  listHeader: ChangeNav,
+  listActions: SuccessRate,
   initial: { type: 'normal' },
   paired: ['start'],
   checklistIn: 'implement',
-  foremost: [BackoutPlan, ScheduleConflicts, ChangeOutcome, Announcement],
+  topSections: [BackoutPlan, ScheduleConflicts, ChangeOutcome, Announcement],
   sections: [RiskAssessment],
   imported: true,
 };
 
 export const change: Feature = {
   kinds: [changes],
-  places: [{ to: '/changes', label: { en: 'Changes', de: 'Änderungen' }, icon: IconReplace, key: 'h' }],
+  navEntries: [{ to: '/changes', label: { en: 'Changes', de: 'Änderungen' }, icon: IconReplace, key: 'h' }],
   screens: [{ path: '/changes/schedule', show: ScheduleScreen }, ...recordScreens(changes)],
 };

@@ -2,7 +2,7 @@ import { dayOf, mondayOf, withDay, plusDays, plusMonths } from '@/lib/days';
 
 /** The position of a change's bar in its row. Left and width are fractions of the visible range. */
 export interface Bar<T> {
-  one: T;
+  item: T;
   left: number;
   width: number;
   lane: number;
@@ -35,7 +35,7 @@ export function layOutBars<T extends TimeRange>(changes: readonly T[], from: Dat
     let lane = laneEnds.findIndex((free) => free <= begins);
     if (lane < 0) lane = laneEnds.length;
     laneEnds[lane] = title === 'after' ? right + titleFraction : Math.max(right, left + minBarFraction);
-    return { one: change, left, width: right - left, lane, title };
+    return { item: change, left, width: right - left, lane, title };
   });
 }
 

@@ -19,7 +19,7 @@ export interface Dragged {
 /** The start time that a change is being moved to, or was last moved to, and its conflicts there. */
 interface DropTarget {
   start: string;
-  clashes: readonly ScheduleConflict[];
+  conflicts: readonly ScheduleConflict[];
 }
 
 /** Reports whether a change may be rescheduled: it is open and has not reached implementation or review. */
@@ -52,7 +52,7 @@ export function useReschedule(rows: readonly ScheduleRow[], length: number, step
     if (lastChecked.current === id + planned.start) return;
     lastChecked.current = id + planned.start;
     const { clashes } = await api.scheduleConflicts(id, undefined, planned);
-    if (lastChecked.current === id + planned.start) setLanding({ start: planned.start, clashes });
+    if (lastChecked.current === id + planned.start) setLanding({ start: planned.start, conflicts: clashes });
   };
   const save = async (id: string, by: number) => {
     const { fields, title } = await client.fetchQuery({ ...queries.detail(id), staleTime: 0 });

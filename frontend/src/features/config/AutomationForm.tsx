@@ -81,7 +81,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
             label={t.automation.after}
             visible
             value={formatTarget(getString(value, 'after'), german)}
-            wrong={t.levels.targetBad}
+            error={t.levels.targetBad}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null || duration === '') return false;
@@ -192,7 +192,7 @@ function Conditions({
               <TagsInput {...shared} placeholder={values.length === 0 ? t.automation.typeWords : ''} />
             )}
             <RemoveButton
-              what={label}
+              itemName={label}
               onClick={() => {
                 setPendingFields((all) => all.filter((item) => item !== field));
                 setCondition(field, []);

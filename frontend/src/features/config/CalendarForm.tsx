@@ -24,12 +24,12 @@ const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
 
 interface CalendarFormProps {
   value: Mapping;
-  opens: readonly { from: string; to: string }[];
+  nextOpenings: readonly { from: string; to: string }[];
   change: UpdateValue;
 }
 
 /** Edits a business calendar (weekly hours, exception dates and yearly closures) and previews the next opening times. */
-export function CalendarForm({ value, opens, change }: CalendarFormProps) {
+export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps) {
   const t = useText();
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
@@ -67,7 +67,7 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
               label={t.levels.days[day]}
               value={formatHours(week, day)}
               placeholder={t.levels.closed}
-              wrong={t.levels.hoursBad}
+              error={t.levels.hoursBad}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;
@@ -80,7 +80,7 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
       </section>
       <ExceptionDates value={value} change={change} />
       <YearlyClosures value={value} change={change} />
-      <NextOccurrences title={t.levels.opens} spans={opens} zone={zone} />
+      <NextOccurrences title={t.levels.opens} spans={nextOpenings} zone={zone} />
     </>
   );
 }
@@ -117,7 +117,7 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
               label={`${t.levels.hours}: ${itemName}`}
               value={formatHours(exception, 'windows')}
               placeholder={t.levels.closed}
-              wrong={t.levels.hoursBad}
+              error={t.levels.hoursBad}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;
@@ -125,7 +125,7 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
                 return true;
               }}
             />
-            <RemoveItemButton what={itemName} name="exceptions" at={i} change={change} />
+            <RemoveItemButton itemName={itemName} name="exceptions" at={i} change={change} />
           </div>
         );
       })}
@@ -147,14 +147,24 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
 const byDate = (a: Mapping, b: Mapping) => getString(a, 'date').localeCompare(getString(b, 'date'));
 
 /** A button that removes the item at index `at` from the file's list under `name`. */
-function RemoveItemButton({ what, name, at, change }: { what: string; name: string; at: number; change: UpdateValue }) {
+function RemoveItemButton({
+  itemName,
+  name,
+  at,
+  change,
+}: {
+  itemName: string;
+  name: string;
+  at: number;
+  change: UpdateValue;
+}) {
   const t = useText();
   return (
     <ActionIcon
       variant="subtle"
       color="gray"
       size={24}
-      aria-label={t.levels.remove(what)}
+      aria-label={t.levels.remove(itemName)}
       onClick={() => {
         change((current) =>
           withValue(
@@ -211,7 +221,7 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
           <CommitInput
             label={`${label}: ${itemName}`}
             value={getString(closure, name)}
-            wrong={errorText}
+            error={errorText}
             commit={(text) => {
               if (!isValid(text)) return false;
               change((current) => {
@@ -227,7 +237,7 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
             {entry('from', t.levels.from, (text) => monthDayPattern.test(text), t.levels.monthDay)}
             {entry('to', t.levels.to, (text) => monthDayPattern.test(text), t.levels.monthDay)}
             {entry('name', t.levels.day, (text) => text !== '', t.levels.day)}
-            <RemoveItemButton what={itemName} name="closures" at={i} change={change} />
+            <RemoveItemButton itemName={itemName} name="closures" at={i} change={change} />
           </div>
         );
       })}

@@ -46,7 +46,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
           value={kind}
           data={[
             { value: '', label: t.editors.everyKind },
-            ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.many[language] })),
+            ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.plural[language] })),
           ]}
           onChange={(next) => {
             set('kind', next ?? '');

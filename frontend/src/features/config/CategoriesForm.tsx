@@ -26,7 +26,7 @@ export function CategoriesForm({ value, change }: { value: Mapping; change: Upda
         { name: 'label', label: t.levels.name },
         { name: 'subcategories', label: t.editors.subcategories, optional: true, several: true },
       ]}
-      fresh={t.editors.newCategory}
+      addLabel={t.editors.newCategory}
       edit={(at, name, text) => {
         set((all) => replaceAt(all, at, withValue(all[at] ?? {}, name, text)));
       }}

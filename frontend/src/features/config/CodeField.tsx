@@ -10,7 +10,7 @@ interface CodeFieldProps {
   text: string;
   onChange: (text: string) => void;
   /** Error messages by line number. */
-  wrong: ReadonlyMap<number, string>;
+  errors: ReadonlyMap<number, string>;
   /** Selects a line. A new count repeats the jump. */
   jump: { line: number; count: number } | null;
   onSave: () => void;
@@ -19,7 +19,7 @@ interface CodeFieldProps {
 }
 
 /** A plain text editor with line numbers. Tab indents, so Escape is the way to leave it by keyboard. */
-export function CodeField({ label, describedBy, text, onChange, wrong, jump, onSave, onLeave }: CodeFieldProps) {
+export function CodeField({ label, describedBy, text, onChange, errors, jump, onSave, onLeave }: CodeFieldProps) {
   const numbers = useRef<HTMLDivElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const lines = text.split('\n').length;
@@ -55,7 +55,7 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
     <div className={classes.code}>
       <div className={classes.numbers} ref={numbers} aria-hidden>
         {Array.from({ length: lines }, (_, i) => (
-          <div key={i} data-bad={wrong.has(i + 1)} title={wrong.get(i + 1)}>
+          <div key={i} data-bad={errors.has(i + 1)} title={errors.get(i + 1)}>
             {i + 1}
           </div>
         ))}
@@ -65,7 +65,7 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
         className={classes.text}
         aria-label={label}
         aria-describedby={describedBy}
-        aria-invalid={wrong.size > 0}
+        aria-invalid={errors.size > 0}
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"

@@ -9,7 +9,7 @@ interface CommitInputProps {
   /** Receives the trimmed text on blur or Enter. Returning false rejects it. */
   commit: (text: string) => boolean | undefined;
   placeholder?: string;
-  wrong?: string;
+  error?: string;
   type?: 'text' | 'date';
   /** Whether the label is shown above the input. Otherwise only screen readers get it. */
   visible?: boolean;
@@ -21,7 +21,7 @@ export function CommitInput({
   value,
   commit,
   placeholder,
-  wrong,
+  error,
   type = 'text',
   visible = false,
 }: CommitInputProps) {
@@ -46,7 +46,7 @@ export function CommitInput({
       placeholder={placeholder}
       autoComplete="off"
       spellCheck={false}
-      error={rejected ? (wrong ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
+      error={rejected ? (error ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
       onChange={(event) => {
         setTyped(event.currentTarget.value);
         setRejected(false); // Not on blur, which would shift the layout under a click.

@@ -20,7 +20,7 @@ interface ConfigScreenProps {
   /** The path of the open file or runbook. */
   file: string;
   tab: string;
-  go: (to: { file?: string; tab?: string }) => void;
+  navigate: (to: { file?: string; tab?: string }) => void;
 }
 
 /** A request to jump to a line of a file. The count increases with every click, so that the same jump can be repeated. */
@@ -31,7 +31,7 @@ export interface Jump {
 }
 
 /** The configuration screen: the files and runbooks of the configuration repository, the draft and the version history. */
-export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
+export function ConfigScreen({ file, tab, navigate }: ConfigScreenProps) {
   const query = useQuery(queries.config());
   const t = useText();
   const [jump, setJump] = useState<Jump | null>(null);
@@ -39,10 +39,10 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   const activeTab = tabs.find((candidate) => candidate === tab) ?? 'files';
   const open = (path: string, line = 0) => {
     if (line > 0) setJump((before) => ({ file: path, line, count: (before?.count ?? 0) + 1 }));
-    go({ file: path });
+    navigate({ file: path });
   };
   const showTab = (next: ConfigTab) => {
-    go(next === 'files' ? {} : { tab: next });
+    navigate(next === 'files' ? {} : { tab: next });
   };
   const state = query.data;
   return (
@@ -107,7 +107,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
                 <Runbooks
                   shown={file}
                   choose={(path) => {
-                    go({ tab: 'runbooks', file: path });
+                    navigate({ tab: 'runbooks', file: path });
                   }}
                   edit={open}
                 />

@@ -55,7 +55,7 @@ export function DraftChanges({ state, outcome, setOutcome, open, openFiles }: Dr
           <NoticeList notices={state.notices} open={open} />
           {state.files.some((file) => file.changed && /^(calendars|sla|levels)\/|^priorities/.test(file.path)) && (
             <div className={classes.publish}>
-              <DraftImpact wrong={state.problems.length > 0} />
+              <DraftImpact invalid={state.problems.length > 0} />
             </div>
           )}
           <DiffView from={state.commit} to="" />
@@ -117,7 +117,7 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
         {canPublish && hasProblems && <span className="muted">{t.config.fixFirst}</span>}
         <ConfirmButton
           label={t.config.discard}
-          sentence={t.config.discardSure(state.draft.changed)}
+          message={t.config.discardSure(state.draft.changed)}
           danger
           onConfirm={() => {
             discard.mutate();

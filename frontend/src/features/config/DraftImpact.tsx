@@ -10,18 +10,18 @@ interface DraftImpactProps {
   path?: string;
   text?: string;
   /** Whether the file has validation errors. */
-  wrong: boolean;
+  invalid: boolean;
   /** A hint about what to enter, shown for a new file that is still empty. */
-  lacks?: string;
+  emptyHint?: string;
   /** Whether the validation result belongs to the current text. */
   settled?: boolean;
 }
 
 /** Previews how the draft would change the due dates of open tickets. If a path is given, `text` replaces that file. */
-export function DraftImpact({ path = '', text = '', wrong, lacks = '', settled = true }: DraftImpactProps) {
+export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', settled = true }: DraftImpactProps) {
   const t = useText();
   const state = useQuery(queries.config());
-  const broken = wrong || (state.data?.problems ?? []).some((problem) => problem.file !== path);
+  const broken = invalid || (state.data?.problems ?? []).some((problem) => problem.file !== path);
   // Checking all tickets is slow, so the request applies only to the text for which it was made.
   const [fullScanText, setFullScanText] = useState<string | null>(null);
   const query = useQuery({
@@ -38,8 +38,8 @@ export function DraftImpact({ path = '', text = '', wrong, lacks = '', settled =
   return (
     <section className={classes.section} aria-label={t.levels.effects}>
       <h3 className={classes.title}>{t.levels.effects}</h3>
-      {lacks !== '' && <p className={classes.hint}>{lacks}</p>}
-      {lacks === '' && (broken || query.isError) && <p className={classes.hint}>{t.levels.effectsWrong}</p>}
+      {emptyHint !== '' && <p className={classes.hint}>{emptyHint}</p>}
+      {emptyHint === '' && (broken || query.isError) && <p className={classes.hint}>{t.levels.effectsWrong}</p>}
       {effects !== undefined && !broken && (
         <p role="status">
           {effects.earlier + effects.later === 0

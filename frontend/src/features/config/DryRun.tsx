@@ -9,7 +9,7 @@ import { useRecordPath } from '@/records/kinds';
 import classes from './sla.module.css';
 
 /** Shows what an automation rule would have done to the local records. It runs only on request, because it reads their histories. */
-export function DryRun({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
+export function DryRun({ path, text, invalid }: { path: string; text: string; invalid: boolean }) {
   const t = useText();
   const pathOf = useRecordPath();
   const run = useMutation({
@@ -20,12 +20,12 @@ export function DryRun({ path, text, wrong }: { path: string; text: string; wron
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>
       <h3 className={classes.title}>{t.automation.rehearsal}</h3>
-      <p className={classes.hint}>{wrong ? t.levels.effectsWrong : t.automation.rehearsalHint}</p>
+      <p className={classes.hint}>{invalid ? t.levels.effectsWrong : t.automation.rehearsalHint}</p>
       <div className={classes.actions}>
         <Button
           size="compact-xs"
           variant="default"
-          disabled={wrong}
+          disabled={invalid}
           loading={run.isPending}
           onClick={() => {
             run.mutate(false);
@@ -37,7 +37,7 @@ export function DryRun({ path, text, wrong }: { path: string; text: string; wron
           <Button
             size="compact-xs"
             variant="default"
-            disabled={wrong}
+            disabled={invalid}
             onClick={() => {
               run.mutate(true);
             }}

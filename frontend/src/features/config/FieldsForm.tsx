@@ -23,7 +23,7 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
   const language = useLanguage();
   const kinds = useAllKinds()
     .filter((item) => item.detail?.may.create === true)
-    .map((item) => ({ value: item.kind, label: item.many[language] }));
+    .map((item) => ({ value: item.kind, label: item.plural[language] }));
   const chosen = getStrings(value, 'kinds');
   const fields = getMappings(value, 'fields');
   const set = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {
@@ -55,10 +55,10 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
                 }}
               />
               <ReorderButtons
-                named={getString(field, 'label')}
+                itemName={getString(field, 'label')}
                 at={i}
-                of={fields.length}
-                least={0}
+                count={fields.length}
+                minItems={0}
                 move={(from, to) => {
                   set((all) => moveItem(all, from, to));
                 }}

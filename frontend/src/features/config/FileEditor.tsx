@@ -51,10 +51,10 @@ interface FileEditorProps {
 export function FileEditor(props: FileEditorProps) {
   const query = useQuery({ ...queries.configFile(props.path), enabled: props.exists });
   const outline = useQuery(queries.configOutline(props.path));
-  if (props.exists) return <Loaded query={query}>{(file) => <Editor {...props} file={file} begin="" />}</Loaded>;
+  if (props.exists) return <Loaded query={query}>{(file) => <Editor {...props} file={file} initialText="" />}</Loaded>;
   return (
     <Loaded query={outline}>
-      {({ begin }) => <Editor {...props} file={{ path: props.path, text: '', commit: '' }} begin={begin} />}
+      {({ begin }) => <Editor {...props} file={{ path: props.path, text: '', commit: '' }} initialText={begin} />}
     </Loaded>
   );
 }
@@ -81,8 +81,8 @@ function useSaveFile(path: string, onSaved: () => void) {
       );
       void client.invalidateQueries({ queryKey: keys.configAll });
       onSaved();
-      if (text === '') toast({ tone: 'good', sentence: t.config.removed });
-      else if ((problems ?? []).length === 0) toast({ tone: 'good', sentence: t.config.saved });
+      if (text === '') toast({ tone: 'good', message: t.config.removed });
+      else if ((problems ?? []).length === 0) toast({ tone: 'good', message: t.config.saved });
     },
     onError: toastError,
   });
@@ -105,19 +105,19 @@ function FileSchema({ path }: { path: string }) {
 interface EditorProps extends FileEditorProps {
   file: ConfigFile;
   /** The initial text of a new file. */
-  begin: string;
+  initialText: string;
 }
 
 /**
  * Edits a loaded file as text, beside its form if it has one. It keeps unsaved text as a local draft, warns if the file has changed
  * meanwhile, and can save or delete the file.
  */
-function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, open }: EditorProps) {
+function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemoved, open }: EditorProps) {
   const t = useText();
   const keysId = useId();
   const bar = useRef<HTMLDivElement>(null);
   const [typed, setTyped, discardUnsaved] = useDraft<UnsavedText | null>(draftKey(file.path), null, isUnsavedText);
-  const text = typed?.text ?? (exists ? file.text : begin);
+  const text = typed?.text ?? (exists ? file.text : initialText);
   const dirty = text !== file.text;
   const changedElsewhere = dirty && typed !== null && typed.from !== file.text;
   const saving = useSaveFile(file.path, discardUnsaved);
@@ -126,14 +126,14 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
   }, [onUnsaved, file.path, dirty]);
   const write = (next: string) => {
     setTyped(
-      next === (exists ? file.text : begin)
+      next === (exists ? file.text : initialText)
         ? null
         : { text: next, base: typed?.base ?? file.commit, from: typed?.from ?? file.text },
     );
   };
   const save = () => {
     if (saving.isPending) return;
-    if (!dirty) toast({ tone: 'idle', sentence: t.config.nothingToSave });
+    if (!dirty) toast({ tone: 'idle', message: t.config.nothingToSave });
     else
       saving.mutate(
         { text, base: typed?.base ?? file.commit },
@@ -156,7 +156,7 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
       describedBy={keysId}
       text={text}
       onChange={write}
-      wrong={errorsByLine}
+      errors={errorsByLine}
       jump={jump}
       onSave={save}
       onLeave={() => {
@@ -178,7 +178,7 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
             <ConfirmButton
               variant="subtle"
               label={t.config.removeFile}
-              sentence={t.config.removeSure}
+              message={t.config.removeSure}
               danger
               onConfirm={() => {
                 saving.mutate({ text: '', base: file.commit }, { onSuccess: onRemoved });

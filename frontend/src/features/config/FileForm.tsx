@@ -31,7 +31,7 @@ interface FormProps {
 }
 
 interface FormDefinition {
-  fits: RegExp;
+  pathPattern: RegExp;
   show: ComponentType<FormProps>;
   /** Set if the file can affect the due dates of tickets. */
   due?: true;
@@ -40,58 +40,70 @@ interface FormDefinition {
 /** The frequently edited files, each with the form that is shown beside its text. */
 const forms: readonly FormDefinition[] = [
   {
-    fits: /^calendars\/[^/]+\.yaml$/,
-    show: ({ form, change }) => <CalendarForm value={form.value} opens={form.opens ?? []} change={change} />,
+    pathPattern: /^calendars\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <CalendarForm value={form.value} nextOpenings={form.opens ?? []} change={change} />,
     due: true,
   },
   {
-    fits: /^sla\/[^/]+\.yaml$/,
+    pathPattern: /^sla\/[^/]+\.yaml$/,
     show: ({ path, form, change, open }) => (
-      <PolicyForm value={form.value} change={change} more={path.replace(/^sla\//, 'levels/')} open={open} />
+      <PolicyForm value={form.value} change={change} optionsPath={path.replace(/^sla\//, 'levels/')} open={open} />
     ),
     due: true,
   },
   {
-    fits: /^levels\/[^/]+\.yaml$/,
+    pathPattern: /^levels\/[^/]+\.yaml$/,
     show: ({ form, change }) => <SlaOptionsForm value={form.value} change={change} />,
     due: true,
   },
-  { fits: /^categories\.yaml$/, show: ({ form, change }) => <CategoriesForm value={form.value} change={change} /> },
-  { fits: /^fields\/[^/]+\.yaml$/, show: ({ form, change }) => <FieldsForm value={form.value} change={change} /> },
-  { fits: /^priorities\.yaml$/, show: ({ form, change }) => <PrioritiesForm value={form.value} change={change} /> },
   {
-    fits: /^replies\/[^/]+\.yaml$/,
+    pathPattern: /^categories\.yaml$/,
+    show: ({ form, change }) => <CategoriesForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^fields\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <FieldsForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^priorities\.yaml$/,
+    show: ({ form, change }) => <PrioritiesForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^replies\/[^/]+\.yaml$/,
     show: ({ form, change }) => <CannedResponseForm value={form.value} change={change} />,
   },
-  { fits: /^macros\/[^/]+\.yaml$/, show: ({ form, change }) => <MacroForm value={form.value} change={change} /> },
   {
-    fits: /^workflows\/(kinds\/)?[^/]+\.yaml$/,
+    pathPattern: /^macros\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <MacroForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^workflows\/(kinds\/)?[^/]+\.yaml$/,
     show: ({ path, form, change }) => (
       <WorkflowForm kind={path.replace(/^.*\/|\.yaml$/g, '')} value={form.value} change={change} />
     ),
   },
   {
-    fits: /^automation\/[^/]+\.yaml$/,
+    pathPattern: /^automation\/[^/]+\.yaml$/,
     show: ({ path, form, change }) => (
       <>
         <AutomationForm value={form.value} change={change} />
-        <DryRun path={path} text={form.text} wrong={(form.problems ?? []).length > 0} />
+        <DryRun path={path} text={form.text} invalid={(form.problems ?? []).length > 0} />
       </>
     ),
   },
   {
-    fits: /^changes\/periods\/[^/]+\.yaml$/,
+    pathPattern: /^changes\/periods\/[^/]+\.yaml$/,
     show: ({ form, change }) => <PeriodForm value={form.value} next={form.opens ?? []} change={change} />,
   },
   {
-    fits: /^recurring\/[^/]+\.yaml$/,
+    pathPattern: /^recurring\/[^/]+\.yaml$/,
     show: ({ form, change }) => (
       <RecurringForm value={form.value} next={form.opens ?? []} zone={form.zone} change={change} />
     ),
   },
 ];
 
-const findForm = (path: string): FormDefinition | undefined => forms.find((form) => form.fits.test(path));
+const findForm = (path: string): FormDefinition | undefined => forms.find((form) => form.pathPattern.test(path));
 
 /** Reports whether a file can be edited with a form. */
 export const hasForm = (path: string): boolean => findForm(path) !== undefined;
@@ -143,8 +155,8 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
         <DraftImpact
           path={path}
           text={text}
-          wrong={problems.length > 0}
-          lacks={
+          invalid={problems.length > 0}
+          emptyHint={
             text.trim() === ''
               ? t.levels.begin[
                   path.split('/')[0] === 'calendars' ? 'calendar' : path.split('/')[0] === 'sla' ? 'promises' : 'manner'

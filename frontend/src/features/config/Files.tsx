@@ -41,13 +41,13 @@ export function Files({ state, file, open, jump }: FilesProps) {
   const problems = state.problems;
   return (
     <div className={classes.files}>
-      <FileTree state={state} file={file} open={open} unsaved={unsaved} fresh={newPath} setFresh={setNewPath} />
+      <FileTree state={state} file={file} open={open} unsaved={unsaved} newPath={newPath} setNewPath={setNewPath} />
       <div className={classes.editorPane}>
         {file === '' || isFolder(file) ? (
           <div className={classes.choose}>
             <p>{t.config.choose}</p>
             <StarterUpdates />
-            <Topics files={state.files} only={file} begin={setNewPath} />
+            <Topics files={state.files} only={file} onNewFile={setNewPath} />
           </div>
         ) : (
           <FileEditor
@@ -84,12 +84,12 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
   unsaved: ReadonlySet<string>;
   /** The path being typed for a new file, or null if none is being created. */
-  fresh: string | null;
-  setFresh: (path: string | null) => void;
+  newPath: string | null;
+  setNewPath: (path: string | null) => void;
 }
 
 /** Lists the configuration files by folder and the file types that are not used yet, with controls to create a file. */
-function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps) {
+function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeProps) {
   const t = useText();
   const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;
   return (
@@ -108,7 +108,7 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
                   size={24}
                   aria-label={t.config.newFileIn(folder)}
                   onClick={() => {
-                    setFresh(`${folder}/`);
+                    setNewPath(`${folder}/`);
                   }}
                 >
                   <IconPlus size={12} stroke={1.5} aria-hidden />
@@ -118,11 +118,11 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
             {files.map((info) => (
               <FileTreeItem
                 key={info.path}
-                one={info}
+                info={info}
                 folder={folder}
                 active={info.path === file}
                 unsaved={unsaved.has(draftKey(info.path))}
-                wrong={problemCount(info.path)}
+                problemCount={problemCount(info.path)}
                 open={open}
               />
             ))}
@@ -138,7 +138,7 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
                 data-file
                 className={classes.place}
                 onClick={() => {
-                  if (pattern.includes('*')) setFresh(pattern.slice(0, pattern.indexOf('*')));
+                  if (pattern.includes('*')) setNewPath(pattern.slice(0, pattern.indexOf('*')));
                   else open(pattern, 1);
                 }}
               >
@@ -149,25 +149,25 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
           </details>
         )}
       </div>
-      <NewFile state={state} open={open} path={fresh} setPath={setFresh} />
+      <NewFile state={state} open={open} path={newPath} setPath={setNewPath} />
     </nav>
   );
 }
 
 /** A button that opens a file, marked if the file has problems, unsaved text or changes in the draft. */
 function FileTreeItem({
-  one: info,
+  info,
   folder,
   active,
   unsaved,
-  wrong: problemCount,
+  problemCount,
   open,
 }: {
-  one: ConfigFileInfo;
+  info: ConfigFileInfo;
   folder: string;
   active: boolean;
   unsaved: boolean;
-  wrong: number;
+  problemCount: number;
   open: (path: string) => void;
 }) {
   const t = useText();

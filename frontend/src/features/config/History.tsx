@@ -78,7 +78,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
   const revert = useMutation({
     mutationFn: () => api.revert(commit.hash),
     onSuccess: () => {
-      toast({ tone: 'good', sentence: t.config.reverted });
+      toast({ tone: 'good', message: t.config.reverted });
       void client.invalidateQueries({ queryKey: keys.configAll });
       reverted();
     },
@@ -110,8 +110,8 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
       {shown && (
         <ConfirmButton
           label={t.config.revert}
-          sentence={t.config.revertSure}
-          about={t.config.wrote(commit.message)}
+          message={t.config.revertSure}
+          objectName={t.config.wrote(commit.message)}
           variant="subtle"
           onConfirm={() => {
             revert.mutate();

@@ -21,7 +21,7 @@ interface OrderedListProps {
   items: readonly Mapping[];
   columns: readonly Column[];
   /** The label of the input that adds an item. */
-  fresh: string;
+  addLabel: string;
   edit: (at: number, name: string, value: unknown) => void;
   move: (from: number, to: number) => void;
   remove: (at: number) => void;
@@ -29,7 +29,7 @@ interface OrderedListProps {
 }
 
 /** Edits an ordered list in a file. Texts are edited in place, and keys never change because records refer to them. */
-export function OrderedList({ title, hint, items, columns, fresh, edit, move, remove, add }: OrderedListProps) {
+export function OrderedList({ title, hint, items, columns, addLabel, edit, move, remove, add }: OrderedListProps) {
   return (
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
@@ -52,52 +52,59 @@ export function OrderedList({ title, hint, items, columns, fresh, edit, move, re
                   }}
                 />
               ))}
-              <ReorderButtons named={itemName} at={i} of={items.length} least={1} move={move} remove={remove} />
+              <ReorderButtons
+                itemName={itemName}
+                at={i}
+                count={items.length}
+                minItems={1}
+                move={move}
+                remove={remove}
+              />
             </li>
           );
         })}
       </ol>
-      <NewItem label={fresh} add={add} />
+      <NewItem label={addLabel} add={add} />
     </section>
   );
 }
 
 interface ReorderButtonsProps {
   /** The item's display name. */
-  named: string;
+  itemName: string;
   at: number;
-  of: number;
+  count: number;
   /** The minimum number of items that must remain. */
-  least: number;
+  minItems: number;
   move: (from: number, to: number) => void;
   remove: (at: number) => void;
 }
 
 /** The buttons that move an item up or down or remove it. */
-export function ReorderButtons({ named, at, of, least, move, remove }: ReorderButtonsProps) {
+export function ReorderButtons({ itemName, at, count, minItems, move, remove }: ReorderButtonsProps) {
   const t = useText();
   return (
     <span className={classes.tools}>
       <IconButton
-        label={t.editors.up(named)}
+        label={t.editors.up(itemName)}
         disabled={at === 0}
-        Picture={IconArrowUp}
+        Icon={IconArrowUp}
         run={() => {
           move(at, at - 1);
         }}
       />
       <IconButton
-        label={t.editors.down(named)}
-        disabled={at === of - 1}
-        Picture={IconArrowDown}
+        label={t.editors.down(itemName)}
+        disabled={at === count - 1}
+        Icon={IconArrowDown}
         run={() => {
           move(at, at + 1);
         }}
       />
       <IconButton
-        label={t.levels.remove(named)}
-        disabled={of <= least}
-        Picture={IconX}
+        label={t.levels.remove(itemName)}
+        disabled={count <= minItems}
+        Icon={IconX}
         run={() => {
           remove(at);
         }}
@@ -109,14 +116,14 @@ export function ReorderButtons({ named, at, of, least, move, remove }: ReorderBu
 interface IconButtonProps {
   label: string;
   disabled: boolean;
-  Picture: typeof IconX;
+  Icon: typeof IconX;
   run: () => void;
 }
 
-function IconButton({ label, disabled, Picture, run }: IconButtonProps) {
+function IconButton({ label, disabled, Icon, run }: IconButtonProps) {
   return (
     <ActionIcon variant="subtle" color="gray" size={24} aria-label={label} disabled={disabled} onClick={run}>
-      <Picture size={14} stroke={1.5} aria-hidden />
+      <Icon size={14} stroke={1.5} aria-hidden />
     </ActionIcon>
   );
 }

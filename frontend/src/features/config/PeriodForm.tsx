@@ -89,7 +89,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
             label={t.periods.hours}
             visible
             placeholder="22:00-02:00"
-            wrong={t.periods.hoursBad}
+            error={t.periods.hoursBad}
             value={getString(value, 'hours')}
             commit={(text) => {
               const hours = parseHours(text);
@@ -139,7 +139,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
     const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: getString(value, 'zone') });
     setOmittedFrom(omitted?.from);
     edit((known) => [...known.filter((item) => !times.some(({ from }) => from === item['from'])), ...times]);
-    if (foreign !== undefined) toast({ tone: 'idle', sentence: t.periods.foreign(foreign, zone) });
+    if (foreign !== undefined) toast({ tone: 'idle', message: t.periods.foreign(foreign, zone) });
   };
   return (
     <section className={classes.section} aria-label={t.periods.once}>

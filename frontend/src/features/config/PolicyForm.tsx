@@ -26,12 +26,12 @@ interface PolicyFormProps {
   value: Mapping;
   change: UpdateValue;
   /** The path of the file with this SLA's further options. */
-  more: string;
+  optionsPath: string;
   open: (path: string) => void;
 }
 
 /** Edits an SLA: the kind of ticket that it applies to and its targets for each priority. */
-export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
+export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps) {
   const t = useText();
   const meta = useMeta();
   const german = useLanguage() === 'de';
@@ -130,7 +130,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
                       <CommitInput
                         label={`${t.levels[column]}, ${priorityLabel}`}
                         value={formatTarget(getString(priorityTargets, name), german)}
-                        wrong={t.levels.targetBad}
+                        error={t.levels.targetBad}
                         commit={(text) => {
                           const duration = parseTarget(text);
                           if (duration === null) return false;
@@ -166,7 +166,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
             size="compact-xs"
             variant="default"
             onClick={() => {
-              open(more);
+              open(optionsPath);
             }}
           >
             {t.levels.beyond}

@@ -48,11 +48,11 @@ export function AddField({
   );
 }
 
-/** An icon button labelled for removing `what`. */
-export function RemoveButton({ what, onClick }: { what: string; onClick: () => void }) {
+/** An icon button labelled for removing `itemName`. */
+export function RemoveButton({ itemName, onClick }: { itemName: string; onClick: () => void }) {
   const t = useText();
   return (
-    <ActionIcon size={24} aria-label={t.levels.remove(what)} onClick={onClick}>
+    <ActionIcon size={24} aria-label={t.levels.remove(itemName)} onClick={onClick}>
       <IconX size={14} stroke={1.5} aria-hidden />
     </ActionIcon>
   );
@@ -105,7 +105,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
               />
             )}
             <RemoveButton
-              what={label}
+              itemName={label}
               onClick={() => {
                 removePending(field);
                 setField(field, '');

@@ -30,7 +30,7 @@ export function PrioritiesForm({ value, change }: { value: Mapping; change: Upda
             { name: 'label', label: t.levels.name },
             { name: 'means', label: t.editors.means, optional: true },
           ]}
-          fresh={t.editors.newStep}
+          addLabel={t.editors.newStep}
           edit={(at, name, text) => {
             change((current) => {
               const all = getMappings(current, scale);

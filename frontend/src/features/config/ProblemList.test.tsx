@@ -27,7 +27,7 @@ function EditorWithProblems({
         describedBy="hint"
         text={value}
         onChange={setValue}
-        wrong={new Map([[2, 'two is not known']])}
+        errors={new Map([[2, 'two is not known']])}
         jump={jump}
         onSave={onSave}
         onLeave={onLeave}

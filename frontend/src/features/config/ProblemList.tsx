@@ -10,7 +10,7 @@ export function ProblemList({ problems, open }: { problems: readonly ConfigProbl
   const t = useText();
   return (
     <Findings
-      found={problems}
+      findings={problems}
       tone="bad"
       icon={IconAlertTriangle}
       title={t.config.problems(problems.length)}
@@ -25,7 +25,7 @@ export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[
   const t = useText();
   return (
     <Findings
-      found={notices}
+      findings={notices}
       tone="idle"
       icon={IconInfoCircle}
       title={t.config.notices(notices.length)}
@@ -36,7 +36,7 @@ export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[
 }
 
 interface FindingsProps {
-  found: readonly ConfigProblem[];
+  findings: readonly ConfigProblem[];
   tone: 'bad' | 'idle';
   icon: Icon;
   title: string;
@@ -45,16 +45,16 @@ interface FindingsProps {
 }
 
 /** Lists validation problems or notices, each with a button that opens its file at the line. Renders nothing if there are none. */
-function Findings({ found, tone, icon: Picture, title, hint, open }: FindingsProps) {
+function Findings({ findings, tone, icon: Picture, title, hint, open }: FindingsProps) {
   const t = useText();
-  if (found.length === 0) return null;
+  if (findings.length === 0) return null;
   return (
     <section className={classes.findings} data-tone={tone} aria-label={title}>
       <p role="status">
         <Picture size={16} stroke={1.5} aria-hidden /> <b>{title}.</b> {hint}
       </p>
       <ul>
-        {found.map((finding, i) => (
+        {findings.map((finding, i) => (
           <li key={`${finding.file}:${String(finding.line)}:${String(i)}`}>
             <button
               type="button"

@@ -82,7 +82,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
           visible
           placeholder="08:00"
           value={getString(value, 'at')}
-          wrong={t.recurring.atBad}
+          error={t.recurring.atBad}
           commit={(text) => {
             const [, hour = '', minute = '00'] = /^(\d{1,2})(?:[:.](\d\d))?$/.exec(text) ?? [];
             if (hour === '' || Number(hour) > 23 || Number(minute) > 59) return false;

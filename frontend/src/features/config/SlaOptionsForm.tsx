@@ -63,7 +63,7 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
             visible
             value={formatTarget(getString(value, 'approval'), german)}
             placeholder={t.levels.decisionHint}
-            wrong={t.levels.targetBad}
+            error={t.levels.targetBad}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null) return false;
@@ -97,7 +97,7 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
               all.filter((entry) => getString(entry, 'clock') === clock).flatMap((entry) => getStrings(entry, 'at')),
               german,
             )}
-            wrong={t.levels.stepsBad}
+            error={t.levels.stepsBad}
             commit={(text) => {
               const at = parseEscalationSteps(text);
               if (at === null) return false;
@@ -148,7 +148,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             <CommitInput
               label={`${t.levels.within}: ${team}`}
               value={formatTarget(getString(entry, 'within'), german)}
-              wrong={t.levels.targetBad}
+              error={t.levels.targetBad}
               commit={(text) => {
                 const duration = parseTarget(text);
                 if (duration === null || duration === '') return false;

@@ -10,13 +10,13 @@ interface TopicsProps {
   /** Restricts the list to the topic of this folder. Empty shows all topics. */
   only: string;
   /** Prompts for the name of a new file in a folder. */
-  begin: (folder: string) => void;
+  onNewFile: (folder: string) => void;
 }
 
 const displayName = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, '').replaceAll('-', ' ');
 
 /** Lists the configuration by topic, for users who do not know the file layout. */
-export function Topics({ files, only, begin }: TopicsProps) {
+export function Topics({ files, only, onNewFile }: TopicsProps) {
   const t = useText();
   const language = useLanguage();
   return (
@@ -39,7 +39,7 @@ export function Topics({ files, only, begin }: TopicsProps) {
                 variant="default"
                 aria-label={`${t.common.add}: ${label[language]}`}
                 onClick={() => {
-                  begin(path);
+                  onNewFile(path);
                 }}
               >
                 {t.common.add}

@@ -166,7 +166,7 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
           visible
           value={getString(state, 'closes_after_days')}
           placeholder={t.editors.never}
-          wrong={t.editors.wholeDays}
+          error={t.editors.wholeDays}
           commit={(text) => {
             if (!/^\d*$/.test(text)) return false;
             set('closes_after_days', text === '' || Number(text) === 0 ? '' : Number(text));

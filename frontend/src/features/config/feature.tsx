@@ -11,14 +11,14 @@ export const config: Feature = {
     {
       kind: 'repository',
       icon: IconTool,
-      one: configurationLabel,
-      many: configurationLabel,
+      singular: configurationLabel,
+      plural: configurationLabel,
       list: { to: '/configuration' },
       page: '/configuration',
     },
   ],
-  places: [{ to: '/configuration', label: configurationLabel, icon: IconTool, key: 'f', lower: true }],
-  innerPlaces: topics.map(({ path, label }) => ({
+  navEntries: [{ to: '/configuration', label: configurationLabel, icon: IconTool, key: 'f', administrative: true }],
+  paletteEntries: topics.map(({ path, label }) => ({
     to: '/configuration',
     search: { file: path },
     label,
@@ -33,7 +33,7 @@ function Configuration({ search, setSearch }: ScreenProps) {
     <ConfigScreen
       file={firstParam(search['file'])}
       tab={firstParam(search['tab'])}
-      go={(to) => {
+      navigate={(to) => {
         setSearch({ ...to });
       }}
     />

@@ -12,6 +12,7 @@ import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { mayCreate, useKind } from '@/records/kinds';
 
+/** Returns a connection with its status; undefined while loading or if there is none with that id. */
 export function useConnection(id: string) {
   return useQuery(connectionQueries.all()).data?.connections.find(({ connection }) => connection.id === id);
 }
@@ -23,14 +24,15 @@ const stateBadges = {
 } as const;
 
 /** Shows whether each direction of a connection works, with the last error and the number of waiting messages. */
-export function ConnectionJobs({ of }: { of: ConnectionView }) {
+export function ConnectionJobs({ view }: { view: ConnectionView }) {
   const t = useText();
   const messages = t.connections;
-  if (of.paused) return <ToneBadge tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
-  if (of.jobs.length === 0) return <span>{of.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
+  if (view.paused) return <ToneBadge tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
+  if (view.jobs.length === 0)
+    return <span>{view.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
     <Stack gap={4}>
-      {of.jobs.map(({ direction, tried, trouble, answer, since }) => {
+      {view.jobs.map(({ direction, tried, trouble, answer, since }) => {
         const state = trouble !== undefined ? 'fails' : tried ? 'works' : 'untried';
         return (
           <div key={direction}>
@@ -43,7 +45,7 @@ export function ConnectionJobs({ of }: { of: ConnectionView }) {
           </div>
         );
       })}
-      {of.waiting > 0 && <span>{messages.waiting(of.waiting)}</span>}
+      {view.waiting > 0 && <span>{messages.waiting(view.waiting)}</span>}
     </Stack>
   );
 }
@@ -71,7 +73,7 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
         )
       }
     >
-      <ConnectionJobs of={connection} />
+      <ConnectionJobs view={connection} />
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
     </Section>
   );

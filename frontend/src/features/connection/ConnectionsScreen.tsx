@@ -15,12 +15,12 @@ import { ConnectionJobs } from './ConnectionStatus';
 export function ConnectionNav() {
   const t = useText();
   const language = useLanguage();
-  const kinds = [useKind('mail'), useKind('script_token')].map(({ list, many }) => ({
+  const kinds = [useKind('mail'), useKind('script_token')].map(({ list, plural }) => ({
     to: list.to,
-    label: many[language],
+    label: plural[language],
   }));
   return (
-    <AreaNav label={t.connections.title} ways={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
+    <AreaNav label={t.connections.title} links={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
   );
 }
 
@@ -31,7 +31,7 @@ export function ConnectionsScreen() {
   const t = useText();
   const query = useQuery(connectionQueries.all());
   return (
-    <AreaPage title={t.connections.title} ways={<ConnectionNav />}>
+    <AreaPage title={t.connections.title} nav={<ConnectionNav />}>
       <Loaded query={query}>
         {({ connections }) =>
           connectionKinds.map((kind) => (
@@ -53,7 +53,7 @@ function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[numbe
   const language = useLanguage();
   const kind = useKind(name);
   return (
-    <Section title={kind.many[language]} hint={t.connections.hints[name]}>
+    <Section title={kind.plural[language]} hint={t.connections.hints[name]}>
       <ul className={shared.lines}>
         {all.map((view) => (
           <li key={view.connection.id}>
@@ -61,13 +61,13 @@ function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[numbe
               <RecordLink record={view.connection} />
             </div>
             <div className={shared.wide}>
-              <ConnectionJobs of={view} />
+              <ConnectionJobs view={view} />
             </div>
           </li>
         ))}
         {(name !== 'portal' || all.length === 0) && (
           <li>
-            <NewButton of={name} />
+            <NewButton kind={name} />
           </li>
         )}
       </ul>

@@ -89,7 +89,7 @@ export function GeneratedSecret(props: SectionProps) {
       {setting.isSuccess ? (
         <Secret label={messages.secret} value={setting.data.secret ?? ''} />
       ) : has ? (
-        <ConfirmButton label={messages.makeAnew} sentence={messages.voids} onConfirm={generate} />
+        <ConfirmButton label={messages.makeAnew} message={messages.voids} onConfirm={generate} />
       ) : (
         <Button disabled={setting.isPending} onClick={generate}>
           {messages.make}

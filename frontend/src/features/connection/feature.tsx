@@ -11,11 +11,11 @@ const list = { to: '/connections' };
 const mailboxes: KindConfig = {
   kind: 'mailbox',
   icon: IconMail,
-  one: { en: 'Mailbox', de: 'Postfach' },
-  many: { en: 'Mailboxes', de: 'Postfächer' },
-  newOne: { en: 'New mailbox', de: 'Neues Postfach' },
+  singular: { en: 'Mailbox', de: 'Postfach' },
+  plural: { en: 'Mailboxes', de: 'Postfächer' },
+  newLabel: { en: 'New mailbox', de: 'Neues Postfach' },
   ...standardRoutes('/connections/mailboxes'),
-  asks: [
+  formFields: [
     'title',
     'email',
     'sign_in',
@@ -28,19 +28,19 @@ const mailboxes: KindConfig = {
     'language',
   ],
   initial: { sign_in: 'password' },
-  shows: ['paused'],
-  foremost: [ConnectionStatus, SecretInput, MessageLog],
+  alwaysShownFields: ['paused'],
+  topSections: [ConnectionStatus, SecretInput, MessageLog],
   list,
 };
 
 const portals: KindConfig = {
   kind: 'portal',
   icon: IconWorld,
-  one: { en: 'Portal', de: 'Portal' },
-  many: { en: 'Portal', de: 'Portal' },
-  newOne: { en: 'New portal', de: 'Neues Portal' },
+  singular: { en: 'Portal', de: 'Portal' },
+  plural: { en: 'Portal', de: 'Portal' },
+  newLabel: { en: 'New portal', de: 'Neues Portal' },
   ...standardRoutes('/connections/portals'),
-  asks: [
+  formFields: [
     'title',
     'description',
     'url',
@@ -50,61 +50,61 @@ const portals: KindConfig = {
     'oidc_issuer',
     'client_id',
   ],
-  shows: ['url', 'house_domains', 'paused'],
-  foremost: [ConnectionStatus, SecretInput],
+  alwaysShownFields: ['url', 'house_domains', 'paused'],
+  topSections: [ConnectionStatus, SecretInput],
   list,
 };
 
 const directories: KindConfig = {
   kind: 'directory',
   icon: IconAddressBook,
-  one: { en: 'Directory', de: 'Verzeichnis' },
-  many: { en: 'Directories', de: 'Verzeichnisse' },
-  newOne: { en: 'New directory', de: 'Neues Verzeichnis' },
+  singular: { en: 'Directory', de: 'Verzeichnis' },
+  plural: { en: 'Directories', de: 'Verzeichnisse' },
+  newLabel: { en: 'New directory', de: 'Neues Verzeichnis' },
   ...standardRoutes('/connections/directories'),
-  asks: ['title', 'url', 'account', 'search_base', 'search_filter'],
-  shows: ['applies', 'leavers_allowed', 'paused'],
-  foremost: [ConnectionStatus, DirectorySyncResult, SecretInput],
+  formFields: ['title', 'url', 'account', 'search_base', 'search_filter'],
+  alwaysShownFields: ['applies', 'leavers_allowed', 'paused'],
+  topSections: [ConnectionStatus, DirectorySyncResult, SecretInput],
   list,
 };
 
 const webhooks: KindConfig = {
   kind: 'webhook',
   icon: IconWebhook,
-  one: { en: 'Webhook', de: 'Webhook' },
-  many: { en: 'Webhooks', de: 'Webhooks' },
-  newOne: { en: 'New webhook', de: 'Neuer Webhook' },
+  singular: { en: 'Webhook', de: 'Webhook' },
+  plural: { en: 'Webhooks', de: 'Webhooks' },
+  newLabel: { en: 'New webhook', de: 'Neuer Webhook' },
   ...standardRoutes('/connections/webhooks'),
-  asks: ['title', 'url', 'hook_kinds'],
+  formFields: ['title', 'url', 'hook_kinds'],
   initial: { hook_kinds: ['incident', 'request'] },
-  shows: ['paused'],
-  foremost: [ConnectionStatus, GeneratedSecret, MessageLog],
+  alwaysShownFields: ['paused'],
+  topSections: [ConnectionStatus, GeneratedSecret, MessageLog],
   list,
 };
 
 const tokens: KindConfig = {
   kind: 'script_token',
   icon: IconKey,
-  one: { en: 'Script token', de: 'Skript-Token' },
-  many: { en: 'Script tokens', de: 'Skript-Tokens' },
-  newOne: { en: 'New script token', de: 'Neues Skript-Token' },
+  singular: { en: 'Script token', de: 'Skript-Token' },
+  plural: { en: 'Script tokens', de: 'Skript-Tokens' },
+  newLabel: { en: 'New script token', de: 'Neues Skript-Token' },
   empty: {
     en: 'With a token, a script on another computer reads and changes records, within the roles of a person.',
     de: 'Mit einem Token liest und ändert ein Skript auf einem anderen Rechner Einträge, im Rahmen der Rollen einer Person.',
   },
   ...standardRoutes('/connections/tokens'),
-  asks: ['title', 'acts_as', 'token_rights', 'token_until'],
+  formFields: ['title', 'acts_as', 'token_rights', 'token_until'],
   columns: ['title', 'acts_as', 'token_rights', 'token_until'],
   initial: { token_rights: 'read' },
-  head: ConnectionNav,
-  foremost: [GeneratedSecret],
+  listHeader: ConnectionNav,
+  topSections: [GeneratedSecret],
 };
 
 const mails: KindConfig = {
   kind: 'mail',
   icon: IconMail,
-  one: { en: 'Mail', de: 'Mail' },
-  many: { en: 'Mail received', de: 'Eingegangene Mails' },
+  singular: { en: 'Mail', de: 'Mail' },
+  plural: { en: 'Mail received', de: 'Eingegangene Mails' },
   empty: {
     en: 'Each mail of your mailboxes stands here, with its original and what became of it.',
     de: 'Hier steht jede Mail Ihrer Postfächer, mit dem Original und ihrem Verbleib.',
@@ -112,7 +112,7 @@ const mails: KindConfig = {
   list: { to: '/connections/mail' },
   page: '/connections/mail/$id',
   columns: ['title', 'sender', 'mail_outcome', 'about', 'changedAt'],
-  head: ConnectionNav,
+  listHeader: ConnectionNav,
 };
 
 const label = { en: 'Connections', de: 'Verbindungen' };
@@ -122,16 +122,16 @@ const connectionKinds = [mailboxes, portals, directories, webhooks];
 const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].map((kind) => ({
   kind,
   icon: IconPlugConnected,
-  one: label,
-  many: label,
+  singular: label,
+  plural: label,
   list,
   page: list.to,
 }));
 
 export const connection: Feature = {
   kinds: [...connectionKinds, tokens, mails, ...internalKinds],
-  places: [{ ...list, label, icon: IconPlugConnected, lower: true }],
-  innerPlaces: [tokens, mails].map((kind) => ({ ...kind.list, label: kind.many, icon: kind.icon })),
+  navEntries: [{ ...list, label, icon: IconPlugConnected, administrative: true }],
+  paletteEntries: [tokens, mails].map((kind) => ({ ...kind.list, label: kind.plural, icon: kind.icon })),
   screens: [
     { path: list.to, show: ConnectionsScreen },
     ...[...connectionKinds, tokens, mails]

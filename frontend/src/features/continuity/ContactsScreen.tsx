@@ -23,7 +23,7 @@ export function ContactsScreen() {
   const { role, holder, deputy, calledBy, ways } = t.continuity;
   const contactCell = (reach: EmergencyContact | undefined, hotline = '') => (
     <>
-      <ContactLine reach={reach} />
+      <ContactLine contact={reach} />
       <span className="num">{hotline}</span>{' '}
       {reach?.stale === true && <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.continuity.unconfirmed} />}
     </>
@@ -38,7 +38,7 @@ export function ContactsScreen() {
       <Loaded query={query}>
         {({ contacts, own }) => (
           <>
-            {own !== undefined && <ConfirmContact own={own} />}
+            {own !== undefined && <ConfirmContact contact={own} />}
             {contacts.length === 0 ? (
               <Empty icon={IconPhoneCall} title={t.continuity.noRoles} hint={t.continuity.noRolesHint} />
             ) : (

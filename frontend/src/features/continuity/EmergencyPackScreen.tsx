@@ -19,7 +19,7 @@ export function EmergencyPackScreen() {
   const query = useQuery(continuityQueries.pack());
   return (
     <ContinuityPage title={t.continuity.ways.pack}>
-      <Loaded query={query}>{(saved) => <PackSettingsForm kept={saved} />}</Loaded>
+      <Loaded query={query}>{(saved) => <PackSettingsForm settings={saved} />}</Loaded>
     </ContinuityPage>
   );
 }
@@ -28,7 +28,7 @@ export function EmergencyPackScreen() {
  * Edits the emergency pack's site, role, encryption and folder, and exports it as PDF or HTML. The HTML export is disabled while encryption
  * settings are unsaved.
  */
-function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: PackSettings }) {
+function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settings: PackSettings }) {
   const t = useText();
   const messages = t.emergencyPack;
   const language = useLanguage();
@@ -45,7 +45,7 @@ function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: Pack
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});
-      toast({ tone: 'good', sentence: messages.kept });
+      toast({ tone: 'good', message: messages.kept });
     },
     onError: toastError,
   });

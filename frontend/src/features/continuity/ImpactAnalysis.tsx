@@ -20,14 +20,14 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
   return (
     <div>
       <ImpactGrid record={record} edits={edits} />
-      <Contradictions found={contradictions} />
+      <Contradictions conflicts={contradictions} />
       <Section title={t.continuity.needs}>
         {needs.length === 0 ? (
           <span className="muted">{t.continuity.needsNothing}</span>
         ) : (
           <MetricTable
             label={t.continuity.needs}
-            columns={[{ label: t.common.name }, { label: 'RTO', figure: true }, { label: 'RPO', figure: true }]}
+            columns={[{ label: t.common.name }, { label: 'RTO', numeric: true }, { label: 'RPO', numeric: true }]}
             rows={paging.shown.map(({ record: needed, rto, rpo }) => ({
               key: needed.id,
               cells: [
@@ -38,19 +38,19 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
             }))}
           />
         )}
-        <ShowMore part={paging} />
+        <ShowMore state={paging} />
       </Section>
     </div>
   );
 }
 
 /** Lists the impact analyses whose RTO or RPO conflicts with a dependency or with their impact over time. Hidden if there are none. */
-export function Contradictions({ found }: { found: readonly ObjectiveConflict[] }) {
+export function Contradictions({ conflicts }: { conflicts: readonly ObjectiveConflict[] }) {
   const t = useText();
-  const paging = useShowMore(found, 10);
-  if (found.length === 0) return null;
+  const paging = useShowMore(conflicts, 10);
+  if (conflicts.length === 0) return null;
   return (
-    <Section title={t.continuity.contradictions} hint={found.length}>
+    <Section title={t.continuity.contradictions} hint={conflicts.length}>
       <ul className={shared.lines}>
         {paging.shown.map(({ kind, analysis, on, wanted, promised }) => (
           <li key={[kind, analysis.id, on?.id].join()}>
@@ -66,7 +66,7 @@ export function Contradictions({ found }: { found: readonly ObjectiveConflict[] 
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

@@ -72,7 +72,7 @@ export function ImpactGrid({ record, edits }: SectionProps) {
         columns={[
           { label: t.continuity.after },
           ...impactTypes.map((impactType) => ({ label: t.continuity.harms[impactType] })),
-          { label: t.continuity.loss, figure: true },
+          { label: t.continuity.loss, numeric: true },
         ]}
         rows={horizons.map(({ minutes, label }) => ({
           key: label,

@@ -26,7 +26,7 @@ export function OfflineScreen() {
     <ContinuityPage title={t.continuity.ways.cutOff}>
       <Loaded query={query}>{(status) => <ConnectivityStatus status={status} />}</Loaded>
       <Section title={t.cutOff.plans}>
-        <PlanList here />
+        <PlanList thisSiteOnly />
       </Section>
       <PaperTicketNumbers />
     </ContinuityPage>

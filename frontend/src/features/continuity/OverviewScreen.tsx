@@ -42,7 +42,7 @@ export function OverviewScreen() {
         <PlanList />
       </Section>
       <MajorIncidentCandidates />
-      <Contradictions found={contradictions} />
+      <Contradictions conflicts={contradictions} />
       <UntestedServices services={unproven} />
     </ContinuityPage>
   );
@@ -93,7 +93,7 @@ function MajorIncidentCandidates() {
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }
@@ -110,7 +110,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
         columns={[
           { label: t.continuity.service },
           { label: t.continuity.ways.plans },
-          { label: t.continuity.objective, figure: true },
+          { label: t.continuity.objective, numeric: true },
         ]}
         rows={paging.shown.map(({ service, planned, rto }) => ({
           key: service.id,
@@ -121,7 +121,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
           ],
         }))}
       />
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

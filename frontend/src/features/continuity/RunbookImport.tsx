@@ -19,7 +19,7 @@ export function RunbookImport() {
     if (file === null) return;
     const text = file.size > maxFileBytes ? null : decodeTextFile(new Uint8Array(await file.arrayBuffer()));
     resetFileInput.current?.();
-    if (text === null) toast({ tone: 'bad', sentence: t.continuity.noText });
+    if (text === null) toast({ tone: 'bad', message: t.continuity.noText });
     else createPlan({ title: file.name.replace(/\.\w+$/, ''), text });
   };
   return (

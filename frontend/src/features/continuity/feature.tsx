@@ -14,38 +14,38 @@ const analysisFields = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'b
 const analyses: KindConfig = {
   kind: 'bia',
   icon: IconHourglass,
-  one: { en: 'Impact analysis', de: 'Folgenanalyse' },
-  many: { en: 'Impact analyses', de: 'Folgenanalysen' },
-  newOne: { en: 'New impact analysis', de: 'Neue Folgenanalyse' },
+  singular: { en: 'Impact analysis', de: 'Folgenanalyse' },
+  plural: { en: 'Impact analyses', de: 'Folgenanalysen' },
+  newLabel: { en: 'New impact analysis', de: 'Neue Folgenanalyse' },
   empty: {
     en: 'Say for a service, an asset or a process what its outage does over time and how soon it has to be back.',
     de: 'Sagen Sie für einen Service, ein Asset oder einen Prozess, was sein Ausfall anrichtet und wie schnell er enden muss.',
   },
   ...standardRoutes('/continuity/analyses'),
   columns: ['number', 'title', 'service', 'rto_minutes', 'rpo_minutes', 'owner'],
-  asks: ['title', ...analysisFields, 'least_service'],
-  shows: analysisFields,
-  apart: impactFields,
-  head: ContinuityNav,
-  foremost: [ImpactAnalysis],
+  formFields: ['title', ...analysisFields, 'least_service'],
+  alwaysShownFields: analysisFields,
+  sectionFields: impactFields,
+  listHeader: ContinuityNav,
+  topSections: [ImpactAnalysis],
 };
 
 const roles: KindConfig = {
   kind: 'plan_role',
   icon: IconPhoneCall,
-  one: { en: 'Emergency role', de: 'Notfallrolle' },
-  many: { en: 'Emergency roles', de: 'Notfallrollen' },
-  newOne: { en: 'New emergency role', de: 'Neue Notfallrolle' },
+  singular: { en: 'Emergency role', de: 'Notfallrolle' },
+  plural: { en: 'Emergency roles', de: 'Notfallrollen' },
+  newLabel: { en: 'New emergency role', de: 'Neue Notfallrolle' },
   ...standardRoutes('/continuity/contacts'),
-  asks: ['title', 'held_by', 'role_deputy', 'called_by', 'hotline'],
-  shows: ['hotline'],
+  formFields: ['title', 'held_by', 'role_deputy', 'called_by', 'hotline'],
+  alwaysShownFields: ['hotline'],
 };
 
 export const continuity: Feature = {
   kinds: [analyses, roles],
-  places: [{ to: '/continuity', label: { en: 'Continuity', de: 'Notfall' }, icon: IconLifebuoy, key: 'n' }],
-  innerPlaces: [
-    { ...analyses.list, label: analyses.many, icon: analyses.icon },
+  navEntries: [{ to: '/continuity', label: { en: 'Continuity', de: 'Notfall' }, icon: IconLifebuoy, key: 'n' }],
+  paletteEntries: [
+    { ...analyses.list, label: analyses.plural, icon: analyses.icon },
     { ...roles.list, label: { en: 'Call tree', de: 'Telefonkette' }, icon: roles.icon },
     { to: '/continuity/pack', label: { en: 'Emergency pack', de: 'Notfallmappe' }, icon: IconFirstAidKit },
     { to: '/continuity/cut-off', label: { en: 'Outage mode', de: 'Inselbetrieb' }, icon: IconPlugConnectedX },

@@ -8,8 +8,8 @@ export function ContractNav() {
   const language = useLanguage();
   const kinds = [useKind('contract'), useKind('licence'), useKind('supplier')];
   const links = [
-    ...kinds.map(({ list, many }) => ({ to: list.to, label: many[language] })),
+    ...kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
     { to: '/contracts/endings', label: t.contracts.endings },
   ];
-  return <AreaNav label={t.contracts.contractsWith} ways={links} />;
+  return <AreaNav label={t.contracts.contractsWith} links={links} />;
 }

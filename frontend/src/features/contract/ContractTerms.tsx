@@ -61,7 +61,7 @@ export function ContractTerms({ record, edits }: SectionProps) {
       {terms.end === '' ? (
         <p className="muted">{t.contracts.noEnd}</p>
       ) : (
-        <MetricSummary figures={termMetrics(t, language, terms, ended)} />
+        <MetricSummary metrics={termMetrics(t, language, terms, ended)} />
       )}
       {canCreate && (
         <div className={classes.actions}>

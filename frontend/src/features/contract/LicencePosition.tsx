@@ -20,7 +20,7 @@ export function LicencePosition({ record }: SectionProps) {
   return (
     <Section title={t.contracts.position} hint={data.program}>
       <MetricSummary
-        figures={[
+        metrics={[
           { label: t.contracts.owned, value: formatCount(data.owned) },
           { label: t.contracts.used, value: formatCount(data.used) },
           data.short > 0

@@ -34,7 +34,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   return (
     <Page
       title={c.endsSoon}
-      ways={<ContractNav />}
+      nav={<ContractNav />}
       count={query.data?.endings.length}
       actions={
         <div className={classes.tools}>
@@ -100,7 +100,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
         {c.endingsHint(list.days)}. {c.costHint}
       </p>
       <MetricSummary
-        figures={list.sums.map((sum) => ({
+        metrics={list.sums.map((sum) => ({
           label: `${c.sorts[sum.what]} (${sum.count.toLocaleString(language)})`,
           value: formatAmount(sum.cost, language, list.currency),
         }))}
@@ -114,7 +114,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
           { label: c.noticeUntil },
           { label: c.decideBy },
           { label: c.owner },
-          { label: c.cost, figure: true },
+          { label: c.cost, numeric: true },
         ]}
         rows={list.endings.map(row)}
       />

@@ -36,7 +36,7 @@ export function SupplierScorecard({ record }: SectionProps) {
         </Section>
       )}
       <Section title={t.contracts.score}>
-        <MetricSummary figures={scorecardMetrics(t, language, data)} />
+        <MetricSummary metrics={scorecardMetrics(t, language, data)} />
         <h3 className={classes.sub}>{t.contracts.targets}</h3>
         {data.targets.length === 0 ? (
           <p className="faint">{t.contracts.noTargets}</p>

@@ -11,16 +11,16 @@ import { ContractNav } from './ContractNav';
 const contracts: KindConfig = {
   kind: 'contract',
   icon: IconFileText,
-  one: { en: 'Contract', de: 'Vertrag' },
-  many: { en: 'Contracts', de: 'Verträge' },
-  newOne: { en: 'New contract', de: 'Neuer Vertrag' },
+  singular: { en: 'Contract', de: 'Vertrag' },
+  plural: { en: 'Contracts', de: 'Verträge' },
+  newLabel: { en: 'New contract', de: 'Neuer Vertrag' },
   empty: {
     en: 'Holdfast reminds you in time of each contract that has to be cancelled or renewed.',
     de: 'Holdfast erinnert Sie rechtzeitig an jeden Vertrag, der zu kündigen oder zu verlängern ist.',
   },
   ...standardRoutes('/contracts'),
   inNewMenu: { en: 'What somebody has signed for', de: 'Was jemand unterschrieben hat' },
-  asks: [
+  formFields: [
     'title',
     'supplier',
     'owner',
@@ -36,25 +36,25 @@ const contracts: KindConfig = {
   initial: { notice_unit: 'months', price_period: 'year' },
   paired: ['notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
-  head: ContractNav,
+  listHeader: ContractNav,
   sections: [ContractTerms, BillingHistory],
-  apart: ['notice_until', 'yearly_cost', 'reminded', 'billing_history'],
+  sectionFields: ['notice_until', 'yearly_cost', 'reminded', 'billing_history'],
   imported: true,
 };
 
 const licences: KindConfig = {
   kind: 'licence',
   icon: IconKey,
-  one: { en: 'Licence', de: 'Lizenz' },
-  many: { en: 'Licences', de: 'Lizenzen' },
-  newOne: { en: 'New licence', de: 'Neue Lizenz' },
+  singular: { en: 'Licence', de: 'Lizenz' },
+  plural: { en: 'Licences', de: 'Lizenzen' },
+  newLabel: { en: 'New licence', de: 'Neue Lizenz' },
   empty: {
     en: 'Write down how many seats you have bought, and see beside them how many are in use.',
     de: 'Halten Sie fest, wie viele Plätze Sie gekauft haben, und sehen Sie daneben, wie viele belegt sind.',
   },
   ...standardRoutes('/licences'),
   inNewMenu: { en: 'Seats for a program', de: 'Plätze für ein Programm' },
-  asks: [
+  formFields: [
     'title',
     'program',
     'seats',
@@ -70,18 +70,18 @@ const licences: KindConfig = {
     'price',
   ],
   columns: ['number', 'title', 'program', 'seats', 'metric', 'valid_until', 'supplier', 'price'],
-  head: ContractNav,
+  listHeader: ContractNav,
   sections: [LicencePosition, BillingHistory],
-  apart: ['billing_history'],
+  sectionFields: ['billing_history'],
   imported: true,
 };
 
 const suppliers: KindConfig = {
   kind: 'supplier',
   icon: IconBuildingStore,
-  one: { en: 'Supplier', de: 'Lieferant' },
-  many: { en: 'Suppliers', de: 'Lieferanten' },
-  newOne: { en: 'New supplier', de: 'Neuer Lieferant' },
+  singular: { en: 'Supplier', de: 'Lieferant' },
+  plural: { en: 'Suppliers', de: 'Lieferanten' },
+  newLabel: { en: 'New supplier', de: 'Neuer Lieferant' },
   empty: {
     en: 'Whom to call when something from them fails, and what they have promised.',
     de: 'Wen man anruft, wenn etwas von dort ausfällt, und was zugesagt wurde.',
@@ -89,15 +89,15 @@ const suppliers: KindConfig = {
   ...standardRoutes('/suppliers'),
   inNewMenu: { en: 'From whom things come', de: 'Von wem etwas kommt' },
   columns: ['number', 'title', 'owner', 'phone', 'email', 'customer_number'],
-  head: ContractNav,
+  listHeader: ContractNav,
   sections: [SupplierScorecard],
-  apart: ['contacts'],
+  sectionFields: ['contacts'],
   imported: true,
 };
 
 export const contract: Feature = {
   kinds: [contracts, licences, suppliers],
-  places: [{ to: '/contracts', label: contracts.many, icon: IconFileText, key: 'v' }],
+  navEntries: [{ to: '/contracts', label: contracts.plural, icon: IconFileText, key: 'v' }],
   screens: [
     { path: '/contracts/endings', show: RenewalsScreen },
     ...recordScreens(contracts),

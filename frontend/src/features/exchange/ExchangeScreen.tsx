@@ -42,14 +42,14 @@ export function ExchangeScreen() {
 function ImportSection() {
   const job = useStore(currentImport);
   const upload = useStore(importUpload);
-  if (upload !== null) return <UploadProgress now={upload} />;
+  if (upload !== null) return <UploadProgress upload={upload} />;
   return job === '' ? (
     <ImportFileForm />
   ) : (
     <ImportProgress
       key={job}
       id={job}
-      again={() => {
+      startOver={() => {
         rememberImport('');
       }}
     />
@@ -57,7 +57,7 @@ function ImportSection() {
 }
 
 /** Shows the progress of an import file's upload, with a button that aborts it. */
-export function UploadProgress({ now: upload }: { now: ImportUpload }) {
+export function UploadProgress({ upload }: { upload: ImportUpload }) {
   const t = useText();
   const language = useLanguage();
   const progressText = t.exchange.share(...formatFileProgress(upload.sent, upload.total, language));
@@ -66,7 +66,7 @@ export function UploadProgress({ now: upload }: { now: ImportUpload }) {
       label={`${t.exchange.sending}: ${upload.name}`}
       done={upload.sent}
       total={upload.total}
-      figures={progressText}
+      progressText={progressText}
       rate={upload.rate}
       rateText={(bytes) => t.exchange.rateSize(formatFileSize(bytes, language))}
       hint={t.exchange.leaveStops}
@@ -118,7 +118,7 @@ function ImportFileForm() {
       {format === 'csv' && (
         <Select
           label={t.exchange.kind}
-          data={kinds.map((option) => ({ value: option.kind, label: option.many[language] }))}
+          data={kinds.map((option) => ({ value: option.kind, label: option.plural[language] }))}
           value={kind}
           onChange={(next) => {
             if (next !== null) setKind(next);
@@ -170,7 +170,7 @@ function ExportSection() {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
       const { figures: usage } = await api.filePolicy();
       const includeFiles = usage.bytes <= maxAttachmentBytes;
-      if (!includeFiles) toast({ tone: 'idle', sentence: t.exchange.filesTooLarge });
+      if (!includeFiles) toast({ tone: 'idle', message: t.exchange.filesTooLarge });
       return saveText(
         { title: t.exchange.exportTitle, name, kind: t.exchange.exportKind, extensions: ['jsonl'] },
         await api.exportAll(includeFiles),
@@ -178,7 +178,7 @@ function ExportSection() {
       );
     },
     onSuccess: (savedPath) => {
-      if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
+      if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
     },
     onError: toastError,
   });

@@ -26,8 +26,8 @@ const plan: ImportPlan = {
 };
 const inBothLanguages = (text: string) => ({ en: text, de: text });
 const kinds = [
-  { ...genericKindConfig('incident', 'Incident'), many: inBothLanguages('Incidents') },
-  { ...genericKindConfig('person', 'Person'), many: inBothLanguages('People') },
+  { ...genericKindConfig('incident', 'Incident'), plural: inBothLanguages('Incidents') },
+  { ...genericKindConfig('person', 'Person'), plural: inBothLanguages('People') },
 ];
 const job = (part: Partial<Import>): Import => ({
   id: 'j',
@@ -56,7 +56,7 @@ function renderStage(part: Partial<Import>) {
     <MantineProvider>
       <QueryClientProvider client={client}>
         <KindsContext value={kinds}>
-          <ImportStage job={job(part)} again={again} run={run} />
+          <ImportStage job={job(part)} startOver={again} run={run} />
         </KindsContext>
       </QueryClientProvider>
     </MantineProvider>,

@@ -36,7 +36,7 @@ const emptyPlan: ImportPlan = {
 const pollMs = 400;
 
 /** Polls an import job and shows it from the dry run through to the result. */
-export function ImportProgress({ id, again }: { id: string; again: () => void }) {
+export function ImportProgress({ id, startOver }: { id: string; startOver: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery({
@@ -56,15 +56,15 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
   const { gone } = t.exchange;
   useEffect(() => {
     if (!isJobGone) return;
-    toast({ tone: 'idle', sentence: gone });
-    again();
-  }, [isJobGone, gone, again]);
+    toast({ tone: 'idle', message: gone });
+    startOver();
+  }, [isJobGone, gone, startOver]);
   return (
     <Loaded query={query} lines={3}>
       {(job) => (
         <ImportStage
           job={job}
-          again={again}
+          startOver={startOver}
           run={(request) => {
             jobAction.mutate(request);
           }}
@@ -76,12 +76,12 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
 
 interface ImportStageProps {
   job: Import;
-  again: () => void;
+  startOver: () => void;
   run: (what: () => Promise<Import>) => void;
 }
 
 /** Renders the view for the current state of an import job. */
-export function ImportStage({ job, again, run }: ImportStageProps) {
+export function ImportStage({ job, startOver, run }: ImportStageProps) {
   const t = useText();
   const cancel = () => {
     run(() => api.cancelImport(job.id));
@@ -98,7 +98,7 @@ export function ImportStage({ job, again, run }: ImportStageProps) {
   );
   const importAgainButton = (
     <div className={classes.line}>
-      <Button variant="default" onClick={again}>
+      <Button variant="default" onClick={startOver}>
         {t.exchange.again}
       </Button>
     </div>
@@ -111,9 +111,9 @@ export function ImportStage({ job, again, run }: ImportStageProps) {
     case 'running':
       return progress(t.exchange.running, job.total);
     case 'planned':
-      return <ImportPreview job={job} again={again} run={run} />;
+      return <ImportPreview job={job} startOver={startOver} run={run} />;
     case 'done':
-      return <ImportResult job={job} again={again} />;
+      return <ImportResult job={job} startOver={startOver} />;
     case 'cancelled':
       return (
         <div className={classes.form}>
@@ -144,7 +144,7 @@ export function ImportStage({ job, again, run }: ImportStageProps) {
 }
 
 /** Summarises a finished import, with buttons to list the imported records and to start another import. */
-function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
+function ImportResult({ job, startOver }: Pick<ImportStageProps, 'job' | 'startOver'>) {
   const t = useText();
   const navigate = useNavigate();
   const kind = job.table?.kind ?? 'incident'; // Logs contain incidents; an export contains all kinds.
@@ -171,7 +171,7 @@ function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
             {t.exchange.seeRecords}
           </Button>
         )}
-        <Button variant="default" onClick={again}>
+        <Button variant="default" onClick={startOver}>
           {t.exchange.again}
         </Button>
       </div>
@@ -183,7 +183,7 @@ function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
  * Shows an import's dry run and mappings, with buttons to run or cancel it. It cannot run while corrections are unchecked or there is
  * nothing to import.
  */
-function ImportPreview({ job, again, run }: ImportStageProps) {
+function ImportPreview({ job, startOver, run }: ImportStageProps) {
   const t = useText();
   const plan = job.plan ?? emptyPlan;
   const nothingToImport = Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
@@ -193,7 +193,7 @@ function ImportPreview({ job, again, run }: ImportStageProps) {
   const unchecked = corrected || remapped;
   const leave = () => {
     run(() => api.cancelImport(job.id));
-    again();
+    startOver();
   };
   return (
     <div className={classes.form}>

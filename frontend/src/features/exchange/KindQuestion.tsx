@@ -14,7 +14,7 @@ interface Props {
 export function KindQuestion({ table, likely, choose }: Props) {
   const t = useText();
   const language = useLanguage();
-  const kinds = useImportableKinds().map((kind) => ({ value: kind.kind, label: kind.many[language] }));
+  const kinds = useImportableKinds().map((kind) => ({ value: kind.kind, label: kind.plural[language] }));
   const data = [
     { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((option) => option.value === name)) },
     { group: t.exchange.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },

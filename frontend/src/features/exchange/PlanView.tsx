@@ -31,7 +31,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   const matches = plan.matches ?? [];
   // Attachments are counted under the pseudo-kind "file".
   const kindName = (name: string) =>
-    name === 'file' ? t.exchange.files : (kinds.find((kind) => kind.kind === name)?.many[language] ?? name);
+    name === 'file' ? t.exchange.files : (kinds.find((kind) => kind.kind === name)?.plural[language] ?? name);
   const rows: [string, number][] = [
     ...created.map(([kind, n]): [string, number] => [
       `${kindName(kind)} ${done ? t.exchange.created : t.exchange.willCreate}`,

@@ -9,7 +9,7 @@ interface ProgressLineProps {
   /** 0 while the total is unknown. */
   total: number;
   /** Replaces the progress text if the progress is not measured in rows. */
-  figures?: string;
+  progressText?: string;
   /** Units per second. */
   rate: number;
   rateText?: (n: number) => string;
@@ -18,7 +18,16 @@ interface ProgressLineProps {
 }
 
 /** A progress bar for a long operation, with its rate, the remaining time and a cancel button. */
-export function ProgressLine({ label, done, total, figures, rate, rateText, hint, cancel }: ProgressLineProps) {
+export function ProgressLine({
+  label,
+  done,
+  total,
+  progressText: figures,
+  rate,
+  rateText,
+  hint,
+  cancel,
+}: ProgressLineProps) {
   const t = useText();
   const known = total > 0;
   const progressText =

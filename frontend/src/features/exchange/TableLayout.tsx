@@ -82,7 +82,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
         <>
           <Select
             label={t.exchange.kind}
-            data={kinds.map((kind) => ({ value: kind.kind, label: kind.many[language] }))}
+            data={kinds.map((kind) => ({ value: kind.kind, label: kind.plural[language] }))}
             value={table.kind}
             allowDeselect={false}
             maw={240}
@@ -252,13 +252,13 @@ function ValueMappings({
     field === ticketKind
       ? kinds
           .filter((kind) => ticketKinds.includes(kind.kind))
-          .map((kind) => ({ value: kind.kind, label: kind.one[language] }))
+          .map((kind) => ({ value: kind.kind, label: kind.singular[language] }))
       : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
           value: choice.key,
           label: choice.label,
         }));
   const unmappedPlaceholder = (word: ImportTable['words'][number]) => {
-    if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.one[language];
+    if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.singular[language];
     return word.kept === true ? t.exchange.newCategory : t.exchange.noCounterpart;
   };
   if (table.words.length === 0) return null;

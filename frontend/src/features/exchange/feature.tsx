@@ -3,13 +3,13 @@ import type { Feature } from '@/records/feature';
 import { ExchangeScreen } from './ExchangeScreen';
 
 export const exchange: Feature = {
-  places: [
+  navEntries: [
     {
       to: '/import',
       label: { en: 'Import & export', de: 'Import & Export' },
       icon: IconArrowsExchange,
       key: 'i',
-      lower: true,
+      administrative: true,
     },
   ],
   screens: [{ path: '/import', show: ExchangeScreen }],

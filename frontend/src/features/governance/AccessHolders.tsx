@@ -15,9 +15,9 @@ export function AccessHolders({ record }: SectionProps) {
         {t.governance.holders}
       </Link>
       <AddRecordButton
-        of="access"
+        kind="access"
         to={record.id}
-        opens
+        openAfterCreate
         initial={{ of_right: record.id }}
         required={['access_holder']}
         fields={['access_holder', 'valid_until', 'description']}

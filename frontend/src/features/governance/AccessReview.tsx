@@ -120,7 +120,7 @@ export function AccessReview({ record }: SectionProps) {
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

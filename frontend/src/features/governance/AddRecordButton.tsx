@@ -8,7 +8,7 @@ import { Dialog } from '@/ui/Dialog';
 import { mayCreate, newRecordLabel, useKind, useRecordPath } from '@/records/kinds';
 
 interface AddRecordButtonProps {
-  of: string;
+  kind: string;
   /** Identifies the parent record. The form's draft is stored under it. */
   to: string;
   initial: Values;
@@ -16,11 +16,17 @@ interface AddRecordButtonProps {
   required?: readonly string[];
   hint?: string;
   /** Opens the new record's page after creating it. */
-  opens?: boolean;
+  openAfterCreate?: boolean;
 }
 
 /** A button that opens a form for creating a record related to the one on screen. */
-export function AddRecordButton({ of, to, opens = false, required = ['title'], ...form }: AddRecordButtonProps) {
+export function AddRecordButton({
+  kind: of,
+  to,
+  openAfterCreate = false,
+  required = ['title'],
+  ...form
+}: AddRecordButtonProps) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(of);
@@ -53,7 +59,7 @@ export function AddRecordButton({ of, to, opens = false, required = ['title'], .
             onBack={close}
             onCreated={(created) => {
               close();
-              if (opens) void navigate({ to: pathOf(created) });
+              if (openAfterCreate) void navigate({ to: pathOf(created) });
             }}
           />
         </Dialog>

@@ -42,7 +42,7 @@ export function AuditDetails({ record }: SectionProps) {
         title={t.governance.findings}
         action={
           <AddRecordButton
-            of="finding"
+            kind="finding"
             to={record.id}
             initial={{ of_audit: record.id }}
             fields={['title', 'finding_grade', 'of_control', 'owner', 'due_on', 'description']}

@@ -23,7 +23,7 @@ export function BreachDeadline({ record }: SectionProps) {
     : [t.governance.hoursLeft(hours), t.governance.hoursOver];
   return (
     <MetricSummary
-      figures={[
+      metrics={[
         {
           label: t.fields.report_by,
           value: formatDateTime(new Date(deadline), language),

@@ -22,9 +22,10 @@ import { GovernanceNav } from './GovernanceNav';
 
 type Control = ControlView;
 
-export function ControlStatusLight({ is }: { is: Control['light'] }) {
+/** Shows a control's effectiveness as a status light with its translated label. */
+export function ControlStatusLight({ status }: { status: Control['light'] }) {
   const t = useText();
-  return <StatusLight is={is} label={t.governance.lights[is]} />;
+  return <StatusLight status={status} label={t.governance.lights[status]} />;
 }
 
 /** Lists controls with their owner, maturity, evidence and effectiveness, 50 at a time. */
@@ -50,11 +51,11 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
                 {[...describe(control), ...control.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
               </div>
             </div>
-            <ControlStatusLight is={control.light} />
+            <ControlStatusLight status={control.light} />
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </>
   );
 }
@@ -67,11 +68,11 @@ export function ControlsScreen() {
   return (
     <AreaPage
       title={t.fields.controls}
-      ways={<GovernanceNav />}
+      nav={<GovernanceNav />}
       actions={
         <>
-          <ListButton of="control" label={t.governance.asList} />
-          <NewButton of="control" first />
+          <ListButton kind="control" label={t.governance.asList} />
+          <NewButton kind="control" primary />
         </>
       }
     >
@@ -112,8 +113,8 @@ export function ControlEvidence({ record }: SectionProps) {
   return (
     <>
       <MetricSummary
-        figures={[
-          { label: t.fields.status, value: <ControlStatusLight is={light} /> },
+        metrics={[
+          { label: t.fields.status, value: <ControlStatusLight status={light} /> },
           {
             label: t.governance.lastHeld,
             value: lastHeld === undefined ? '–' : formatDate(new Date(lastHeld), language),
@@ -125,9 +126,9 @@ export function ControlEvidence({ record }: SectionProps) {
         title={t.governance.evidence}
         action={
           <AddRecordButton
-            of="evidence"
+            kind="evidence"
             to={record.id}
-            opens
+            openAfterCreate
             hint={t.governance.evidenceHint}
             initial={{ of_control: record.id, tested_on: today }}
             required={required}
@@ -148,7 +149,7 @@ export function ControlEvidence({ record }: SectionProps) {
                   </div>
                 ))}
               </div>
-              <ControlStatusLight is={proof.light} />
+              <ControlStatusLight status={proof.light} />
             </li>
           ))}
         </ul>

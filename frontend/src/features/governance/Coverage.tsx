@@ -18,12 +18,12 @@ import { NumberedRecordLink } from './RecordLines';
 import { GovernanceNav } from './GovernanceNav';
 
 /** Links to a kind's list, labelled with the kind's plural name. */
-function KindLink({ of }: { of: string }) {
+function KindLink({ kind }: { kind: string }) {
   const language = useLanguage();
-  const { list, many } = useKind(of);
+  const { list, plural } = useKind(kind);
   return (
     <Link to={list.to} search={list.search ?? {}}>
-      {many[language]}
+      {plural[language]}
     </Link>
   );
 }
@@ -40,7 +40,7 @@ function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string
         <div className={classes.serving}>
           <span className="muted">{proof === undefined ? tier : `${proof.label}: ${proof.text}`}</span>
           {kinds.map((kind) => (
-            <KindLink key={kind} of={kind} />
+            <KindLink key={kind} kind={kind} />
           ))}
         </div>
         {controls.map(({ record, owner, level, aim, light: controlLight }) => (
@@ -48,15 +48,15 @@ function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string
             <NumberedRecordLink record={record} />
             <span>{owner}</span>
             <span>{t.governance.level(level || '–', aim || '–')}</span>
-            {controlLight !== light && <ControlStatusLight is={controlLight} />}
+            {controlLight !== light && <ControlStatusLight status={controlLight} />}
           </div>
         ))}
       </div>
-      <ControlStatusLight is={light} />
+      <ControlStatusLight status={light} />
       <AddRecordButton
-        of="control"
+        kind="control"
         to={number}
-        opens
+        openAfterCreate
         initial={{ title, indicator, serves: [number] }}
         fields={['title', 'owner', 'serves', 'indicator', 'test_months', 'maturity', 'maturity_aim']}
       />
@@ -72,7 +72,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
   const query = useQuery({ ...governanceQueries.coverage(name, language), placeholderData: keepPreviousData });
   const [filterText, setFilterText] = useState('');
   return (
-    <AreaPage title={t.governance.coverage} ways={<GovernanceNav />}>
+    <AreaPage title={t.governance.coverage} nav={<GovernanceNav />}>
       <Loaded query={query}>
         {({ frameworks, entries, tiers }) => (
           <>

@@ -4,23 +4,23 @@ import { useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 
 interface ErasureStatusProps {
-  may: boolean;
+  mayErase: boolean;
   /** The confirmation text, which says what will be erased. */
-  sentence: string;
+  message: string;
   disabled: boolean;
   remove: () => void;
 }
 
 /** A button that erases data after confirmation, or a notice if the user lacks the permission. */
-export function ErasureStatus({ may, sentence, disabled, remove }: ErasureStatusProps) {
+export function ErasureStatus({ mayErase, message, disabled, remove }: ErasureStatusProps) {
   const t = useText();
-  if (!may) return <span className="muted">{t.governance.mayNotRemove}</span>;
+  if (!mayErase) return <span className="muted">{t.governance.mayNotRemove}</span>;
   return (
     <ConfirmButton
       danger
       size="sm"
       label={t.governance.remove}
-      sentence={sentence}
+      message={message}
       disabled={disabled}
       onConfirm={remove}
     />

@@ -25,11 +25,11 @@ export function GovernanceNav() {
   return (
     <AreaNav
       label={t.governance.title}
-      ways={[
-        { to: paths.heatMap, label: risks.many[language] },
+      links={[
+        { to: paths.heatMap, label: risks.plural[language] },
         { to: paths.standing, label: t.fields.controls },
         { to: paths.coverage, label: t.governance.coverage },
-        ...kinds.map(({ list, many }) => ({ to: list.to, label: many[language] })),
+        ...kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
         { to: paths.privacy, label: t.governance.privacy },
       ]}
     />

@@ -34,8 +34,8 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const paging = useShowMore(risksInCell(cell), 30);
   return (
     <AreaPage
-      title={kind.many[language]}
-      ways={
+      title={kind.plural[language]}
+      nav={
         <>
           <GovernanceNav />
           <SuggestedRecords kind="risk" route="/risks/proposals" />
@@ -43,8 +43,8 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
       }
       actions={
         <>
-          <ListButton of="risk" label={t.governance.asList} />
-          <NewButton of="risk" first />
+          <ListButton kind="risk" label={t.governance.asList} />
+          <NewButton kind="risk" primary />
         </>
       }
     >
@@ -118,11 +118,11 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
                         {[t.common.word(risk.record.statusLabel ?? ''), risk.owner].filter(Boolean).join(' · ')}
                       </div>
                     </div>
-                    <RiskBand of={risk[when]} />
+                    <RiskBand exposure={risk[when]} />
                   </li>
                 ))}
               </ul>
-              <ShowMore part={paging} />
+              <ShowMore state={paging} />
             </div>
           </div>
         )}

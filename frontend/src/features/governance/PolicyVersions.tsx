@@ -52,7 +52,7 @@ export function PolicyVersions({ record }: SectionProps) {
               </li>
             ))}
           </ul>
-          <ShowMore part={paging} />
+          <ShowMore state={paging} />
         </details>
       )}
       {earlier.map((version) => (

@@ -24,7 +24,7 @@ import { GovernanceNav } from './GovernanceNav';
 type Occurrence = PersonalDataMatch;
 
 /** Shows the text of an occurrence. An attachment can be saved, so that it can be checked before it is erased. */
-function OccurrenceText({ place: { record, field, item, text } }: { place: Occurrence }) {
+function OccurrenceText({ occurrence: { record, field, item, text } }: { occurrence: Occurrence }) {
   const t = useText();
   if (field !== 'attachments' || item === undefined) return text;
   const save = () => {
@@ -38,11 +38,17 @@ function OccurrenceText({ place: { record, field, item, text } }: { place: Occur
 }
 
 /** Lists the occurrences of a person's data and erases the selected ones. */
-function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
+function OccurrenceList({
+  personalData,
+  onRemoved,
+}: {
+  personalData: PersonalData;
+  onRemoved: (count: number) => void;
+}) {
   const t = useText();
   const [selected, setSelected] = useState<readonly Occurrence[]>([]);
-  const paging = useShowMore(found.places, 50);
-  const removable = found.places.filter((occurrence) => occurrence.removable);
+  const paging = useShowMore(personalData.places, 50);
+  const removable = personalData.places.filter((occurrence) => occurrence.removable);
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((occurrence) => occurrence.how !== 'unread');
   // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
@@ -63,8 +69,8 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
   return (
     <>
       <p role="status" className={classes.told}>
-        {t.governance.found(found.total, found.names.join('; '))}{' '}
-        {found.unread > 0 && t.governance.unread(found.unread)}
+        {t.governance.found(personalData.total, personalData.names.join('; '))}{' '}
+        {personalData.unread > 0 && t.governance.unread(personalData.unread)}
       </p>
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
@@ -75,8 +81,8 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
           }}
         />
         <ErasureStatus
-          may={found.mayRemove}
-          sentence={t.governance.removeAsk(selected.length)}
+          mayErase={personalData.mayRemove}
+          message={t.governance.removeAsk(selected.length)}
           disabled={selected.length === 0 || isPending}
           remove={() => {
             remove();
@@ -102,7 +108,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
               <NumberedRecordLink record={occurrence.record} />
               <div className={classes.passage}>
                 <span className="muted">{fieldLabel(t, occurrence.field, occurrence.label)}:</span>{' '}
-                <OccurrenceText place={occurrence} />
+                <OccurrenceText occurrence={occurrence} />
               </div>
             </div>
             <span className="muted">
@@ -112,7 +118,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </>
   );
 }
@@ -143,9 +149,9 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   return (
     <AreaPage
       title={t.governance.privacy}
-      ways={<GovernanceNav />}
+      nav={<GovernanceNav />}
       actions={['processing', 'data_breach', 'retention_rule'].map((kind) => (
-        <ListButton key={kind} of={kind} />
+        <ListButton key={kind} kind={kind} />
       ))}
     >
       <p className="muted">{t.governance.findHint}</p>
@@ -204,7 +210,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
       )}
       {found !== undefined && (
         <OccurrenceList
-          found={found}
+          personalData={found}
           onRemoved={(count) => {
             setRemoved(count);
             reset();

@@ -30,7 +30,7 @@ export function RecordLines({ records }: { records: readonly Linked[] }) {
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </>
   );
 }

@@ -38,7 +38,13 @@ function RetentionRun({ rule }: { rule: string }) {
         setRemoved((before) => before + erasedCount);
         setRun(remaining);
       };
-      return applyRetentionInBatches({ rule, language, first, signal: abortRef.current.signal, onRound });
+      return applyRetentionInBatches({
+        rule,
+        language,
+        confirmedDryRun: first,
+        signal: abortRef.current.signal,
+        onRound,
+      });
     },
     onError: toastError,
   });
@@ -57,8 +63,8 @@ function RetentionRun({ rule }: { rule: string }) {
         </Button>
         {run !== undefined && !erasure.isPending && (
           <ErasureStatus
-            may={run.mayRemove}
-            sentence={t.governance.removeAllAsk(run.total)}
+            mayErase={run.mayRemove}
+            message={t.governance.removeAllAsk(run.total)}
             disabled={run.total === 0}
             remove={() => {
               erasure.mutate(run);

@@ -30,7 +30,7 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
       </div>,
       formatAmount(cost, language, currency),
       yearly === null ? '–' : formatAmount(yearly, language, currency),
-      <RiskBand key="left" of={left} />,
+      <RiskBand key="left" exposure={left} />,
       i > 0 && (
         <Button
           key="choose"
@@ -47,16 +47,16 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
   return (
     <>
       <MetricSummary
-        figures={[
-          { label: t.governance.before, value: <RiskBand of={risk.before} /> },
-          { label: t.governance.now, value: <RiskBand of={risk.now} /> },
+        metrics={[
+          { label: t.governance.before, value: <RiskBand exposure={risk.before} /> },
+          { label: t.governance.now, value: <RiskBand exposure={risk.now} /> },
         ]}
       />
       <Section
         title={t.governance.alternatives}
         action={
           <AddRecordButton
-            of="risk_alternative"
+            kind="risk_alternative"
             to={record.id}
             initial={{ of_risk: record.id }}
             hint={t.governance.alternativeHint}
@@ -69,8 +69,8 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
           rows={rows}
           columns={[
             { label: t.fields.title },
-            { label: t.fields.alternative_cost, figure: true },
-            { label: t.governance.yearly, figure: true },
+            { label: t.fields.alternative_cost, numeric: true },
+            { label: t.governance.yearly, numeric: true },
             { label: t.governance.left },
             { label: t.governance.decision },
           ]}

@@ -3,7 +3,7 @@ import { useText } from '@/state/language';
 import classes from './governance.module.css';
 
 /** Shows a risk's score and band, coloured by the band. */
-export function RiskBand({ of: { score, band } }: { of: Exposure }) {
+export function RiskBand({ exposure: { score, band } }: { exposure: Exposure }) {
   const t = useText();
   return (
     <span className={classes.band} data-band={band}>

@@ -7,7 +7,7 @@ interface RetentionRunOptions {
   rule: string;
   language: Language;
   /** The dry run that the user saw and confirmed. */
-  first: RetentionDryRun;
+  confirmedDryRun: RetentionDryRun;
   signal: AbortSignal;
   onRound: (removed: number, left: RetentionDryRun) => void;
 }
@@ -26,11 +26,11 @@ async function waitUntilCommitted(signal: AbortSignal): Promise<void> {
 export async function applyRetentionInBatches({
   rule,
   language,
-  first,
+  confirmedDryRun,
   signal,
   onRound,
 }: RetentionRunOptions): Promise<void> {
-  for (let run = first, budget = first.total; !signal.aborted && budget > 0 && run.total > 0;) {
+  for (let run = confirmedDryRun, budget = confirmedDryRun.total; !signal.aborted && budget > 0 && run.total > 0;) {
     const records = run.records.slice(0, budget).map(({ id }) => id);
     const { removed } = await governanceApi.runRetentionRule(rule, records, language);
     await waitUntilCommitted(signal);

@@ -14,7 +14,7 @@ import { layOutGraph, backEdgeOffset } from './layout';
 
 /** The number of boxes beyond which the graph is no longer readable. */
 const maxBoxes = 60;
-const sizes = { boxWidth: 208, gap: 104, between: 12 };
+const sizes = { boxWidth: 208, gap: 104, rowGap: 12 };
 const [boxHeight, lineHeight, edgeRoom] = [48, 18, 48];
 /** The maximum text widths in a box, in pixels. They allow for bold text being wider than estimated. */
 const [maxTitleWidth, maxSubtitleWidth, maxWorkWidth] = [176, 170, 184];
@@ -30,11 +30,11 @@ interface ImpactGraphProps {
   /** The ids of the groups of similar records that the user has expanded. */
   opened: ReadonlySet<string>;
   open: (crowd: string) => void;
-  drawing: Ref<SVGSVGElement>;
+  svgRef: Ref<SVGSVGElement>;
 }
 
 /** Draws the dependency map as SVG. Colours are CSS variables, so that the export can replace them with print colours. */
-export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraphProps) {
+export function ImpactGraph({ graph, label, opened, open, svgRef }: ImpactGraphProps) {
   const { boxes, lines, plan } = useMemo(() => {
     const { boxes, lines } = condenseGraph(graph, maxBoxes, opened);
     const isFirmById = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
@@ -43,7 +43,7 @@ export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraph
       lines.map((line) => ({
         from: line.from,
         to: line.to,
-        free: line.circle || (line.loose && isFirmById.get(line.to) === true),
+        unconstrained: line.circle || (line.loose && isFirmById.get(line.to) === true),
       })),
       sizes,
     );
@@ -52,7 +52,7 @@ export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraph
   const width = plan.width + edgeRoom;
   return (
     <svg
-      ref={drawing}
+      ref={svgRef}
       xmlns="http://www.w3.org/2000/svg"
       role="group"
       aria-label={label}
@@ -65,7 +65,7 @@ export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraph
     >
       <Edges lines={lines} plan={plan} />
       {boxes.map((box) => {
-        const place = plan.places.get(box.id);
+        const place = plan.positions.get(box.id);
         return (
           <g
             key={box.id}
@@ -120,7 +120,7 @@ export function useNodeTypeLabel(): (node: ImpactNode) => string {
   return ({ record, class: key }) => {
     const found = labels.find((choice) => choice.key === key);
     if (found !== undefined) return t.common.word(found.label);
-    return (record.kind === 'service' ? services : assets).one[language];
+    return (record.kind === 'service' ? services : assets).singular[language];
   };
 }
 

@@ -10,10 +10,10 @@ import classes from './impact.module.css';
 
 interface TreeNode {
   node: ImpactNode;
-  as: string;
+  relationship: string;
   /** Set if the record is already in the tree, through a cycle or further up. Its children are then not repeated. */
-  again: 'circle' | 'above' | null;
-  below: TreeNode[];
+  repeated: 'circle' | 'above' | null;
+  children: TreeNode[];
 }
 
 /** Converts the graph to a tree in which each record is expanded only once. */
@@ -27,32 +27,32 @@ export function buildTree(graph: ImpactView): TreeNode[] {
       .flatMap((edge) => {
         const node = nodes.get(edge.to);
         if (node === undefined) return [];
-        const again = edge.circle ? ('circle' as const) : visited.has(edge.to) ? ('above' as const) : null;
-        return [{ node, as: edge.as, again, below: again === null ? childrenOf(edge.to) : [] }];
+        const repeated = edge.circle ? ('circle' as const) : visited.has(edge.to) ? ('above' as const) : null;
+        return [{ node, relationship: edge.as, repeated, children: repeated === null ? childrenOf(edge.to) : [] }];
       });
   };
   return graph.nodes
     .filter((node) => node.steps === 0)
-    .map((node) => ({ node, as: '', again: null, below: childrenOf(node.record.id) }));
+    .map((node) => ({ node, relationship: '', repeated: null, children: childrenOf(node.record.id) }));
 }
 
 /** Shows the dependency graph as nested lists, for screen readers and keyboard users. */
 export function ImpactList({ graph, label }: { graph: ImpactView; label: string }) {
   return (
     <div className={classes.list}>
-      <TreeList leaves={buildTree(graph)} label={label} />
+      <TreeList nodes={buildTree(graph)} label={label} />
     </div>
   );
 }
 
 /** Renders tree nodes and their descendants as nested lists. */
-function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: string }) {
+function TreeList({ nodes, label }: { nodes: readonly TreeNode[]; label?: string }) {
   return (
     <ul {...(label === undefined ? {} : { 'aria-label': label })}>
-      {leaves.map((leaf, i) => (
+      {nodes.map((leaf, i) => (
         <li key={`${leaf.node.record.id} ${String(i)}`}>
-          <TreeRow leaf={leaf} />
-          {leaf.below.length > 0 && <TreeList leaves={leaf.below} />}
+          <TreeRow treeNode={leaf} />
+          {leaf.children.length > 0 && <TreeList nodes={leaf.children} />}
         </li>
       ))}
     </ul>
@@ -62,22 +62,24 @@ function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: stri
 /**
  * One record of the dependency tree with its relationship, type and open work. A repeated record is marked as a cycle or as listed above.
  */
-function TreeRow({ leaf: { node, as, again } }: { leaf: TreeNode }) {
+function TreeRow({ treeNode: { node, relationship, repeated } }: { treeNode: TreeNode }) {
   const t = useText();
   const typeLabel = useNodeTypeLabel();
   const meanings = t.links.meanings as Record<string, string>;
   return (
     <div className={classes.leaf}>
-      {as !== '' && <span className="faint">{meanings[as] ?? as.replaceAll('_', ' ')}</span>}
+      {relationship !== '' && (
+        <span className="faint">{meanings[relationship] ?? relationship.replaceAll('_', ' ')}</span>
+      )}
       <RecordIcon name={node.record.icon} kind={node.record.kind} size={15} />
       <RecordLink record={node.record} />
       <span className="muted">
         {typeLabel(node)} · <span className="num">{numberOf(node.record)}</span>
       </span>
       {node.loose && <span className="faint">{t.impact.loose}</span>}
-      {again === 'above' && <span className="faint">({t.impact.above})</span>}
-      {again === 'circle' && <ToneBadge tone="risk" icon={IconRefreshAlert} label={t.impact.circle} />}
-      {again === null && node.workCount > 0 && (
+      {repeated === 'above' && <span className="faint">({t.impact.above})</span>}
+      {repeated === 'circle' && <ToneBadge tone="risk" icon={IconRefreshAlert} label={t.impact.circle} />}
+      {repeated === null && node.workCount > 0 && (
         <span className={classes.work}>
           <OpenWorkBadge node={node} />
           {node.work.map((ticket) => (

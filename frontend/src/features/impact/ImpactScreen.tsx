@@ -46,7 +46,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
         extensions: ['svg'],
       };
       const savedPath = await saveText(saveOptions, toStandaloneSvg(drawing.current), 'image/svg+xml');
-      if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
+      if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
     } catch (error) {
       toastError(error);
     }
@@ -126,7 +126,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
                   <ImpactGraph
                     graph={graph}
                     label={label}
-                    drawing={drawing}
+                    svgRef={drawing}
                     opened={opened}
                     open={(groupId) => {
                       setOpened(new Set([...opened, groupId]));

@@ -3,7 +3,7 @@ import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { condenseGraph } from './nodeGroups';
 import { layOutGraph, type Line } from './layout';
 
-const sizes = { boxWidth: 200, gap: 60, between: 12 };
+const sizes = { boxWidth: 200, gap: 60, rowGap: 12 };
 const node = (id: string, steps: number, more: Partial<ImpactNode> = {}): ImpactNode => ({
   record: { id, kind: 'asset', title: id },
   class: 'laptop',
@@ -30,7 +30,7 @@ const graphOf = (nodes: ImpactNode[], edges: ImpactView['edges']): ImpactView =>
 
 it('places dependants to the right, without overlapping boxes', () => {
   const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
-  const line = (from: string, to: string, free = false): Line => ({ from, to, free });
+  const line = (from: string, to: string, free = false): Line => ({ from, to, unconstrained: free });
   const plan = layOutGraph(
     ids.map((id) => ({ id, height: 44 })),
     [
@@ -44,12 +44,12 @@ it('places dependants to the right, without overlapping boxes', () => {
     ],
     sizes,
   );
-  const x = (id: string) => plan.places.get(id)?.x;
+  const x = (id: string) => plan.positions.get(id)?.x;
   expect(ids.map(x)).toEqual([0, 260, 260, 520, 520, 780]);
-  const places = [...plan.places.values()];
+  const places = [...plan.positions.values()];
   for (const [i, position] of places.entries())
     for (const other of places.slice(i + 1))
-      if (position.x === other.x) expect(Math.abs(position.y - other.y)).toBeGreaterThanOrEqual(44 + sizes.between);
+      if (position.x === other.x) expect(Math.abs(position.y - other.y)).toBeGreaterThanOrEqual(44 + sizes.rowGap);
   expect(plan.width).toBe(980);
   expect(Math.max(...places.map((place) => place.y + 44))).toBeLessThanOrEqual(plan.height);
   expect(plan.paths.every((path) => path.startsWith('M ') && !path.includes('NaN'))).toBe(true);
@@ -62,12 +62,12 @@ it('terminates on an unmarked cycle', () => {
       { id: 'b', height: 44 },
     ],
     [
-      { from: 'a', to: 'b', free: false },
-      { from: 'b', to: 'a', free: false },
+      { from: 'a', to: 'b', unconstrained: false },
+      { from: 'b', to: 'a', unconstrained: false },
     ],
     sizes,
   );
-  expect(plan.places.size).toBe(2);
+  expect(plan.positions.size).toBe(2);
 });
 
 it('routes the back edge of a cycle below the boxes', () => {
@@ -75,8 +75,8 @@ it('routes the back edge of a cycle below the boxes', () => {
   const plan = layOutGraph(
     boxes,
     [
-      { from: 'a', to: 'b', free: false },
-      { from: 'b', to: 'a', free: true },
+      { from: 'a', to: 'b', unconstrained: false },
+      { from: 'b', to: 'a', unconstrained: true },
     ],
     sizes,
   );

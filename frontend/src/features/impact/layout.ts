@@ -9,14 +9,14 @@ export interface Line {
   from: string;
   to: string;
   /** The line does not affect the columns of its ends, because it leads backwards or sideways. */
-  free: boolean;
+  unconstrained: boolean;
 }
 
 export interface GraphLayout {
   width: number;
   height: number;
   /** The top left corner of each box. */
-  places: ReadonlyMap<string, { x: number; y: number }>;
+  positions: ReadonlyMap<string, { x: number; y: number }>;
   /** The SVG path of each line, in input order. */
   paths: string[];
   /** The position of each line's label. */
@@ -28,7 +28,7 @@ export interface Sizes {
   /** The horizontal gap between columns, in which the lines run. */
   gap: number;
   /** The vertical gap between the boxes of a column. */
-  between: number;
+  rowGap: number;
 }
 
 /** A vertex in a column: a box, or a dummy vertex where a line passes between boxes. */
@@ -63,7 +63,7 @@ export function layOutGraph(boxes: readonly Box[], lines: readonly Line[], sizes
   for (const { id, height } of boxes) vertices.set(id, addVertex(id, height, columnOf.get(id) ?? 0));
   const routes = lines.map((line) => routeLine(line, vertices, addVertex));
   minimiseCrossings(columns);
-  alignVertically(columns, sizes.between);
+  alignVertically(columns, sizes.rowGap);
   const all = columns.flat();
   const top = Math.min(0, ...all.map((vertex) => vertex.y - vertex.height / 2));
   for (const vertex of all) vertex.y -= top;
@@ -74,7 +74,7 @@ export function layOutGraph(boxes: readonly Box[], lines: readonly Line[], sizes
   return {
     width: leftOf(Math.max(0, columns.length - 1)) + sizes.boxWidth,
     height: bottom + (backEdges.length === 0 ? 0 : (backEdges.length + 0.5) * laneHeight),
-    places: new Map(
+    positions: new Map(
       [...vertices].map(([id, vertex]) => [id, { x: leftOf(vertex.column), y: vertex.y - vertex.height / 2 }]),
     ),
     paths: routes.map((route) => svgPath(route, leftOf, sizes.boxWidth, laneOf(route))),
@@ -106,7 +106,7 @@ function separateLabels(labels: GraphLayout['labels']): GraphLayout['labels'] {
 function assignColumns(boxes: readonly Box[], lines: readonly Line[]): ReadonlyMap<string, number> {
   const predecessors = new Map<string, string[]>();
   for (const line of lines)
-    if (!line.free) predecessors.set(line.to, [...(predecessors.get(line.to) ?? []), line.from]);
+    if (!line.unconstrained) predecessors.set(line.to, [...(predecessors.get(line.to) ?? []), line.from]);
   const found = new Map<string, number>();
   const find = (id: string): number => {
     const known = found.get(id);
@@ -186,13 +186,13 @@ function countCrossings(columns: readonly Vertex[][], positionOf: (vertex: Verte
 }
 
 /** Moves the vertices of each column as close to their neighbours as possible, keeping their order and spacing. */
-function alignVertically(columns: readonly Vertex[][], between: number): void {
+function alignVertically(columns: readonly Vertex[][], rowGap: number): void {
   const settle = (column: readonly Vertex[], preferredY: (vertex: Vertex) => number) => {
     const offsets: number[] = [];
     let reached = 0;
     for (const [i, vertex] of column.entries()) {
       const previous = column[i - 1];
-      if (previous !== undefined) reached += (previous.height + vertex.height) / 2 + between;
+      if (previous !== undefined) reached += (previous.height + vertex.height) / 2 + rowGap;
       offsets.push(reached);
     }
     // Vertices that would overlap are merged into a block, placed at the mean of their preferred positions.

@@ -52,7 +52,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
     const { id } = visits.job;
     if (await attachFile(client, id, file, file.name, { signer: name, signed: visits.statement })) {
       await client.invalidateQueries({ queryKey: keys.jobs });
-      toast({ tone: 'good', sentence: t.visits.isSigned });
+      toast({ tone: 'good', message: t.visits.isSigned });
       close();
       return;
     }

@@ -84,7 +84,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
             .filter(Boolean)
             .join(' · ')}
         </p>
-        <VisitStepButtons visits={visits} take={recordStep} />
+        <VisitStepButtons visits={visits} recordStep={recordStep} />
         <Section title={t.visits.contact}>
           <div className={classes.ways}>
             {job.contact !== null && <b>{job.contact.name}</b>}
@@ -105,7 +105,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
           )}
         </p>
         {visits.devices.map((device) => (
-          <Device key={device.device.id} one={device} />
+          <Device key={device.device.id} deviceAtJob={device} />
         ))}
         <VisitTimes visits={visits} />
         <MyVisit visit={job.visit} />
@@ -146,7 +146,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
 }
 
 /** The main button that records the next step of a visit: start travel, arrive or finish. */
-function VisitStepButtons({ visits, take: recordStep }: { visits: JobVisits; take: ReturnType<typeof useVisitStep> }) {
+function VisitStepButtons({ visits, recordStep }: { visits: JobVisits; recordStep: ReturnType<typeof useVisitStep> }) {
   const t = useText();
   const { job } = visits;
   const next = nextStep(job.visit);
@@ -173,7 +173,7 @@ function VisitStepButtons({ visits, take: recordStep }: { visits: JobVisits; tak
 }
 
 /** Shows a device with its previous ticket and that ticket's resolution. */
-function Device({ one: deviceAtJob }: { one: DeviceAtJob }) {
+function Device({ deviceAtJob }: { deviceAtJob: DeviceAtJob }) {
   const t = useText();
   return (
     <Section title={t.visits.device}>

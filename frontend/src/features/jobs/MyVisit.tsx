@@ -48,7 +48,7 @@ function VisitNotes({ record }: { record: RecordDetail }) {
         <Parts
           visit={record.id}
           field={parts}
-          taken={asList(findField('from_stock')?.value ?? null)}
+          bookedSupplyIds={asList(findField('from_stock')?.value ?? null)}
           save={edits.save}
         />
       )}
@@ -63,7 +63,7 @@ interface PartsProps {
   visit: string;
   field: FieldView;
   /** The ids of the supplies from which parts were booked. */
-  taken: readonly string[];
+  bookedSupplyIds: readonly string[];
   save: ReturnType<typeof useRecordEdits>['save'];
 }
 
@@ -81,7 +81,7 @@ function parseQuantity(typed: string, language: string): number | null {
  * Edits the parts used on a visit. A whole quantity of a known supply is booked out of stock, and back in when it is removed; anything else
  * is stored as text.
  */
-function Parts({ visit, field, taken, save }: PartsProps) {
+function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
   const t = useText();
   const client = useQueryClient();
   const supplies = useQuery(queries.supplies()).data ?? [];
@@ -111,7 +111,9 @@ function Parts({ visit, field, taken, save }: PartsProps) {
   const parts = asList(field.value);
   const remove = (part: string) => {
     const [count = '', ...name] = part.split(' × ');
-    const supply = supplies.find((candidate) => taken.includes(candidate.id) && candidate.title === name.join(' × '));
+    const supply = supplies.find(
+      (candidate) => bookedSupplyIds.includes(candidate.id) && candidate.title === name.join(' × '),
+    );
     return supply !== undefined && Number.isInteger(Number(count))
       ? book(supply, Number(count))
       : save('edit', [{ op: 'remove', field: field.name, value: part, seen: field.seen }]);
@@ -137,7 +139,7 @@ function Parts({ visit, field, taken, save }: PartsProps) {
           onChange={setAmount}
           parse={(typed) => parseQuantity(typed, language)}
           format={(value) => formatNumber(value, language, quantityDecimals)}
-          refusal={t.common.notQuantity}
+          parseError={t.common.notQuantity}
         />
         <Autocomplete
           size="md"

@@ -11,9 +11,9 @@ import { JobScreen } from './JobScreen';
 const visits: KindConfig = {
   kind: 'visit',
   icon: IconRoute,
-  one: { en: 'Visit', de: 'Einsatz' },
-  many: { en: 'Visits', de: 'Einsätze' },
-  newOne: { en: 'New visit', de: 'Neuer Einsatz' },
+  singular: { en: 'Visit', de: 'Einsatz' },
+  plural: { en: 'Visits', de: 'Einsätze' },
+  newLabel: { en: 'New visit', de: 'Neuer Einsatz' },
   empty: {
     en: 'A visit is written down on the way, from a ticket or a task under “Today’s jobs”.',
     de: 'Ein Einsatz wird unterwegs festgehalten, von einem Ticket oder einer Aufgabe unter „Einsätze heute“ aus.',
@@ -24,7 +24,7 @@ const visits: KindConfig = {
 
 export const jobs: Feature = {
   kinds: [visits],
-  places: [
+  navEntries: [
     {
       to: '/jobs',
       label: { en: 'Today’s jobs', de: 'Einsätze heute' },
@@ -40,6 +40,7 @@ export const jobs: Feature = {
   ],
 };
 
+/** The navigation badge: the number of the user's jobs for today. */
 function JobsToday() {
-  return <NavCount of={useQuery(queries.jobs()).data?.today.length} />;
+  return <NavCount count={useQuery(queries.jobs()).data?.today.length} />;
 }

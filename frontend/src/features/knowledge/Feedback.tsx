@@ -56,7 +56,7 @@ export function Feedback({ article }: { article: ArticleView }) {
           }}
         />
       )}
-      <FeedbackComments remarks={article.remarks} edits={edits} />
+      <FeedbackComments comments={article.remarks} edits={edits} />
     </>
   );
 }
@@ -81,7 +81,7 @@ function CommentForm({
     const value = { text: text.trim(), helped };
     void edits.save('rate', [{ op: 'append', field: 'feedback', value }]).then((stored) => {
       if (!stored) return;
-      toast({ tone: 'good', sentence: t.knowledge.thanks });
+      toast({ tone: 'good', message: t.knowledge.thanks });
       done();
     });
   };
@@ -113,15 +113,15 @@ function CommentForm({
 }
 
 /** Lists the readers' comments with their replies. Editors get a reply form under each unanswered one. */
-function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedback[]; edits: RecordEdits }) {
+function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedback[]; edits: RecordEdits }) {
   const t = useText();
   const canEdit = useMay('article.edit');
-  if (remarks.length === 0) return null;
+  if (comments.length === 0) return null;
   return (
     <section aria-label={t.knowledgeCare.remarks}>
       <h2 className={classes.remarksTitle}>{t.knowledgeCare.remarks}</h2>
       <ul className={classes.remarks}>
-        {remarks.map((remark) => (
+        {comments.map((remark) => (
           <li key={remark.item}>
             {remark.helped ? (
               <IconThumbUp size={14} stroke={1.5} role="img" aria-label={t.knowledge.helpful} />
@@ -139,7 +139,7 @@ function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedbac
                   {remark.answer === undefined || remark.answer === '' ? t.knowledgeCare.settled : remark.answer}
                 </p>
               ) : (
-                canEdit && <ReplyToComment remark={remark} edits={edits} />
+                canEdit && <ReplyToComment comment={remark} edits={edits} />
               )}
             </div>
           </li>
@@ -150,7 +150,7 @@ function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedbac
 }
 
 /** Marks a reader's comment as answered, with an optional reply. */
-function ReplyToComment({ remark, edits }: { remark: ArticleFeedback; edits: RecordEdits }) {
+function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');
   return (
@@ -158,13 +158,13 @@ function ReplyToComment({ remark, edits }: { remark: ArticleFeedback; edits: Rec
       className={classes.answer}
       onSubmit={(event) => {
         event.preventDefault();
-        const value = { text: text.trim(), answers: remark.item };
+        const value = { text: text.trim(), answers: comment.item };
         void edits.save('reply', [{ op: 'append', field: 'feedback', value }]);
       }}
     >
       <TextInput
         size="xs"
-        aria-label={t.knowledgeCare.answerTo(remark.text)}
+        aria-label={t.knowledgeCare.answerTo(comment.text)}
         placeholder={t.knowledgeCare.answer}
         value={text}
         onChange={(event) => {

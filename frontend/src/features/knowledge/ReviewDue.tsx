@@ -22,7 +22,7 @@ export function ReviewDue({ article }: { article: ArticleView }) {
   const scheduleReview = (months: number) => {
     const value = nextReviewDate(months, now);
     void edits.save('edit', [{ op: 'set', field: 'review_on', value, seen: field.seen }]).then((stored) => {
-      if (stored) toast({ tone: 'good', sentence: t.knowledgeCare.reviewed });
+      if (stored) toast({ tone: 'good', message: t.knowledgeCare.reviewed });
     });
   };
   return (

@@ -6,9 +6,9 @@ import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
 const articles: KindConfig = {
   kind: 'article',
   icon: IconBook2,
-  one: { en: 'Article', de: 'Artikel' },
-  many: { en: 'Articles', de: 'Artikel' },
-  newOne: { en: 'New article', de: 'Neuer Artikel' },
+  singular: { en: 'Article', de: 'Artikel' },
+  plural: { en: 'Articles', de: 'Artikel' },
+  newLabel: { en: 'New article', de: 'Neuer Artikel' },
   ...standardRoutes('/knowledge'),
   inNewMenu: true,
   columns: ['number', 'title', 'category', 'status', 'changedAt'],
@@ -24,6 +24,6 @@ const knowledgeLabel = { en: 'Knowledge', de: 'Wissen' };
 
 export const knowledge: Feature = {
   kinds: [articles],
-  places: [{ to: '/knowledge', label: knowledgeLabel, icon: IconBook2, key: 'k' }],
+  navEntries: [{ to: '/knowledge', label: knowledgeLabel, icon: IconBook2, key: 'k' }],
   screens: recordScreens(articles, { title: knowledgeLabel, page: ArticleScreen, form: NewArticleScreen }),
 };

@@ -40,7 +40,7 @@ export function CommandPanel({ record, edits }: SectionProps) {
           edits={edits}
           label={(_, name) => t.common.word(name)}
         />
-        <MajorIncidentDue of={data} />
+        <MajorIncidentDue incident={data} />
         {!active && data.public && <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
         {isResolved && <span className="muted">{t.majors.actions}</span>}
         {data.others.filter(isOpen).map((other) => (
@@ -62,7 +62,7 @@ export function CommandPanel({ record, edits }: SectionProps) {
             </li>
           ))}
         </ul>
-        <ShowMore part={paging} />
+        <ShowMore state={paging} />
         <RefInput
           key={paging.all}
           label={t.majors.addReport}
@@ -79,7 +79,7 @@ export function CommandPanel({ record, edits }: SectionProps) {
       <UpdateLog updates={data.updates} />
       {active && (
         <Section title={t.majors.plans}>
-          <PlanList here major={record.id} />
+          <PlanList thisSiteOnly major={record.id} />
         </Section>
       )}
     </div>

@@ -4,7 +4,7 @@ import { Contents } from './Contents';
 import { ManualPage } from './ManualPage';
 
 export const manual: Feature = {
-  places: [{ to: '/manual', label: { en: 'Manual', de: 'Handbuch' }, icon: IconHelp, lower: true }],
+  navEntries: [{ to: '/manual', label: { en: 'Manual', de: 'Handbuch' }, icon: IconHelp, administrative: true }],
   screens: [
     { path: '/manual', show: Contents },
     { path: '/manual/$name', show: ManualPage },

@@ -78,7 +78,7 @@ function AgendaSection({ title, items, ...meetingProps }: AgendaSectionProps) {
           <AgendaEntry key={item.change.id} item={item} {...meetingProps} />
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

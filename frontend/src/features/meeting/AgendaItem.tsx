@@ -43,10 +43,10 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
           {minute}
         </div>
       ))}
-      {inSession && <MinuteInput meeting={meeting} about={change} />}
+      {inSession && <MinuteInput meeting={meeting} change={change} />}
       {inSession && waiting && (approval.may || proxyVoters.length > 0) && (
         <div className={classes.answer}>
-          <Vote id={change.id} about={change.title} approval={approval} meeting={meeting} />
+          <Vote id={change.id} recordName={change.title} approval={approval} meeting={meeting} />
           {proxyVoters.length > 0 && <span className="muted">{t.meetings.speakFor(joinNames(proxyVoters))}</span>}
         </div>
       )}
@@ -58,11 +58,11 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
 }
 
 /** An input that adds a minute about a change to the meeting on Enter or blur. Unsent text is kept as a draft. */
-function MinuteInput({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
+function MinuteInput({ meeting, change }: { meeting: string; change: AgendaItem['change'] }) {
   const t = useText();
-  const draft = useDraftText(`${meeting}/minute-${about.id}`, '');
+  const draft = useDraftText(`${meeting}/minute-${change.id}`, '');
   const adding = useMutation({
-    mutationFn: () => api.addMinute(meeting, { change: about.id, text: draft.text.trim() }),
+    mutationFn: () => api.addMinute(meeting, { change: change.id, text: draft.text.trim() }),
     onSuccess: () => {
       draft.set('');
     },
@@ -80,7 +80,7 @@ function MinuteInput({ meeting, about }: { meeting: string; about: AgendaItem['c
     >
       <TextInput
         size="xs"
-        aria-label={t.meetings.minuteOf(about.title)}
+        aria-label={t.meetings.minuteOf(change.title)}
         placeholder={t.meetings.minute}
         value={draft.text}
         onBlur={add}

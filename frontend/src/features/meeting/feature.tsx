@@ -7,19 +7,19 @@ import { Agenda } from './Agenda';
 const meetings: KindConfig = {
   kind: 'meeting',
   icon: IconGavel,
-  one: { en: 'Board meeting', de: 'Beiratssitzung' },
-  many: { en: 'Board meetings', de: 'Beiratssitzungen' },
-  newOne: { en: 'New board meeting', de: 'Neue Beiratssitzung' },
+  singular: { en: 'Board meeting', de: 'Beiratssitzung' },
+  plural: { en: 'Board meetings', de: 'Beiratssitzungen' },
+  newLabel: { en: 'New board meeting', de: 'Neue Beiratssitzung' },
   empty: {
     en: 'Here the change advisory board decides together. The agenda fills itself with the changes that wait.',
     de: 'Hier entscheidet der Änderungsbeirat gemeinsam. Die Tagesordnung füllt sich mit den Änderungen, die warten.',
   },
   ...standardRoutes('/meetings'),
   columns: ['number', 'title', 'status', 'start', 'chair'],
-  asks: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
-  foremost: [Agenda],
-  head: ChangeNav,
-  amongOthers: true,
+  formFields: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
+  topSections: [Agenda],
+  listHeader: ChangeNav,
+  inOtherKinds: true,
 };
 
 export const meeting: Feature = { kinds: [meetings], screens: recordScreens(meetings) };

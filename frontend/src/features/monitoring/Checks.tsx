@@ -32,7 +32,7 @@ export function ChecksScreen() {
     </Button>
   );
   return (
-    <AreaPage title={kind.many[language]} actions={actions} ways={<MonitoringNav />}>
+    <AreaPage title={kind.plural[language]} actions={actions} nav={<MonitoringNav />}>
       <Loaded query={query}>
         {() =>
           paging.all === 0 ? (
@@ -52,7 +52,7 @@ export function ChecksScreen() {
                   </li>
                 ))}
               </ul>
-              <ShowMore part={paging} />
+              <ShowMore state={paging} />
             </Section>
           )
         }

@@ -17,7 +17,7 @@ export function MonitoringNav() {
   return (
     <AreaNav
       label={t.monitoring.title}
-      ways={kinds.map(({ list, many }) => ({ to: list.to, label: many[language] }))}
+      links={kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] }))}
     />
   );
 }

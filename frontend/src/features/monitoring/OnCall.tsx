@@ -22,11 +22,11 @@ export function OnCallScreen() {
   return (
     <AreaPage
       title={messages.onCall}
-      ways={<MonitoringNav />}
+      nav={<MonitoringNav />}
       actions={
         <>
-          <NewButton of="rota_cover" />
-          <NewButton of="rota" first />
+          <NewButton kind="rota_cover" />
+          <NewButton kind="rota" primary />
         </>
       }
     >
@@ -45,17 +45,17 @@ export function OnCallScreen() {
                     chain.length === 0 ? messages.nobody : messages.chain(chain.map(({ title }) => title).join(' → '))
                   }
                 >
-                  <ShiftTable of={rota.title} shifts={shifts} />
+                  <ShiftTable title={rota.title} shifts={shifts} />
                 </Section>
               ))}
               {gaps.length > 0 && (
                 <Section title={messages.gaps}>
-                  <ShiftTable of={messages.gaps} shifts={gaps} />
+                  <ShiftTable title={messages.gaps} shifts={gaps} />
                 </Section>
               )}
               {overlaps.length > 0 && (
                 <Section title={messages.overlaps}>
-                  <ShiftTable of={messages.overlaps} shifts={overlaps} />
+                  <ShiftTable title={messages.overlaps} shifts={overlaps} />
                 </Section>
               )}
             </>
@@ -74,7 +74,7 @@ export function RotaShifts({ record }: SectionProps) {
   return (
     <Section title={messages.shifts}>
       {schedule.zone !== fieldNamed(record, 'zone')?.value && <p role="alert">{messages.wrongZone}</p>}
-      <ShiftTable of={schedule.rota.title} shifts={schedule.shifts} />
+      <ShiftTable title={schedule.rota.title} shifts={schedule.shifts} />
     </Section>
   );
 }
@@ -82,19 +82,19 @@ export function RotaShifts({ record }: SectionProps) {
 const hourMs = 3_600_000;
 
 /** Lists shifts with their start, end, person and length in hours, seven at a time. */
-function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }) {
+function ShiftTable({ title, shifts }: { title: string; shifts: readonly ShiftView[] }) {
   const t = useText();
   const language = useLanguage();
   const paging = useShowMore(shifts, 7);
   return (
     <>
       <MetricTable
-        label={`${of}: ${t.notifications.shifts}`}
+        label={`${title}: ${t.notifications.shifts}`}
         columns={[
           { label: t.fields.start },
           { label: t.fields.end },
           { label: t.fields.person },
-          { label: t.notifications.hours, figure: true },
+          { label: t.notifications.hours, numeric: true },
         ]}
         rows={paging.shown.map(({ person, start, end }) => ({
           key: start + end,
@@ -106,7 +106,7 @@ function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }
           ],
         }))}
       />
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </>
   );
 }

@@ -37,7 +37,7 @@ export function SourceSetup({ record }: SectionProps) {
                 {messages.makeToken}
               </Button>
             ) : (
-              <ConfirmButton label={messages.newToken} sentence={messages.voids} onConfirm={generate} />
+              <ConfirmButton label={messages.newToken} message={messages.voids} onConfirm={generate} />
             )}
           </div>
         )}

@@ -12,8 +12,8 @@ const classificationFields = ['severity', 'service', 'alert_asset', 'team'];
 const alerts: KindConfig = {
   kind: 'alert',
   icon: IconActivityHeartbeat,
-  one: { en: 'Alert', de: 'Alarm' },
-  many: { en: 'Alerts', de: 'Alarme' },
+  singular: { en: 'Alert', de: 'Alarm' },
+  plural: { en: 'Alerts', de: 'Alarme' },
   empty: {
     en: 'What your monitoring tools report stands here. Begin with an alert source, or with a check.',
     de: 'Hier steht, was Ihre Überwachung meldet. Beginnen Sie mit einer Alarmquelle oder einer Prüfung.',
@@ -22,18 +22,18 @@ const alerts: KindConfig = {
   page: '/monitoring/alerts/$id',
   columns: ['title', 'status', 'severity', 'start', 'of_incident', 'silenced_by'],
   filters: ['severity', 'service', 'team'],
-  apart: ['alert_series', 'alert_group', 'handling'],
-  head: MonitoringNav,
+  sectionFields: ['alert_series', 'alert_group', 'handling'],
+  listHeader: MonitoringNav,
 };
 
 const checks: KindConfig = {
   kind: 'check',
   icon: IconRadar,
-  one: { en: 'Check', de: 'Prüfung' },
-  many: { en: 'Checks', de: 'Prüfungen' },
-  newOne: { en: 'New check', de: 'Neue Prüfung' },
+  singular: { en: 'Check', de: 'Prüfung' },
+  plural: { en: 'Checks', de: 'Prüfungen' },
+  newLabel: { en: 'New check', de: 'Neue Prüfung' },
   ...standardRoutes('/monitoring/checks'),
-  asks: [
+  formFields: [
     'title',
     'check_method',
     'check_target',
@@ -44,15 +44,15 @@ const checks: KindConfig = {
     ...classificationFields,
   ],
   initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'warning' },
-  foremost: [CheckResults],
+  topSections: [CheckResults],
 };
 
 /** Check histories have no pages of their own. They are shown with their check. */
 const histories: KindConfig = {
   kind: 'check_history',
   icon: IconRadar,
-  one: { en: 'Check history', de: 'Prüfverlauf' },
-  many: { en: 'Check histories', de: 'Prüfverläufe' },
+  singular: { en: 'Check history', de: 'Prüfverlauf' },
+  plural: { en: 'Check histories', de: 'Prüfverläufe' },
   list: checks.list,
   page: checks.list.to,
 };
@@ -60,42 +60,42 @@ const histories: KindConfig = {
 const sources: KindConfig = {
   kind: 'alert_source',
   icon: IconWebhook,
-  one: { en: 'Alert source', de: 'Alarmquelle' },
-  many: { en: 'Alert sources', de: 'Alarmquellen' },
-  newOne: { en: 'New alert source', de: 'Neue Alarmquelle' },
+  singular: { en: 'Alert source', de: 'Alarmquelle' },
+  plural: { en: 'Alert sources', de: 'Alarmquellen' },
+  newLabel: { en: 'New alert source', de: 'Neue Alarmquelle' },
   empty: {
     en: 'Each tool that sends alerts gets a source, with an address and a token of its own.',
     de: 'Jedes Werkzeug, das Alarme sendet, bekommt eine Quelle mit eigener Adresse und eigenem Token.',
   },
   ...standardRoutes('/monitoring/sources'),
   columns: ['title', 'team', 'token_until'],
-  asks: ['title', 'team'],
-  shows: ['token_until'],
-  head: MonitoringNav,
-  foremost: [SourceSetup],
+  formFields: ['title', 'team'],
+  alwaysShownFields: ['token_until'],
+  listHeader: MonitoringNav,
+  topSections: [SourceSetup],
 };
 
 const rules: KindConfig = {
   kind: 'alert_rule',
   icon: IconFilter,
-  one: { en: 'Alert rule', de: 'Alarmregel' },
-  many: { en: 'Alert rules', de: 'Alarmregeln' },
-  newOne: { en: 'New alert rule', de: 'Neue Alarmregel' },
+  singular: { en: 'Alert rule', de: 'Alarmregel' },
+  plural: { en: 'Alert rules', de: 'Alarmregeln' },
+  newLabel: { en: 'New alert rule', de: 'Neue Alarmregel' },
   empty: {
     en: 'Alerts find their asset and service by name. A rule says it where the names differ, and can set severity and team.',
     de: 'Alarme finden Asset und Service am Namen. Eine Regel hilft, wo die Namen abweichen, und kann Schwere und Team setzen.',
   },
   ...standardRoutes('/monitoring/rules'),
   columns: ['title', ...classificationFields],
-  asks: ['title', 'rule_when', ...classificationFields],
-  shows: ['rule_when'],
-  head: MonitoringNav,
+  formFields: ['title', 'rule_when', ...classificationFields],
+  alwaysShownFields: ['rule_when'],
+  listHeader: MonitoringNav,
 };
 
 export const monitoring: Feature = {
   kinds: [alerts, checks, histories, sources, rules, rotas, covers],
-  places: [{ ...alerts.list, label: { en: 'Monitoring', de: 'Überwachung' }, icon: alerts.icon, key: 'u' }],
-  innerPlaces: [checks, sources, rules, rotas].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  navEntries: [{ ...alerts.list, label: { en: 'Monitoring', de: 'Überwachung' }, icon: alerts.icon, key: 'u' }],
+  paletteEntries: [checks, sources, rules, rotas].map(({ list, plural, icon }) => ({ ...list, label: plural, icon })),
   screens: [
     ...[alerts, sources, rules, covers].flatMap((kind) => recordScreens(kind)),
     ...recordScreens(rotas, { list: OnCallScreen }),

@@ -68,11 +68,11 @@ interface NewTicketProps {
   /** The id of the preselected service, if any. */
   service?: string;
   /** The id of the preselected requester, if any. */
-  caller?: string;
+  requester?: string;
 }
 
 /** The form for logging a new ticket, fully usable by keyboard. */
-export function NewTicketScreen({ kind, onKind, title, service = '', caller = '' }: NewTicketProps) {
+export function NewTicketScreen({ kind, onKind, title, service = '', requester = '' }: NewTicketProps) {
   const t = useText();
   const query = useQuery(queries.ticketForm(kind));
   const [formKey, setFormKey] = useState(0);
@@ -83,13 +83,13 @@ export function NewTicketScreen({ kind, onKind, title, service = '', caller = ''
           <TicketForm
             key={`${kind} ${String(formKey)}`}
             kind={kind}
-            again={() => {
+            remount={() => {
               setFormKey(formKey + 1);
             }}
             onKind={onKind}
             title={title}
             service={service}
-            caller={caller}
+            requester={requester}
             fields={form.fields ?? []}
             templates={form.templates ?? []}
           />
@@ -103,7 +103,7 @@ interface FormProps extends NewTicketProps {
   fields: FormField[];
   templates: { key: string; label: string; fields: Values }[];
   /** Remounts the form so that it loads the current draft. */
-  again: () => void;
+  remount: () => void;
 }
 
 /** Returns the default values of the fields that have one, by field name. */
@@ -115,12 +115,13 @@ function defaultValues(fields: readonly FormField[]): Values {
   );
 }
 
+/** Reports whether a value is unset, empty text or an empty list. Zero and false count as values. */
 function isMissing(value: FieldValue | undefined): boolean {
   return value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
 /** Offers to resume a ticket draft that was set aside for the current one. */
-function StashedDraftLink({ kind, takeUp: take }: { kind: TicketKind; takeUp: (key: string) => void }) {
+function StashedDraftLink({ kind, onResume: take }: { kind: TicketKind; onResume: (key: string) => void }) {
   const t = useText();
   const [stashed] = stashedTicketDrafts(kind);
   if (stashed === undefined) return null;
@@ -145,7 +146,7 @@ function StashedDraftLink({ kind, takeUp: take }: { kind: TicketKind; takeUp: (k
  * Edits the draft of a new ticket. Submitting creates a new requester if needed, creates the ticket, links the chosen known error and
  * uploads the files, then opens the ticket or starts another.
  */
-function TicketForm({ kind, onKind, title, service = '', caller = '', fields, templates, again }: FormProps) {
+function TicketForm({ kind, onKind, title, service = '', requester = '', fields, templates, remount }: FormProps) {
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
@@ -157,12 +158,12 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   const [busy, setBusy] = useState(false);
   const [files, setFiles] = useState<NamedFile[]>([]);
   const serviceRecord = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
-  const requesterRecord = useQuery({ ...queries.basicRecord(caller), enabled: caller !== '' }).data;
+  const requesterRecord = useQuery({ ...queries.basicRecord(requester), enabled: requester !== '' }).data;
   const values: Values = {
     ...defaultValues(fields),
     ...(title === '' ? {} : { title }),
     ...(service === '' ? {} : { service }),
-    ...(caller === '' ? {} : { caller }),
+    ...(requester === '' ? {} : { caller: requester }),
     ...draft.values,
   };
   const names: Record<string, string> = {
@@ -254,8 +255,8 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
       const open = () => void navigate({ to: '/tickets/$id', params: { id: record.id } });
       toast({
         tone: 'good',
-        sentence: t.newTicket.created(numberOf(record)),
-        ticket: { id: record.id, say: t.newTicket.created },
+        message: t.newTicket.created(numberOf(record)),
+        ticket: { id: record.id, format: t.newTicket.created },
         ...(another ? { action: { label: t.common.open, run: open } } : {}),
       });
       setSubmitted(false);
@@ -337,10 +338,10 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         )}
         <StashedDraftLink
           kind={kind}
-          takeUp={(key) => {
+          onResume={(key) => {
             if (draft.id !== '') stashTicketDraft(kind, draft.id);
             restoreTicketDraft(kind, key);
-            again();
+            remount();
           }}
         />
       </div>

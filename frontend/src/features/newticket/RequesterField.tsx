@@ -53,12 +53,12 @@ export function RequesterField({ spec, values, display, newcomer, error, onChang
       onLeftOpen={(typed) => {
         choose({ display: typed });
       }}
-      beyond={
+      fallbackAction={
         mayAdd
-          ? { label: t.picker.addPerson, take: add }
+          ? { label: t.picker.addPerson, run: add }
           : {
               label: t.picker.asWritten,
-              take: (typed) => {
+              run: (typed) => {
                 choose({ caller_name: typed, display: typed });
               },
             }

@@ -11,7 +11,7 @@ function NewTicket({ search, setSearch }: ScreenProps) {
       kind={firstParam(search['kind']) === 'request' ? 'request' : 'incident'}
       title={firstParam(search['title'])}
       service={firstParam(search['service'])}
-      caller={firstParam(search['caller'])}
+      requester={firstParam(search['caller'])}
       onKind={(next) => {
         setSearch(next === 'request' ? { kind: next } : {});
       }}

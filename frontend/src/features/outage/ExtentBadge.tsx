@@ -9,6 +9,7 @@ const extentBadges = {
   down: { tone: 'bad', icon: IconCircleX },
 } as const;
 
+/** Shows how severely an outage affects a service, as a coloured badge. */
 export function ExtentBadge({ extent }: { extent: keyof typeof extentBadges }) {
   const t = useText();
   return <ToneBadge {...extentBadges[extent]} label={t.serviceStatus.extents[extent]} />;

@@ -21,7 +21,7 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
         { label: messages.now },
         ...[messages.availability, messages.failures, messages.down, messages.mttr].map((label) => ({
           label,
-          figure: true as const,
+          numeric: true as const,
         })),
       ]}
       rows={services.map(({ service, extent, availability, failures, down, mttr }) => ({
@@ -53,7 +53,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
           { label: t.fields.services },
           { label: t.fields.extent },
           { label: t.fields.start },
-          { label: t.serviceStatus.lasted, figure: true },
+          { label: t.serviceStatus.lasted, numeric: true },
         ]}
         rows={paging.shown.map(({ outage, services, extent, start, end = start }) => ({
           key: outage.id + outage.title,
@@ -66,7 +66,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
           ],
         }))}
       />
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

@@ -63,9 +63,9 @@ export function StatusScreen() {
                 {current.map((outage) => (
                   <OutageItem
                     key={outage.outage.id + outage.outage.title}
-                    one={outage}
-                    lasts
-                    may={canReport && outage.outage.kind === 'outage'}
+                    view={outage}
+                    ongoing
+                    mayEnd={canReport && outage.outage.kind === 'outage'}
                   />
                 ))}
               </ul>
@@ -74,7 +74,7 @@ export function StatusScreen() {
               <Section title={messages.coming}>
                 <ul className={shared.lines}>
                   {coming.map((outage) => (
-                    <OutageItem key={outage.outage.id} one={outage} lasts={false} may={false} />
+                    <OutageItem key={outage.outage.id} view={outage} ongoing={false} mayEnd={false} />
                   ))}
                 </ul>
               </Section>
@@ -118,7 +118,7 @@ export function StatusScreen() {
 }
 
 /** Shows a current or planned outage with its message and times. If the user may edit it, a button ends it now. */
-function OutageItem({ one: view, lasts: ongoing, may: mayEnd }: { one: OutageView; lasts: boolean; may: boolean }) {
+function OutageItem({ view, ongoing, mayEnd }: { view: OutageView; ongoing: boolean; mayEnd: boolean }) {
   const t = useText();
   const messages = t.serviceStatus;
   const language = useLanguage();
@@ -141,7 +141,7 @@ function OutageItem({ one: view, lasts: ongoing, may: mayEnd }: { one: OutageVie
         <span className="muted">{view.services.map(({ title }) => title).join(', ')}</span>
         <Html html={view.html} />
         <MetricSummary
-          figures={[
+          metrics={[
             { ...timeMetric(ongoing ? messages.since : t.fields.start, view.start), bad: false },
             timeMetric(messages.until, view.expected),
             timeMetric(messages.next, view.nextUpdate),

@@ -8,17 +8,17 @@ const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 const outages: KindConfig = {
   kind: 'outage',
   icon: IconHeartRateMonitor,
-  one: { en: 'Outage', de: 'Ausfall' },
-  many: { en: 'Outages', de: 'Ausfälle' },
-  newOne: { en: 'New outage', de: 'Neuer Ausfall' },
+  singular: { en: 'Outage', de: 'Ausfall' },
+  plural: { en: 'Outages', de: 'Ausfälle' },
+  newLabel: { en: 'New outage', de: 'Neuer Ausfall' },
   ...standardRoutes('/continuity/status'),
-  asks: ['title', 'services', 'extent', 'public_message', ...timeFields],
+  formFields: ['title', 'services', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
-  shows: timeFields,
+  alwaysShownFields: timeFields,
 };
 
 export const outage: Feature = {
   kinds: [outages],
-  innerPlaces: [{ ...outages.list, label: { en: 'Status page', de: 'Statusseite' }, icon: outages.icon }],
+  paletteEntries: [{ ...outages.list, label: { en: 'Status page', de: 'Statusseite' }, icon: outages.icon }],
   screens: recordScreens(outages, { list: StatusScreen }),
 };

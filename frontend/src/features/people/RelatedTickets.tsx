@@ -5,16 +5,16 @@ import { useShortcuts } from '@/state/shortcuts';
 import { FilteredTickets } from '@/entities/ticket/FilteredTickets';
 
 /** Links to a new ticket with this person as the requester, and makes the new-ticket shortcut do the same. */
-function NewTicketLink({ caller }: { caller: string }) {
+function NewTicketLink({ requester }: { requester: string }) {
   const t = useText();
   const navigate = useNavigate();
-  const search = { caller };
+  const search = { caller: requester };
   useShortcuts([
     {
       keys: 'c',
       label: t.frame.newTicket,
       group: 'everywhere',
-      opens: 'new-ticket',
+      typeAheadField: 'new-ticket',
       run: () => void navigate({ to: '/tickets/new', search }),
     },
   ]);
@@ -31,20 +31,20 @@ export function RelatedTickets({ kind, id }: { kind: 'person' | 'team'; id: stri
   const canCreate = useMay('ticket.create');
   if (kind === 'team')
     return (
-      <FilteredTickets title={t.people.tickets} nothing={t.people.noTickets} view="open" filter={{ team: [id] }} />
+      <FilteredTickets title={t.people.tickets} emptyText={t.people.noTickets} view="open" filter={{ team: [id] }} />
     );
   return (
     <>
       <FilteredTickets
         title={t.people.called}
-        nothing={t.people.calledNothing}
+        emptyText={t.people.calledNothing}
         view="all"
         filter={{ caller: [id] }}
-        beside={canCreate ? <NewTicketLink caller={id} /> : undefined}
+        actions={canCreate ? <NewTicketLink requester={id} /> : undefined}
       />
       <FilteredTickets
         title={t.people.worksOn}
-        nothing={t.people.worksOnNothing}
+        emptyText={t.people.worksOnNothing}
         view="open"
         filter={{ assignee: [id] }}
       />

@@ -14,23 +14,23 @@ const definePeopleKind = (kind: PeopleKind, icon: Icon, one: LocalisedText, many
   ({
     kind,
     icon,
-    one,
-    many,
+    singular: one,
+    plural: many,
     list: { to: '/people', ...(kind === 'person' ? {} : { search: { kind } }) },
     page: `/people/${kind}/$id`,
     form: { to: `/people/${kind}/new` },
     start: { view: 'all', sort: 'title' },
-    head: PeopleTabs,
+    listHeader: PeopleTabs,
   }) satisfies KindConfig;
 
 export const people: Feature = {
   kinds: [
     {
       ...definePeopleKind('person', IconUser, { en: 'Person', de: 'Person' }, peopleLabel),
-      newOne: { en: 'New person', de: 'Neue Person' },
+      newLabel: { en: 'New person', de: 'Neue Person' },
       inNewMenu: true,
       columns: ['title', 'team', 'roles', 'site', 'changedAt'],
-      face: Avatar,
+      rowIcon: Avatar,
       empty: {
         en: 'People you add here can call, work on tickets and own services.',
         de: 'Personen, die Sie hier anlegen, können anrufen, Tickets bearbeiten und Services verantworten.',
@@ -39,7 +39,7 @@ export const people: Feature = {
     },
     {
       ...definePeopleKind('team', IconUsers, { en: 'Team', de: 'Team' }, { en: 'Teams', de: 'Teams' }),
-      newOne: { en: 'New team', de: 'Neues Team' },
+      newLabel: { en: 'New team', de: 'Neues Team' },
       inNewMenu: true,
       columns: ['title', 'members', 'site', 'changedAt'],
       empty: {
@@ -49,7 +49,7 @@ export const people: Feature = {
     },
     {
       ...definePeopleKind('site', IconBuilding, { en: 'Site', de: 'Standort' }, { en: 'Sites', de: 'Standorte' }),
-      newOne: { en: 'New site', de: 'Neuer Standort' },
+      newLabel: { en: 'New site', de: 'Neuer Standort' },
       columns: ['title', 'code', 'zone', 'changedAt'],
       empty: {
         en: 'A site is a place with its own tickets and numbers.',
@@ -57,7 +57,7 @@ export const people: Feature = {
       },
     },
   ],
-  places: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],
+  navEntries: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],
   screens: [
     { path: '/people', show: PeopleList },
     { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={parsePeopleKind(params['kind'])} /> },
@@ -72,6 +72,7 @@ function Avatar({ row }: RowProps) {
   return <Initials name={row.title} />;
 }
 
+/** Lists people, teams or sites, depending on the `kind` parameter of the URL. */
 function PeopleList(props: ScreenProps) {
   const kind = parsePeopleKind(firstParam(props.search['kind']));
   return <KindList key={kind} kind={kind} {...props} />;

@@ -39,7 +39,7 @@ export function EventClock({ event }: { event: EventView }) {
         filled
       />
       <MetricSummary
-        figures={[
+        metrics={[
           ...(isRunning
             ? [{ label: t.plans.elapsed, value: <Elapsed since={Date.parse(event.start)} />, hint: time(0) }]
             : []),

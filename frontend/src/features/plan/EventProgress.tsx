@@ -51,10 +51,10 @@ export function EventProgress({ record }: SectionProps) {
           )}
           <Section title={t.plans.steps}>
             <GanttChart
-              course={event}
+              schedule={event}
               now={event.ended === undefined ? (now.getTime() - Date.parse(event.start)) / 60_000 : undefined}
-              marks={(step) => <StepBadges step={step} />}
-              below={(step) => step.key === opened && <StepCard event={record.id} step={step} />}
+              renderBadges={(step) => <StepBadges step={step} />}
+              renderDetails={(step) => step.key === opened && <StepCard event={record.id} step={step} />}
               onChoose={({ key }) => {
                 setOpened(key === opened ? '' : key);
               }}

@@ -5,11 +5,11 @@ import { useText } from '@/state/language';
 import classes from './plan.module.css';
 
 interface GanttChartProps {
-  course: { steps: readonly RecoveryStep[]; rto: number };
+  schedule: { steps: readonly RecoveryStep[]; rto: number };
   /** Minutes since the start, while the event is running. */
   now?: number | undefined;
-  marks?: (step: RecoveryStep) => ReactNode;
-  below: (step: RecoveryStep) => ReactNode;
+  renderBadges?: (step: RecoveryStep) => ReactNode;
+  renderDetails: (step: RecoveryStep) => ReactNode;
   onChoose: (step: RecoveryStep) => void;
 }
 
@@ -17,7 +17,7 @@ interface GanttChartProps {
 const maxRtoRatio = 2;
 
 /** Draws the steps as bars on a time axis. Everything that the bars show is also given as text. */
-export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose }: GanttChartProps) {
+export function GanttChart({ schedule: { steps, rto }, now, renderBadges, renderDetails, onChoose }: GanttChartProps) {
   const t = useText();
   const end = Math.max(1, ...steps.map((step) => step.end));
   const span = rto <= end * maxRtoRatio ? Math.max(end, rto) : end;
@@ -54,7 +54,7 @@ export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose
               <span className={classes.words}>
                 {step.title}
                 <span className={classes.facts}>
-                  {marks?.(step)}
+                  {renderBadges?.(step)}
                   {facts(step).filter(Boolean).join(' · ')}
                 </span>
               </span>
@@ -72,7 +72,7 @@ export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose
                 {now !== undefined && <span className={classes.now} style={{ left: toPercent(now) }} />}
               </span>
             </button>
-            {below(step)}
+            {renderDetails(step)}
           </li>
         ))}
       </ol>

@@ -35,7 +35,7 @@ export function PlanOverview({ record }: SectionProps) {
       {data.steps.length > 0 && (
         <Group justify="space-between" align="start" mb="xs">
           <MetricSummary
-            figures={[{ label: t.plans.back, value: formatDurationMinutes(data.recovery) }, rtoMetric(t, data)]}
+            metrics={[{ label: t.plans.back, value: formatDurationMinutes(data.recovery) }, rtoMetric(t, data)]}
           />
           <ActivatePlanButtons plan={record.id} keyboard />
         </Group>
@@ -79,11 +79,11 @@ export function PlanOverview({ record }: SectionProps) {
           ))}
         </ul>
         <GanttChart
-          course={data}
+          schedule={data}
           onChoose={(step) => {
             setEditing({ step: step.own });
           }}
-          below={({ contested, key }) =>
+          renderDetails={({ contested, key }) =>
             contested && (
               <RecordLink record={{ id: key.replace(/.*\//, ''), kind: 'plan_step', title: t.plans.contested }} />
             )
@@ -107,7 +107,7 @@ export function PlanOverview({ record }: SectionProps) {
         <StepDialog
           plan={record.id}
           step={editing.step}
-          own={data.own}
+          planSteps={data.own}
           close={() => {
             setEditing(null);
           }}

@@ -174,9 +174,9 @@ function Instructions({ step }: { step: RecoveryStep }) {
       {[...(step.role === undefined ? [] : [step.role]), ...step.contacts].map(
         ({ role, holder, deputy, hotline }, i) => (
           <div key={i} className="muted">
-            {role.title}: <ContactLine reach={holder} /> {hotline}{' '}
+            {role.title}: <ContactLine contact={holder} /> {hotline}{' '}
             {deputy !== undefined && `· ${t.continuity.deputy}: `}
-            <ContactLine reach={deputy} />
+            <ContactLine contact={deputy} />
           </div>
         ),
       )}

@@ -22,7 +22,7 @@ import { useStepDraft } from './useStepDraft';
 
 interface StepProps {
   plan: string;
-  own: PlanView['own'];
+  planSteps: PlanView['own'];
   close: () => void;
 }
 
@@ -50,12 +50,12 @@ export function StepDialog({ step, ...props }: StepProps & { step: string | unde
 }
 
 /** The form that saves or archives a plan step, keeping unsaved values as a draft. A new step follows the plan's last step by default. */
-function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | undefined }) {
+function StepForm({ plan, step, planSteps, close }: StepProps & { step: RecordView | undefined }) {
   const t = useText();
   const meta = useMeta();
   const fieldDefinitions = useKind('plan_step').detail?.fields ?? [];
   const runbooks = useQuery(continuityQueries.runbooks()).data?.runbooks ?? [];
-  const others = own.filter(({ id }) => id !== step?.id);
+  const others = planSteps.filter(({ id }) => id !== step?.id);
   const draft = useStepDraft(plan, step, {
     step_minutes: defaultMinutes,
     step_after: others.slice(-1).map(({ id }) => id),
@@ -143,7 +143,7 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
         )}
         {error !== null && (
           <div role="alert">
-            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.sentence)} wrap />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.message)} wrap />
           </div>
         )}
         <Group gap="xs">

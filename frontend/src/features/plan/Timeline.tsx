@@ -45,7 +45,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
           </li>
         ))}
       </ol>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

@@ -74,7 +74,7 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
     try {
       const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', sentence: t.problems.made(problem.title) });
+      toast({ tone: 'good', message: t.problems.made(problem.title) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);

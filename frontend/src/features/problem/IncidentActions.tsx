@@ -78,7 +78,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
       const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
       setPreviewing(false);
       setTyped(null);
-      toast({ tone: 'good', sentence: t.problems.sent(told) });
+      toast({ tone: 'good', message: t.problems.sent(told) });
       void client.invalidateQueries({ queryKey: keys.tickets });
       for (const { incident } of data.to) void client.invalidateQueries({ queryKey: keys.record(incident.id) });
     } catch (error) {

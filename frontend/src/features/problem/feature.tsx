@@ -7,9 +7,9 @@ import { IncidentActions } from './IncidentActions';
 const problems: KindConfig = {
   kind: 'problem',
   icon: IconZoomExclamation,
-  one: { en: 'Problem', de: 'Problem' },
-  many: { en: 'Problems', de: 'Probleme' },
-  newOne: { en: 'New problem', de: 'Neues Problem' },
+  singular: { en: 'Problem', de: 'Problem' },
+  plural: { en: 'Problems', de: 'Probleme' },
+  newLabel: { en: 'New problem', de: 'Neues Problem' },
   empty: {
     en: 'Several incidents with one cause? Write the cause down once, and all of them are answered together.',
     de: 'Mehrere Störungen mit einer Ursache? Halten Sie die Ursache einmal fest, und alle werden gemeinsam beantwortet.',
@@ -17,13 +17,13 @@ const problems: KindConfig = {
   ...standardRoutes('/problems'),
   inNewMenu: { en: 'What is behind several incidents', de: 'Was hinter mehreren Störungen steckt' },
   columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error', 'changedAt'],
-  beside: ProblemListLinks,
+  listActions: ProblemListLinks,
   sections: [IncidentActions],
   imported: true,
 };
 
 export const problem: Feature = {
   kinds: [problems],
-  places: [{ to: '/problems', label: { en: 'Problems', de: 'Probleme' }, icon: IconZoomExclamation, key: 'b' }],
+  navEntries: [{ to: '/problems', label: { en: 'Problems', de: 'Probleme' }, icon: IconZoomExclamation, key: 'b' }],
   screens: [{ path: '/problems/similar', show: CandidatesScreen }, ...recordScreens(problems)],
 };

@@ -29,7 +29,7 @@ export function GenerateReleaseNotes({ record, edits }: SectionProps) {
         staleTime: 0,
       });
       if (await edits.save('edit', mutationsFor(notes, notes, text))) {
-        toast({ tone: 'good', sentence: t.releases.written });
+        toast({ tone: 'good', message: t.releases.written });
       }
     } catch (error) {
       toastError(error);

@@ -7,8 +7,8 @@ import { GenerateReleaseNotes } from './GenerateReleaseNotes';
 const releases: KindConfig = {
   kind: 'release',
   icon: IconPackages,
-  one: { en: 'Release', de: 'Release' },
-  many: { en: 'Releases', de: 'Releases' },
+  singular: { en: 'Release', de: 'Release' },
+  plural: { en: 'Releases', de: 'Releases' },
   empty: {
     en: 'A release takes changes out together, with its checks and notes.',
     de: 'Ein Release rollt Änderungen gemeinsam aus, mit seinen Prüfungen und Hinweisen.',
@@ -16,12 +16,12 @@ const releases: KindConfig = {
   ...standardRoutes('/releases'),
   inNewMenu: { en: 'Changes that go out together', de: 'Änderungen, die zusammen ausgerollt werden' },
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
-  asks: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],
+  formFields: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],
   paired: ['start'],
   checklistIn: 'deploy',
   sections: [GenerateReleaseNotes],
-  head: ChangeNav,
-  amongOthers: true,
+  listHeader: ChangeNav,
+  inOtherKinds: true,
   imported: true,
 };
 

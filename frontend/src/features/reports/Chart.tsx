@@ -34,7 +34,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
   const more =
     !report.ordered &&
     (wide ? (
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     ) : (
       paging.all > rows.length && (
         <Link to={explorerPath} search={question} className={classes.more}>
@@ -52,8 +52,8 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
           label={`${report.label}, ${report.by}`}
           columns={[
             { label: report.by },
-            { label: t.figures.value, figure: true },
-            { label: t.figures.count, figure: true },
+            { label: t.figures.value, numeric: true },
+            { label: t.figures.count, numeric: true },
           ]}
           rows={rows.map(({ key, label, text, count }) => ({
             key,

@@ -13,22 +13,22 @@ import classes from './reports.module.css';
 import { Tile } from './Tile';
 
 /** Edits a dashboard's tiles, name and roles. */
-export function DashboardEditor({ of, onDone }: { of: Dashboard; onDone: (key: string) => void }) {
+export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
   const messages = t.figures;
   const meta = useMeta();
   const client = useQueryClient();
-  const [label, setLabel] = useState(of.label);
-  const [roles, setRoles] = useState(of.roles ?? []);
-  const [slots, setSlots] = useState(() => (of.tiles ?? []).map((tile) => ({ id: newId(), tile })));
+  const [label, setLabel] = useState(dashboard.label);
+  const [roles, setRoles] = useState(dashboard.roles ?? []);
+  const [slots, setSlots] = useState(() => (dashboard.tiles ?? []).map((tile) => ({ id: newId(), tile })));
   const [newTile, setNewTile] = useState<TileData>({ figure: 'created', by: 'time' });
   const [dragged, setDragged] = useState('');
   const saving = useMutation({
     mutationFn: (key: string) =>
-      reportApi.saveDashboard({ ...of, key, label, roles, tiles: slots.map(({ tile }) => tile) }),
+      reportApi.saveDashboard({ ...dashboard, key, label, roles, tiles: slots.map(({ tile }) => tile) }),
     onSuccess: async ({ published }, key) => {
       await client.invalidateQueries();
-      toast({ tone: 'good', sentence: published ? messages.published : messages.drafted });
+      toast({ tone: 'good', message: published ? messages.published : messages.drafted });
       onDone(key);
     },
     onError: toastError,
@@ -61,14 +61,14 @@ export function DashboardEditor({ of, onDone }: { of: Dashboard; onDone: (key: s
         <Button
           disabled={saveDisabled}
           onClick={() => {
-            saving.mutate(of.key);
+            saving.mutate(dashboard.key);
           }}
         >
           {t.common.save}
         </Button>
         <Button
           variant="default"
-          disabled={saveDisabled || label === of.label}
+          disabled={saveDisabled || label === dashboard.label}
           onClick={() => {
             saving.mutate(`own-${newId().slice(-8)}`);
           }}
@@ -79,7 +79,7 @@ export function DashboardEditor({ of, onDone }: { of: Dashboard; onDone: (key: s
           variant="subtle"
           color="gray"
           onClick={() => {
-            onDone(of.key);
+            onDone(dashboard.key);
           }}
         >
           {t.common.cancel}
@@ -146,7 +146,7 @@ export function DashboardEditor({ of, onDone }: { of: Dashboard; onDone: (key: s
                 <IconX size={16} aria-hidden />
               </ActionIcon>
             </Group>
-            <Tile question={{ ...tile, period: of.period }} />
+            <Tile question={{ ...tile, period: dashboard.period }} />
           </div>
         ))}
       </div>

@@ -77,14 +77,14 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
     </>
   );
   return (
-    <AreaPage title={t.figures.title} ways={<ReportsNav />} actions={actions}>
+    <AreaPage title={t.figures.title} nav={<ReportsNav />} actions={actions}>
       <Loaded query={query}>
         {() =>
           dashboard === undefined ? (
             <Empty title={t.figures.noDashboard} />
           ) : editing ? (
             <DashboardEditor
-              of={{ ...dashboard, period: time.period }}
+              dashboard={{ ...dashboard, period: time.period }}
               onDone={(board) => {
                 setEditing(false);
                 set({ board });
@@ -123,7 +123,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
               </Group>
               <div key={dashboard.key} className={classes.tiles}>
                 {dashboard.tiles?.map((tile, i) => (
-                  <Tile key={i} question={{ ...tile, ...time }} around={where} table={table} />
+                  <Tile key={i} question={{ ...tile, ...time }} dashboardFilters={where} table={table} />
                 ))}
               </div>
             </>
@@ -179,7 +179,7 @@ function Wallboard({
       />
       <div key={dashboard.key} className={`${classes.tiles ?? ''} ${classes.wall ?? ''}`}>
         {dashboard.tiles?.map((tile, i) => (
-          <Tile key={i} question={{ ...tile, period: dashboard.period }} around={where} />
+          <Tile key={i} question={{ ...tile, period: dashboard.period }} dashboardFilters={where} />
         ))}
       </div>
     </Dialog>

@@ -24,13 +24,13 @@ export function FinanceScreen() {
   return (
     <AreaPage
       title={t.figures.money}
-      ways={<ReportsNav />}
+      nav={<ReportsNav />}
       actions={
         <>
-          <ListButton of="exchange_rate" />
-          <ListButton of="expense" />
-          <ListButton of="budget" />
-          <NewButton of="budget" first />
+          <ListButton kind="exchange_rate" />
+          <ListButton kind="expense" />
+          <ListButton kind="budget" />
+          <NewButton kind="budget" primary />
         </>
       }
     >
@@ -64,7 +64,7 @@ export function Budgets({ record }: Partial<SectionProps>) {
                 label={messages.spending.forecast}
                 columns={[
                   { label: t.fields.title },
-                  ...amounts.map((column) => ({ label: messages.spending[column], figure: true as const })),
+                  ...amounts.map((column) => ({ label: messages.spending[column], numeric: true as const })),
                   { label: t.fields.status },
                 ]}
                 rows={budgets
@@ -100,11 +100,11 @@ export function Budgets({ record }: Partial<SectionProps>) {
                       line.forecast > line.amount ? (
                         <StatusLight
                           key="status"
-                          is="red"
+                          status="red"
                           label={messages.over(formatAmount(line.forecast - line.amount, language))}
                         />
                       ) : (
-                        <StatusLight key="status" is="green" label={messages.within} />
+                        <StatusLight key="status" status="green" label={messages.within} />
                       ),
                     ],
                   }))}

@@ -60,7 +60,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
   return (
     <AreaPage
       title={messages.explore}
-      ways={<ReportsNav />}
+      nav={<ReportsNav />}
       actions={
         <>
           <TableSwitch value={table} onChange={setTable} />
@@ -164,7 +164,7 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
         { label: t.fields.title },
         { label: t.fields.status },
         { label: t.figures.when },
-        { label: t.figures.value, figure: true },
+        { label: t.figures.value, numeric: true },
       ]}
       rows={records.map(({ record, at, text }, i) => ({
         key: String(i),

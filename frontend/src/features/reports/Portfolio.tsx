@@ -20,7 +20,7 @@ export function PortfolioScreen() {
   const fact = (name: string, value: string) => value !== '' && `${name}: ${t.common.word(value)}`;
   const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), messages.free];
   return (
-    <AreaPage title={messages.portfolio} ways={<ReportsNav />} actions={<NewButton of="service" />}>
+    <AreaPage title={messages.portfolio} nav={<ReportsNav />} actions={<NewButton kind="service" />}>
       <Loaded query={query}>
         {({ stages, teams }) => (
           <>
@@ -28,7 +28,7 @@ export function PortfolioScreen() {
               {teams.length > 0 && (
                 <MetricTable
                   label={t.fields.capacity_hours}
-                  columns={[{ label: t.fields.team }, ...headings.map((label) => ({ label, figure: true as const }))]}
+                  columns={[{ label: t.fields.team }, ...headings.map((label) => ({ label, numeric: true as const }))]}
                   rows={teams.map(({ team, capacity, live, pipeline }) => ({
                     key: team.id,
                     cells: [
@@ -38,7 +38,7 @@ export function PortfolioScreen() {
                       pipeline,
                       <StatusLight
                         key="free"
-                        is={capacity < live + pipeline ? 'red' : 'green'}
+                        status={capacity < live + pipeline ? 'red' : 'green'}
                         label={String(capacity - live - pipeline)}
                       />,
                     ],

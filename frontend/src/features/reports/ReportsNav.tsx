@@ -18,10 +18,10 @@ export function ReportsNav() {
   return (
     <AreaNav
       label={t.figures.title}
-      ways={[
+      links={[
         { to: '/figures', label: t.figures.dashboards },
         { to: explorerPath, label: t.figures.explore },
-        ...kinds.map(({ list, many }) => ({ to: list.to, label: many[language] })),
+        ...kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
         { to: '/figures/money', label: t.figures.money },
         { to: '/figures/portfolio', label: t.figures.portfolio },
       ]}

@@ -31,11 +31,11 @@ const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQ
 });
 
 /** Shows whether a target is met, missed or not measured yet, or the error in its definition. */
-function TargetStatus({ of: { reached, mistake } }: { of: Gauge }) {
+function TargetStatus({ target: { reached, mistake } }: { target: Gauge }) {
   const messages = useText().figures;
   if (mistake !== undefined) return <span role="alert">{mistake}</span>;
-  if (reached === undefined) return <StatusLight is="none" label={messages.unknown} />;
-  return <StatusLight is={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
+  if (reached === undefined) return <StatusLight status="none" label={messages.unknown} />;
+  return <StatusLight status={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
 }
 
 /** Lists targets with their current value, which links to the metric explorer, and whether each is met. */
@@ -59,7 +59,7 @@ function TargetList({ targets }: { targets: readonly Gauge[] }) {
               {gauge.report.text}
             </Link>
           )}
-          <TargetStatus of={gauge} />
+          <TargetStatus target={gauge} />
         </li>
       ))}
     </ul>
@@ -74,12 +74,12 @@ export function TargetsScreen() {
   const query = useQuery(reportQueries.targets(language));
   return (
     <AreaPage
-      title={kind.many[language]}
-      ways={<ReportsNav />}
+      title={kind.plural[language]}
+      nav={<ReportsNav />}
       actions={
         <>
-          <ListButton of="measurement" />
-          <NewButton of={kind.kind} first />
+          <ListButton kind="measurement" />
+          <NewButton kind={kind.kind} primary />
         </>
       }
     >
@@ -121,7 +121,7 @@ export function RecordMetric({ record }: SectionProps) {
       <Group mt="sm">
         {gauge.target !== '' && (
           <>
-            {t.fields.target}: {gauge.target} <TargetStatus of={gauge} />
+            {t.fields.target}: {gauge.target} <TargetStatus target={gauge} />
           </>
         )}
         {isReport && (
@@ -175,10 +175,10 @@ export function ServicePerformance({ record }: SectionProps) {
           question={{ figure: 'service', period: 'last_month', where }}
           title={t.figures.serviceReport}
         />
-        <NewButton of={target.kind} />
+        <NewButton kind={target.kind} />
         {customer !== undefined && (
           <Link to={review.list.to} search={{ view: 'all', filter: `customer:${customer}` }}>
-            {review.many[language]}
+            {review.plural[language]}
           </Link>
         )}
       </Group>

@@ -46,21 +46,21 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
   );
 }
 
-/** Loads and shows one metric. Of the dashboard's filters (`around`), it applies those that the metric supports. */
+/** Loads and shows one metric. Of the dashboard's filters, it applies those that the metric supports. */
 export function Tile({
   question: tileQuery,
-  around = [],
+  dashboardFilters = [],
   table,
-}: Pick<ChartProps, 'question' | 'table'> & { around?: readonly string[] }) {
+}: Pick<ChartProps, 'question' | 'table'> & { dashboardFilters?: readonly string[] }) {
   const t = useText();
   const language = useLanguage();
   const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === tileQuery.figure);
   const isSupported = (filter: string) => metric?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
   const reportQuery = withSupportedOptions(
-    { ...tileQuery, where: [...(tileQuery.where ?? []), ...around.filter(isSupported)] },
+    { ...tileQuery, where: [...(tileQuery.where ?? []), ...dashboardFilters.filter(isSupported)] },
     metric,
   );
-  const ignoredFilters = around
+  const ignoredFilters = dashboardFilters
     .filter((filter) => !isSupported(filter))
     .map((filter) => fieldLabel(t, filter.split('=')[0] ?? '', filter));
   const { data, error } = useQuery({ ...reportQueries.report(reportQuery, language), enabled: metric !== undefined });
@@ -68,7 +68,7 @@ export function Tile({
     return (
       <div className={classes.tile} aria-busy={error === null}>
         <h2>{metric?.label ?? tileQuery.figure}</h2>
-        <p className="muted">{error === null ? t.figures.reckoning : describeError(error).sentence}</p>
+        <p className="muted">{error === null ? t.figures.reckoning : describeError(error).message}</p>
       </div>
     );
   return (

@@ -24,166 +24,166 @@ import { explorerPath, ReportsNav } from './ReportsNav';
 const targets: KindConfig = {
   kind: 'service_target',
   icon: IconTarget,
-  one: { en: 'Target', de: 'Ziel' },
-  many: { en: 'Targets', de: 'Ziele' },
-  newOne: { en: 'New target', de: 'Neues Ziel' },
+  singular: { en: 'Target', de: 'Ziel' },
+  plural: { en: 'Targets', de: 'Ziele' },
+  newLabel: { en: 'New target', de: 'Neues Ziel' },
   ...standardRoutes('/figures/targets'),
-  asks: ['title', 'figure', 'target', 'figure_period', 'service', 'customer', 'team'],
+  formFields: ['title', 'figure', 'target', 'figure_period', 'service', 'customer', 'team'],
   initial: { figure: 'sla', target: '95 %', figure_period: '30d' },
-  shows: ['target'],
-  foremost: [RecordMetric],
+  alwaysShownFields: ['target'],
+  topSections: [RecordMetric],
 };
 
 const reports: KindConfig = {
   kind: 'report',
   icon: IconReport,
-  one: { en: 'Report', de: 'Bericht' },
-  many: { en: 'Reports', de: 'Berichte' },
-  newOne: { en: 'New report', de: 'Neuer Bericht' },
+  singular: { en: 'Report', de: 'Bericht' },
+  plural: { en: 'Reports', de: 'Berichte' },
+  newLabel: { en: 'New report', de: 'Neuer Bericht' },
   empty: {
     en: 'A report keeps a figure, or the whole service report, and can make and mail it every week or month.',
     de: 'Ein Bericht hält eine Kennzahl oder den ganzen Servicebericht bereit und kann ihn jede Woche oder jeden Monat erstellen und mailen.',
   },
   ...standardRoutes('/figures/reports'),
-  asks: ['title', 'figure', 'figure_period', 'service', 'customer', 'report_schedule', 'watchers', 'language'],
+  formFields: ['title', 'figure', 'figure_period', 'service', 'customer', 'report_schedule', 'watchers', 'language'],
   initial: { figure_period: 'last_month' },
   columns: ['title', 'figure', 'figure_period', 'report_schedule'],
   filters: ['service', 'customer'],
-  shows: ['report_schedule', 'watchers'],
-  head: ReportsNav,
-  foremost: [RecordMetric],
+  alwaysShownFields: ['report_schedule', 'watchers'],
+  listHeader: ReportsNav,
+  topSections: [RecordMetric],
 };
 
 const improvements: KindConfig = {
   kind: 'improvement',
   icon: IconTrendingUp,
-  one: { en: 'Improvement', de: 'Verbesserung' },
-  many: { en: 'Improvements', de: 'Verbesserungen' },
-  newOne: { en: 'New improvement', de: 'Neue Verbesserung' },
+  singular: { en: 'Improvement', de: 'Verbesserung' },
+  plural: { en: 'Improvements', de: 'Verbesserungen' },
+  newLabel: { en: 'New improvement', de: 'Neue Verbesserung' },
   empty: {
     en: 'An improvement names a figure, where it stands and where it is to go. It is closed with what was measured.',
     de: 'Eine Verbesserung nennt eine Kennzahl, ihren Stand und ihr Ziel. Geschlossen wird sie mit dem gemessenen Ergebnis.',
   },
   ...standardRoutes('/figures/improvements'),
-  asks: ['title', 'description', 'figure', 'target', 'service', 'owner', 'review_on'],
+  formFields: ['title', 'description', 'figure', 'target', 'service', 'owner', 'review_on'],
   columns: ['number', 'title', 'status', 'figure', 'target', 'measured_result', 'owner'],
   filters: ['owner', 'service'],
-  shows: ['figure', 'figure_period', 'baseline', 'target', 'measured_result'],
-  head: () => (
+  alwaysShownFields: ['figure', 'figure_period', 'baseline', 'target', 'measured_result'],
+  listHeader: () => (
     <>
       <ReportsNav />
       <SuggestedRecords kind="improvement" route="/improvements/proposals" />
     </>
   ),
-  foremost: [RecordMetric],
+  topSections: [RecordMetric],
 };
 
 const customers: KindConfig = {
   kind: 'customer',
   icon: IconHeartHandshake,
-  one: { en: 'Customer', de: 'Kunde' },
-  many: { en: 'Customers', de: 'Kunden' },
-  newOne: { en: 'New customer', de: 'Neuer Kunde' },
+  singular: { en: 'Customer', de: 'Kunde' },
+  plural: { en: 'Customers', de: 'Kunden' },
+  newLabel: { en: 'New customer', de: 'Neuer Kunde' },
   empty: {
     en: 'A customer is a department or a company that uses your services. Tickets belong to it by their callers.',
     de: 'Ein Kunde ist eine Abteilung oder Firma, die Ihre Services nutzt. Tickets gehören über die Meldenden zu ihm.',
   },
   ...standardRoutes('/figures/customers'),
-  asks: ['title', 'services', 'charged_from', 'customer_contacts', 'members', 'customer_groups', 'owner'],
+  formFields: ['title', 'services', 'charged_from', 'customer_contacts', 'members', 'customer_groups', 'owner'],
   columns: ['title', 'services', 'owner', 'review_on'],
-  head: ReportsNav,
-  foremost: [ServicePerformance],
+  listHeader: ReportsNav,
+  topSections: [ServicePerformance],
   sections: [BillingHistory],
-  shows: ['charged_from'],
-  apart: ['billing_history'],
+  alwaysShownFields: ['charged_from'],
+  sectionFields: ['billing_history'],
 };
 
 const reviews: KindConfig = {
   kind: 'service_review',
   icon: IconMessages,
-  one: { en: 'Service review', de: 'Service-Review' },
-  many: { en: 'Service reviews', de: 'Service-Reviews' },
-  newOne: { en: 'New service review', de: 'Neues Service-Review' },
+  singular: { en: 'Service review', de: 'Service-Review' },
+  plural: { en: 'Service reviews', de: 'Service-Reviews' },
+  newLabel: { en: 'New service review', de: 'Neues Service-Review' },
   empty: {
     en: 'In a review you go through the figures with a customer. Its owner is reminded, and it ends with minutes.',
     de: 'In einem Review gehen Sie mit einem Kunden die Kennzahlen durch. Wer es verantwortet, wird erinnert; es endet mit einem Protokoll.',
   },
   ...standardRoutes('/figures/reviews'),
-  asks: ['title', 'customer', 'service', 'owner', 'review_on'],
+  formFields: ['title', 'customer', 'service', 'owner', 'review_on'],
   columns: ['title', 'status', 'customer', 'service', 'review_on'],
-  shows: ['review_minutes'],
-  head: ReportsNav,
+  alwaysShownFields: ['review_minutes'],
+  listHeader: ReportsNav,
   sections: [ServicePerformance],
 };
 
 const budgets: KindConfig = {
   kind: 'budget',
   icon: IconCoins,
-  one: { en: 'Budget', de: 'Budget' },
-  many: { en: 'Budgets', de: 'Budgets' },
-  newOne: { en: 'New budget', de: 'Neues Budget' },
+  singular: { en: 'Budget', de: 'Budget' },
+  plural: { en: 'Budgets', de: 'Budgets' },
+  newLabel: { en: 'New budget', de: 'Neues Budget' },
   empty: {
     en: 'A budget says what a service may cost, and how its customers are charged.',
     de: 'Ein Budget sagt, was ein Service kosten darf und wie er seinen Kunden verrechnet wird.',
   },
   ...standardRoutes('/figures/budgets'),
-  asks: ['title', 'service', 'amount', 'valid_from', 'for_months', 'hourly_rate', 'charged_by'],
+  formFields: ['title', 'service', 'amount', 'valid_from', 'for_months', 'hourly_rate', 'charged_by'],
   initial: { for_months: 12, charged_by: 'equally' },
   columns: ['title', 'service', 'amount', 'valid_from', 'for_months'],
-  head: ReportsNav,
-  foremost: [Budgets],
+  listHeader: ReportsNav,
+  topSections: [Budgets],
   sections: [BillingHistory],
-  apart: ['billing_history'],
+  sectionFields: ['billing_history'],
   imported: true,
 };
 
 const expenses: KindConfig = {
   kind: 'expense',
   icon: IconReceipt,
-  one: { en: 'Expense', de: 'Ausgabe' },
-  many: { en: 'Expenses', de: 'Ausgaben' },
-  newOne: { en: 'New expense', de: 'Neue Ausgabe' },
+  singular: { en: 'Expense', de: 'Ausgabe' },
+  plural: { en: 'Expenses', de: 'Ausgaben' },
+  newLabel: { en: 'New expense', de: 'Neue Ausgabe' },
   empty: {
     en: 'What a service costs beside contracts, licences and visits. A credit is an amount below zero.',
     de: 'Was ein Service neben Verträgen, Lizenzen und Einsätzen kostet. Eine Gutschrift ist ein Betrag unter null.',
   },
   ...standardRoutes('/figures/expenses'),
-  asks: ['title', 'service', 'amount', 'currency', 'paid_on', 'for_months'],
+  formFields: ['title', 'service', 'amount', 'currency', 'paid_on', 'for_months'],
   columns: ['title', 'service', 'amount', 'currency', 'paid_on'],
-  head: ReportsNav,
+  listHeader: ReportsNav,
   imported: true,
 };
 
 const rates: KindConfig = {
   kind: 'exchange_rate',
   icon: IconArrowsExchange,
-  one: { en: 'Exchange rate', de: 'Wechselkurs' },
-  many: { en: 'Exchange rates', de: 'Wechselkurse' },
-  newOne: { en: 'New exchange rate', de: 'Neuer Wechselkurs' },
+  singular: { en: 'Exchange rate', de: 'Wechselkurs' },
+  plural: { en: 'Exchange rates', de: 'Wechselkurse' },
+  newLabel: { en: 'New exchange rate', de: 'Neuer Wechselkurs' },
   empty: {
     en: 'A payment in another currency is changed at the last rate before its day, such as USD at 0.92.',
     de: 'Eine Zahlung in fremder Währung wird zum letzten Kurs vor ihrem Tag umgerechnet, etwa USD zu 0,92.',
   },
   ...standardRoutes('/figures/rates'),
-  asks: ['currency', 'unit_worth', 'valid_from'],
+  formFields: ['currency', 'unit_worth', 'valid_from'],
   columns: ['title', 'unit_worth', 'valid_from'],
-  head: ReportsNav,
+  listHeader: ReportsNav,
 };
 
 const measurements: KindConfig = {
   kind: 'measurement',
   icon: IconGauge,
-  one: { en: 'Measurement', de: 'Messwert' },
-  many: { en: 'Measurements', de: 'Messwerte' },
-  newOne: { en: 'New measurement', de: 'Neuer Messwert' },
+  singular: { en: 'Measurement', de: 'Messwert' },
+  plural: { en: 'Measurements', de: 'Messwerte' },
+  newLabel: { en: 'New measurement', de: 'Neuer Messwert' },
   empty: {
     en: 'Response times of services. Checks note one each day; a series of another tool is imported as a table.',
     de: 'Antwortzeiten von Services. Prüfungen notieren täglich eine; Reihen anderer Werkzeuge werden als Tabelle importiert.',
   },
   ...standardRoutes('/figures/measurements'),
-  asks: ['title', 'service', 'measured_at', 'milliseconds'],
+  formFields: ['title', 'service', 'measured_at', 'milliseconds'],
   columns: ['title', 'service', 'measured_at', 'milliseconds'],
-  head: ReportsNav,
+  listHeader: ReportsNav,
   imported: true,
 };
 
@@ -191,8 +191,8 @@ const listedKinds = [reports, improvements, customers, reviews, budgets, expense
 
 export const reporting: Feature = {
   kinds: [targets, ...listedKinds],
-  places: [{ to: '/figures', label: { en: 'Figures', de: 'Kennzahlen' }, icon: IconChartBar, key: 'z' }],
-  innerPlaces: [targets, ...listedKinds].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  navEntries: [{ to: '/figures', label: { en: 'Figures', de: 'Kennzahlen' }, icon: IconChartBar, key: 'z' }],
+  paletteEntries: [targets, ...listedKinds].map(({ list, plural, icon }) => ({ ...list, label: plural, icon })),
   screens: [
     { path: '/figures', show: DashboardsScreen },
     { path: explorerPath, show: MetricExplorer },

@@ -225,7 +225,7 @@ function About() {
   const folder = setup?.dataFolder ?? '';
   const copy = () => {
     navigator.clipboard.writeText(folder).then(() => {
-      toast({ tone: 'good', sentence: t.settings.copied });
+      toast({ tone: 'good', message: t.settings.copied });
     }, toastError);
   };
   const facts: [name: string, value: ReactNode][] = [

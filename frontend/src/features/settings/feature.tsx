@@ -3,13 +3,13 @@ import type { Feature } from '@/records/feature';
 import { SettingsScreen } from './SettingsScreen';
 
 export const settings: Feature = {
-  places: [
+  navEntries: [
     {
       to: '/settings',
       label: { en: 'Settings', de: 'Einstellungen' },
       icon: IconSettings,
       key: 'e',
-      lower: true,
+      administrative: true,
     },
   ],
   screens: [{ path: '/settings', show: SettingsScreen }],

@@ -82,7 +82,7 @@ function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
         onClick={() => {
           onChoose('start');
         }}
-        first
+        autoFocus
       />
       <ModeButton
         icon={IconTicket}
@@ -96,22 +96,22 @@ function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
   );
 }
 
-/** A large button with an icon, title and hint. The `first` one takes the focus. */
+/** A large button with an icon, title and hint. */
 function ModeButton({
   icon: Picture,
   title,
   hint,
   onClick,
-  first = false,
+  autoFocus = false,
 }: {
   icon: Icon;
   title: string;
   hint: string;
   onClick: () => void;
-  first?: boolean;
+  autoFocus?: boolean;
 }) {
   return (
-    <UnstyledButton className={classes.way ?? ''} onClick={onClick} autoFocus={first}>
+    <UnstyledButton className={classes.way ?? ''} onClick={onClick} autoFocus={autoFocus}>
       <Picture size={22} stroke={1.5} aria-hidden />
       <span>
         <b>{title}</b>
@@ -193,7 +193,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
       api.startSite({
         ...form,
         ...sampleOptions,
-        ...lock.given,
+        ...lock.requestFields,
         name: form.name.trim(),
         person: form.person.trim(),
         language,
@@ -283,9 +283,9 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         setEncrypt={(encrypt) => {
           setForm({ ...form, encrypt });
         }}
-        lock={lock}
+        unlockMethod={lock}
       />
-      <SetupError problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
+      <SetupError problem={problem} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       <div className={classes.actions}>
         <Button type="submit" size="sm" loading={busy}>
           {busy ? t.setup.starting : t.setup.start}
@@ -335,7 +335,7 @@ function JoinForm({ onReady, back }: FormProps) {
   );
   const [submitted, setSubmitted] = useState(false);
   const [someoneNew, setSomeoneNew] = useState(false);
-  const { busy, problem, run, forget } = useSetupRequest((setup) => {
+  const { busy, problem, run, clearError } = useSetupRequest((setup) => {
     discardDraft();
     onReady(setup);
   });
@@ -349,7 +349,7 @@ function JoinForm({ onReady, back }: FormProps) {
       api.joinSite({
         invite,
         encrypt: form.encrypt,
-        ...lock.given,
+        ...lock.requestFields,
         new: someoneNew,
         ...(person === '' ? {} : { person }),
         ...(device === '' ? {} : { device }),
@@ -372,7 +372,7 @@ function JoinForm({ onReady, back }: FormProps) {
         styles={{ input: { fontFamily: 'var(--hf-code)' } }}
         onChange={(e) => {
           setForm({ ...form, invite: e.currentTarget.value });
-          forget(); // The error referred to the previous invite.
+          clearError(); // The error referred to the previous invite.
         }}
         error={submitted && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
         required
@@ -385,7 +385,7 @@ function JoinForm({ onReady, back }: FormProps) {
         value={form.person}
         onChange={(e) => {
           setForm({ ...form, person: e.currentTarget.value });
-          forget();
+          clearError();
         }}
         autoComplete="name"
       />
@@ -403,9 +403,9 @@ function JoinForm({ onReady, back }: FormProps) {
         setEncrypt={(encrypt) => {
           setForm({ ...form, encrypt });
         }}
-        lock={lock}
+        unlockMethod={lock}
       />
-      <SetupError problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
+      <SetupError problem={problem} messageOverrides={{ keyring_missing: t.setup.noKeyring }} />
       {(someoneNew || problem?.code === 'person_known') && (
         <Checkbox
           label={t.setup.someoneNew}

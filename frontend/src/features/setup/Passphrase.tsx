@@ -8,59 +8,67 @@ const minPassphraseLength = 12;
 
 /** A passphrase that is typed twice, so that a typo cannot lock the data. It is held in memory only, never in a draft. */
 export interface NewPassphrase {
-  first: string;
-  again: string;
+  value: string;
+  confirmation: string;
   /** Whether it is long enough and both entries match. */
-  fits: boolean;
-  setFirst: (text: string) => void;
-  setAgain: (text: string) => void;
+  valid: boolean;
+  setValue: (text: string) => void;
+  setConfirmation: (text: string) => void;
 }
 
 /** Holds a new passphrase and its confirmation, and reports whether they are valid. */
 export function useNewPassphrase(): NewPassphrase {
   const [first, setFirst] = useState('');
   const [again, setAgain] = useState('');
-  return { first, again, fits: [...first].length >= minPassphraseLength && first === again, setFirst, setAgain };
+  return {
+    value: first,
+    confirmation: again,
+    valid: [...first].length >= minPassphraseLength && first === again,
+    setValue: setFirst,
+    setConfirmation: setAgain,
+  };
 }
 
-/** The passphrase input and its confirmation. Validation errors are shown once `tried` is true. */
+/** The passphrase input and its confirmation. Validation errors are shown once `submitted` is true. */
 export function PassphraseFields({
   passphrase,
   label,
   hint,
-  tried,
+  submitted,
   autoFocus = false,
 }: {
   passphrase: NewPassphrase;
   label: string;
   hint: string;
-  tried: boolean;
+  submitted: boolean;
   autoFocus?: boolean;
 }) {
   const t = useText();
-  const short = [...passphrase.first].length < minPassphraseLength;
+  const short = [...passphrase.value].length < minPassphraseLength;
   return (
     <>
       <PasswordInput
         size="sm"
         label={label}
         description={hint}
-        value={passphrase.first}
+        value={passphrase.value}
         onChange={(e) => {
-          passphrase.setFirst(e.currentTarget.value);
+          passphrase.setValue(e.currentTarget.value);
         }}
-        error={tried && short ? t.setup.passphraseShort(minPassphraseLength) : undefined}
+        error={submitted && short ? t.setup.passphraseShort(minPassphraseLength) : undefined}
         autoComplete="new-password"
         autoFocus={autoFocus}
       />
       <PasswordInput
         size="sm"
         label={t.setup.passphraseAgain}
-        value={passphrase.again}
+        value={passphrase.confirmation}
         onChange={(e) => {
-          passphrase.setAgain(e.currentTarget.value);
+          passphrase.setConfirmation(e.currentTarget.value);
         }}
-        error={tried && !short && passphrase.first !== passphrase.again ? t.setup.passphraseDiffers : undefined}
+        error={
+          submitted && !short && passphrase.value !== passphrase.confirmation ? t.setup.passphraseDiffers : undefined
+        }
         autoComplete="new-password"
       />
     </>
@@ -70,13 +78,13 @@ export function PassphraseFields({
 /** How encrypted data is normally unlocked: by the keyring, or by a passphrase if there is no keyring or the user prefers one. */
 export interface UnlockMethod {
   passphrase: NewPassphrase;
-  own: boolean;
-  setOwn: (own: boolean) => void;
+  usesPassphrase: boolean;
+  setUsesPassphrase: (own: boolean) => void;
   /** Reports whether the input is complete, and turns on validation messages. */
   check: () => boolean;
-  tried: boolean;
+  submitted: boolean;
   /** The fields to send to the backend. */
-  given: { passphrase?: string };
+  requestFields: { passphrase?: string };
 }
 
 /** Holds the choice between the keyring and a passphrase. It switches to a passphrase when setup fails for lack of a keyring. */
@@ -93,14 +101,14 @@ export function useUnlockMethod(encrypt: boolean, problem: Problem | null): Unlo
   const needsPassphrase = encrypt && own;
   return {
     passphrase,
-    own,
-    setOwn,
+    usesPassphrase: own,
+    setUsesPassphrase: setOwn,
     check: () => {
       setTried(needsPassphrase);
-      return !needsPassphrase || passphrase.fits;
+      return !needsPassphrase || passphrase.valid;
     },
-    tried,
-    given: needsPassphrase ? { passphrase: passphrase.first } : {},
+    submitted: tried,
+    requestFields: needsPassphrase ? { passphrase: passphrase.value } : {},
   };
 }
 
@@ -108,11 +116,11 @@ export function useUnlockMethod(encrypt: boolean, problem: Problem | null): Unlo
 export function EncryptionOptions({
   encrypt,
   setEncrypt,
-  lock,
+  unlockMethod,
 }: {
   encrypt: boolean;
   setEncrypt: (encrypt: boolean) => void;
-  lock: UnlockMethod;
+  unlockMethod: UnlockMethod;
 }) {
   const t = useText();
   return (
@@ -129,18 +137,18 @@ export function EncryptionOptions({
         <Checkbox
           label={t.setup.ownPassphrase}
           description={t.setup.ownPassphraseHint}
-          checked={lock.own}
+          checked={unlockMethod.usesPassphrase}
           onChange={(e) => {
-            lock.setOwn(e.currentTarget.checked);
+            unlockMethod.setUsesPassphrase(e.currentTarget.checked);
           }}
         />
       )}
-      {encrypt && lock.own && (
+      {encrypt && unlockMethod.usesPassphrase && (
         <PassphraseFields
-          passphrase={lock.passphrase}
+          passphrase={unlockMethod.passphrase}
           label={t.setup.passphrase}
           hint={t.setup.passphraseHint(minPassphraseLength)}
-          tried={lock.tried}
+          submitted={unlockMethod.submitted}
           autoFocus
         />
       )}

@@ -30,7 +30,12 @@ export function RecoverySecrets({ onReady }: { onReady: () => void }) {
   return (
     <main className={classes.screen}>
       {data !== undefined && (
-        <Secrets code={data.recoveryCode ?? ''} siteKey={data.recoveryKey ?? ''} go={confirmSaved} busy={busy} />
+        <Secrets
+          code={data.recoveryCode ?? ''}
+          siteKey={data.recoveryKey ?? ''}
+          onContinue={confirmSaved}
+          busy={busy}
+        />
       )}
       {data === undefined && error !== null && <ErrorState error={error} retry={() => void refetch()} />}
     </main>
@@ -42,12 +47,12 @@ interface SecretsProps {
   code: string;
   /** The recovery key that restores the site if its nodes are lost. Empty if there is none. */
   siteKey: string;
-  go: () => void;
+  onContinue: () => void;
   busy: boolean;
 }
 
 /** Shows the recovery key, the recovery code or both. The user can continue only after confirming that they are written down. */
-function Secrets({ code, siteKey, go, busy }: SecretsProps) {
+function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
   const t = useText();
   const [written, setWritten] = useState(false);
   const title = useRef<HTMLHeadingElement>(null);
@@ -56,7 +61,7 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
   }, []);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (written) go();
+    if (written) onContinue();
   };
   const both = code !== '' && siteKey !== '';
   const heading = both ? t.setup.secretsTitle : code === '' ? t.care.keyTitle : t.setup.recoveryTitle;
@@ -67,9 +72,9 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
         {heading}
       </h1>
       <form className={classes.form} onSubmit={submit} aria-label={heading}>
-        {siteKey !== '' && <SecretBlock name={t.care.key} why={t.care.keyWhy} value={siteKey} heading={both} />}
+        {siteKey !== '' && <SecretBlock name={t.care.key} purpose={t.care.keyWhy} value={siteKey} heading={both} />}
         {code !== '' && (
-          <SecretBlock name={t.setup.recoveryCode} why={t.setup.recoveryWhy} value={code} heading={both} />
+          <SecretBlock name={t.setup.recoveryCode} purpose={t.setup.recoveryWhy} value={code} heading={both} />
         )}
         <p className="muted">{both ? t.setup.secretsKeep : code === '' ? t.care.keyKeep : t.setup.recoveryKeep}</p>
         <Checkbox
@@ -90,11 +95,21 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
 }
 
 /** Shows one secret with its purpose, a copy button and optionally a heading. */
-function SecretBlock({ name, why, value, heading }: { name: string; why: string; value: string; heading: boolean }) {
+function SecretBlock({
+  name,
+  purpose,
+  value,
+  heading,
+}: {
+  name: string;
+  purpose: string;
+  value: string;
+  heading: boolean;
+}) {
   return (
     <div>
       {heading && <h2 className={classes.secretName}>{name}</h2>}
-      <p className={classes.secretWhy}>{why}</p>
+      <p className={classes.secretWhy}>{purpose}</p>
       <Secret label={name} value={value} />
     </div>
   );

@@ -31,9 +31,13 @@ export function Unlock({ setup, onReady }: UnlockProps) {
         <h1>{t.unlock.title}</h1>
         <p className={classes.intro}>{t.unlock.why[setup.locked ?? 'passphrase_missing']}</p>
         {byCode ? (
-          <RecoveryCodeUnlock onReady={onReady} other={toggleMethod} />
+          <RecoveryCodeUnlock onReady={onReady} switchMethod={toggleMethod} />
         ) : (
-          <PassphraseUnlock onReady={onReady} other={toggleMethod} keyring={setup.locked === 'keyring_missing'} />
+          <PassphraseUnlock
+            onReady={onReady}
+            switchMethod={toggleMethod}
+            keyring={setup.locked === 'keyring_missing'}
+          />
         )}
         <footer className={classes.footer}>
           <span>{t.setup.folder(setup.dataFolder)}</span>
@@ -46,14 +50,14 @@ export function Unlock({ setup, onReady }: UnlockProps) {
 
 interface UnlockFormProps {
   onReady: (setup: Setup) => void;
-  other: () => void;
+  switchMethod: () => void;
 }
 
 /** Unlocks with the passphrase, or tries the keyring again. */
-function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyring: boolean }) {
+function PassphraseUnlock({ onReady, switchMethod, keyring }: UnlockFormProps & { keyring: boolean }) {
   const t = useText();
   const [passphrase, setPassphrase] = useState('');
-  const { busy, problem, run, forget } = useSetupRequest(onReady);
+  const { busy, problem, run, clearError } = useSetupRequest(onReady);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (keyring || passphrase !== '') run(() => api.unlock(keyring ? {} : { passphrase }));
@@ -67,7 +71,7 @@ function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyri
           value={passphrase}
           onChange={(e) => {
             setPassphrase(e.currentTarget.value);
-            forget();
+            clearError();
           }}
           autoComplete="current-password"
           autoFocus
@@ -75,13 +79,13 @@ function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyri
       )}
       <SetupError
         problem={problem}
-        instead={{ passphrase_wrong: t.unlock.wrong, keyring_missing: t.unlock.keyringStillMissing }}
+        messageOverrides={{ passphrase_wrong: t.unlock.wrong, keyring_missing: t.unlock.keyringStillMissing }}
       />
       <div className={classes.actions}>
         <Button type="submit" size="sm" loading={busy} disabled={!keyring && passphrase === ''}>
           {keyring ? t.common.retry : t.unlock.unlock}
         </Button>
-        <Button variant="subtle" color="gray" size="sm" onClick={other} disabled={busy}>
+        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={busy}>
           {t.unlock.useCode}
         </Button>
       </div>
@@ -90,19 +94,19 @@ function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyri
 }
 
 /** Unlocks with the recovery code and optionally sets a new passphrase. */
-function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
+function RecoveryCodeUnlock({ onReady, switchMethod }: UnlockFormProps) {
   const t = useText();
   const [code, setCode] = useState('');
   const [submitted, setSubmitted] = useState(false);
   const passphrase = useNewPassphrase();
-  const setsNewPassphrase = passphrase.first !== '' || passphrase.again !== '';
-  const { busy, problem, run, forget } = useSetupRequest(onReady);
+  const setsNewPassphrase = passphrase.value !== '' || passphrase.confirmation !== '';
+  const { busy, problem, run, clearError } = useSetupRequest(onReady);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
-    if (code.trim() === '' || (setsNewPassphrase && !passphrase.fits)) return;
+    if (code.trim() === '' || (setsNewPassphrase && !passphrase.valid)) return;
     run(() =>
-      api.unlock({ recoveryCode: code.trim(), ...(setsNewPassphrase ? { passphrase: passphrase.first } : {}) }),
+      api.unlock({ recoveryCode: code.trim(), ...(setsNewPassphrase ? { passphrase: passphrase.value } : {}) }),
     );
   };
   return (
@@ -114,7 +118,7 @@ function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
         value={code}
         onChange={(e) => {
           setCode(e.currentTarget.value);
-          forget();
+          clearError();
         }}
         error={submitted && code.trim() === '' ? t.setup.nameMissing : undefined}
         spellCheck={false}
@@ -126,14 +130,14 @@ function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
         passphrase={passphrase}
         label={t.unlock.newPassphrase}
         hint={t.unlock.newPassphraseHint}
-        tried={submitted && setsNewPassphrase}
+        submitted={submitted && setsNewPassphrase}
       />
       <SetupError problem={problem} />
       <div className={classes.actions}>
         <Button type="submit" size="sm" loading={busy}>
           {t.unlock.unlock}
         </Button>
-        <Button variant="subtle" color="gray" size="sm" onClick={other} disabled={busy}>
+        <Button variant="subtle" color="gray" size="sm" onClick={switchMethod} disabled={busy}>
           {t.common.back}
         </Button>
       </div>

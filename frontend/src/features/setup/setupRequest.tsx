@@ -5,7 +5,7 @@ import { describeError } from '@/state/toasts';
 import classes from './setup.module.css';
 
 export interface Problem {
-  sentence: string;
+  message: string;
   code: string;
 }
 
@@ -15,7 +15,7 @@ export function useSetupRequest(onReady: (setup: Setup) => void): {
   problem: Problem | null;
   run: (step: () => Promise<Setup>) => void;
   /** Clears the error, for when the user starts to correct the input. */
-  forget: () => void;
+  clearError: () => void;
 } {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<Problem | null>(null);
@@ -34,24 +34,24 @@ export function useSetupRequest(onReady: (setup: Setup) => void): {
         setBusy(false);
       });
   };
-  return { busy, problem, run, forget };
+  return { busy, problem, run, clearError: forget };
 }
 
-/** Shows a setup error. `instead` replaces, by error code, backend messages that are written for the command line. */
+/** Shows a setup error. `messageOverrides` replaces, by error code, backend messages that are written for the command line. */
 export function SetupError({
   problem,
-  instead = {},
+  messageOverrides = {},
 }: {
   problem: Problem | null;
-  instead?: Readonly<Record<string, string>>;
+  messageOverrides?: Readonly<Record<string, string>>;
 }) {
   const t = useText();
   if (problem === null) return null;
   const fallback = problem.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
-  const message = problem.sentence === '' ? fallback : t.errors.said(problem.code, problem.sentence);
+  const message = problem.message === '' ? fallback : t.errors.said(problem.code, problem.message);
   return (
     <div role="alert" className={classes.problem}>
-      {instead[problem.code] ?? message} <span className={classes.code}>{t.errors.code(problem.code)}</span>
+      {messageOverrides[problem.code] ?? message} <span className={classes.code}>{t.errors.code(problem.code)}</span>
     </div>
   );
 }

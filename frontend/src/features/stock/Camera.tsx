@@ -36,7 +36,7 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
           onCode={onCode}
           onFailed={() => {
             setOn(false);
-            toast({ tone: 'bad', sentence: t.stock.cameraFailed });
+            toast({ tone: 'bad', message: t.stock.cameraFailed });
           }}
         />
       )}

@@ -12,13 +12,13 @@ interface DiscrepancyRowProps {
   line: Discrepancy;
   /** Whether this is the row that F2 fixes. */
   chosen: boolean;
-  putRight: () => void;
+  fix: () => void;
   /** Discards a misread code, or marks a missing device as lost. */
   remove: () => void;
 }
 
 /** One difference between the stock-take and the asset records, with the buttons that resolve it. */
-export function DiscrepancyRow({ line, chosen, putRight, remove }: DiscrepancyRowProps) {
+export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProps) {
   const t = useText();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -52,7 +52,7 @@ export function DiscrepancyRow({ line, chosen, putRight, remove }: DiscrepancyRo
           {t.stock.lost}
         </Button>
       )}
-      <Button size="sm" variant="default" onClick={putRight}>
+      <Button size="sm" variant="default" onClick={fix}>
         {fixLabels[line.outcome]}
       </Button>
       {line.outcome === 'unknown' && (

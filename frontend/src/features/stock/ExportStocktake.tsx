@@ -3,7 +3,7 @@ import { useText } from '@/state/language';
 import { ExportReport } from '@/entities/reports/ExportReport';
 
 /** Exports the results of a stock-take as a spreadsheet. */
-export function ExportStocktake({ id, place }: { id: string; place: string }) {
+export function ExportStocktake({ id, location }: { id: string; location: string }) {
   const { missing, elsewhere, retired, unknown, onLoan, found, takeHeadings } = useText().stock;
   const headings = Object.values(takeHeadings);
   const exportTranslations = [
@@ -16,7 +16,7 @@ export function ExportStocktake({ id, place }: { id: string; place: string }) {
   ];
   return (
     <ExportReport
-      title={place}
+      title={location}
       address={(format) => api.stocktakeExportUrl(id, { format, headings, words: exportTranslations })}
     />
   );

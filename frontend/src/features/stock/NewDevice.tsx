@@ -14,7 +14,7 @@ import { resolveFieldSpec } from '@/records/fields/spec';
 import classes from './stock.module.css';
 
 /** Creates an asset for an unknown label, at the location where it was scanned. */
-export function NewDevice({ code, place, close }: { code: string; place: string; close: () => void }) {
+export function NewDevice({ code, location, close }: { code: string; location: string; close: () => void }) {
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
@@ -31,7 +31,7 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
   const add = async () => {
     setBusy(true);
     try {
-      const fields = { name: name.trim(), class: assetClass, asset_tag: code, location: place };
+      const fields = { name: name.trim(), class: assetClass, asset_tag: code, location };
       updateCachedRecord(client, await api.create('asset', { id, fields }));
       close();
     } catch (error) {

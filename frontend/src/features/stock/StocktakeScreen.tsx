@@ -28,7 +28,7 @@ export function StocktakeScreen({ id }: { id: string }) {
   const query = useQuery(queries.stocktake(id));
   return (
     <Loaded query={query} screen>
-      {(take) => <StocktakePage key={id} id={id} take={take} />}
+      {(take) => <StocktakePage key={id} id={id} stocktake={take} />}
     </Loaded>
   );
 }
@@ -42,7 +42,7 @@ const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
  * Records scans from the input or camera, lists the discrepancies by outcome and saves their fixes. Finishing closes all open rounds of the
  * stock-take.
  */
-function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake }) {
+function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
@@ -73,7 +73,7 @@ function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake })
     try {
       const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
       if (changed > 0) toastWithUndo(t, successMessage, undo);
-      for (const { code: reasonCode, sentence } of reasons) toast({ tone: 'bad', sentence, code: reasonCode });
+      for (const { code: reasonCode, sentence } of reasons) toast({ tone: 'bad', message: sentence, code: reasonCode });
     } catch (error) {
       toastError(error);
     }
@@ -137,7 +137,7 @@ function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake })
       narrow
       actions={
         <>
-          <ExportStocktake id={id} place={stocktake.place} />
+          <ExportStocktake id={id} location={stocktake.place} />
           <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
             {isOpen ? t.stock.finish : t.stock.goOn}
           </Button>
@@ -196,7 +196,7 @@ function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake })
                   key={line.key}
                   line={line}
                   chosen={line.key === chosen}
-                  putRight={() => void resolve(line)}
+                  fix={() => void resolve(line)}
                   remove={() => void remove(line)}
                 />
               ))}
@@ -223,7 +223,7 @@ function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake })
       {adding !== null && (
         <NewDevice
           code={adding}
-          place={stocktake.place}
+          location={stocktake.place}
           close={() => {
             setAdding(null);
             setLast(null);

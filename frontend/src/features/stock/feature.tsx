@@ -10,9 +10,9 @@ import { SupplyStock } from './Supplies';
 const stocktakes: KindConfig = {
   kind: 'stocktake',
   icon: IconBarcode,
-  one: { en: 'Stock-take', de: 'Inventur' },
-  many: { en: 'Stock-takes', de: 'Inventuren' },
-  newOne: { en: 'New stock-take', de: 'Neue Inventur' },
+  singular: { en: 'Stock-take', de: 'Inventur' },
+  plural: { en: 'Stock-takes', de: 'Inventuren' },
+  newLabel: { en: 'New stock-take', de: 'Neue Inventur' },
   empty: {
     en: 'Go through the rooms with a scanner or a phone, and see what is missing and what is where it does not belong.',
     de: 'Gehen Sie mit Scanner oder Telefon durch die Räume und sehen Sie, was fehlt und was nicht an seinem Ort ist.',
@@ -25,18 +25,18 @@ const stocktakes: KindConfig = {
 const supplies: KindConfig = {
   kind: 'supply',
   icon: IconPackage,
-  one: { en: 'Supply', de: 'Verbrauchsmaterial' },
-  many: { en: 'Supplies', de: 'Verbrauchsmaterial' },
-  newOne: { en: 'New supply', de: 'Neues Verbrauchsmaterial' },
+  singular: { en: 'Supply', de: 'Verbrauchsmaterial' },
+  plural: { en: 'Supplies', de: 'Verbrauchsmaterial' },
+  newLabel: { en: 'New supply', de: 'Neues Verbrauchsmaterial' },
   empty: {
     en: 'What is kept by the piece, such as toner and cables: how much is left, and when to order.',
     de: 'Was stückweise vorrätig ist, wie Toner und Kabel: wie viel noch da ist und wann zu bestellen ist.',
   },
   ...standardRoutes('/supplies'),
   columns: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
-  asks: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
+  formFields: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
   sections: [SupplyStock, BillingHistory],
-  apart: ['billing_history'],
+  sectionFields: ['billing_history'],
   imported: true,
 };
 
@@ -44,8 +44,8 @@ const supplies: KindConfig = {
 const receipts: KindConfig = {
   kind: 'receipt',
   icon: IconSignature,
-  one: { en: 'Receipt', de: 'Übergabeschein' },
-  many: { en: 'Receipts', de: 'Übergabescheine' },
+  singular: { en: 'Receipt', de: 'Übergabeschein' },
+  plural: { en: 'Receipts', de: 'Übergabescheine' },
   empty: {
     en: 'A receipt is written when devices are handed out or taken back, on the page of the person or the device.',
     de: 'Ein Übergabeschein entsteht, wenn Geräte ausgegeben oder zurückgenommen werden, auf der Seite der Person oder des Geräts.',
@@ -57,7 +57,7 @@ const receipts: KindConfig = {
 
 export const stock: Feature = {
   kinds: [stocktakes, supplies, receipts],
-  places: [{ to: '/stock', label: { en: 'Stock', de: 'Lager' }, icon: IconBuildingWarehouse, key: 'l' }],
+  navEntries: [{ to: '/stock', label: { en: 'Stock', de: 'Lager' }, icon: IconBuildingWarehouse, key: 'l' }],
   screens: [
     { path: '/stock', show: StockScreen },
     { path: '/stocktakes/new', show: NewStocktakeScreen },

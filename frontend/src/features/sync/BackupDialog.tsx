@@ -18,11 +18,11 @@ interface BackupDialogProps {
   file: string;
   keyMissing: boolean;
   close: () => void;
-  makeKey: () => void;
+  createKey: () => void;
 }
 
 /** Writes a verified backup to a path that the user chooses. A recovery key must exist first. */
-export function BackupDialog({ opened, file, keyMissing, close, makeKey }: BackupDialogProps) {
+export function BackupDialog({ opened, file, keyMissing, close, createKey }: BackupDialogProps) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.care.backupTitle}>
@@ -31,7 +31,7 @@ export function BackupDialog({ opened, file, keyMissing, close, makeKey }: Backu
           <>
             <p>{t.care.keyFirst}</p>
             <Group mt="lg">
-              <Button onClick={makeKey} data-autofocus>
+              <Button onClick={createKey} data-autofocus>
                 {t.care.makeKey}
               </Button>
               <Button variant="default" onClick={close}>
@@ -40,14 +40,14 @@ export function BackupDialog({ opened, file, keyMissing, close, makeKey }: Backu
             </Group>
           </>
         ) : (
-          <BackupForm first={file} close={close} />
+          <BackupForm suggestedPath={file} close={close} />
         ))}
     </Dialog>
   );
 }
 
 /** Asks for a file path, has the program write a backup there, then shows its size and path. */
-function BackupForm({ first: suggestedPath, close }: { first: string; close: () => void }) {
+function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();

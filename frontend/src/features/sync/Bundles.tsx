@@ -16,7 +16,7 @@ import classes from './sync.module.css';
 import { ExportBundle } from './ExportBundle';
 
 /** Exports and imports offline bundles, for syncing without a network, and lists bundles with missing parts. */
-export function Bundles({ own }: { own: string }) {
+export function Bundles({ ownDeviceId }: { ownDeviceId: string }) {
   const t = useText();
   const [open, setOpen] = useState<'write' | 'read' | null>(null);
   const query = useQuery(queries.incompleteBundles());
@@ -56,7 +56,7 @@ export function Bundles({ own }: { own: string }) {
           </ul>
         </>
       )}
-      <ExportBundle opened={open === 'write'} own={own} close={close} />
+      <ExportBundle opened={open === 'write'} ownDeviceId={ownDeviceId} close={close} />
       <ImportBundle opened={open === 'read'} close={close} />
     </Section>
   );

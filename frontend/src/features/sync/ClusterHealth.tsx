@@ -17,13 +17,13 @@ import { RecoveryKey } from './RecoveryKey';
 export type HealthDialog = 'backup' | 'key' | null;
 
 interface ClusterHealthProps {
-  go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
+  openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
   /** Rendered between the failed checks and the disaster recovery section. */
   children?: ReactNode;
 }
 
 /** Shows the failed health checks of this device and its site, and the state of disaster recovery: nodes, recovery key and backup. */
-export function ClusterHealth({ go, children }: ClusterHealthProps) {
+export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   const t = useText();
   const health = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
@@ -34,10 +34,10 @@ export function ClusterHealth({ go, children }: ClusterHealthProps) {
       <FailedChecks
         checks={health.data?.checks ?? []}
         mayManage={health.data?.mayManage ?? false}
-        makesKeys={health.data?.makesKeys ?? false}
-        go={go}
+        mayCreateKey={health.data?.makesKeys ?? false}
+        openTab={openTab}
         open={setOpen}
-        lookAgain={() => void health.refetch()}
+        recheck={() => void health.refetch()}
       />
       {children}
       <Section title={t.care.title} hint={t.care.hint}>
@@ -61,7 +61,7 @@ export function ClusterHealth({ go, children }: ClusterHealthProps) {
                     variant="default"
                     size="compact-sm"
                     onClick={() => {
-                      go('members');
+                      openTab('members');
                     }}
                   >
                     {t.care.seeNodes}
@@ -130,14 +130,14 @@ export function ClusterHealth({ go, children }: ClusterHealthProps) {
           close={() => {
             setOpen(null);
           }}
-          makeKey={() => {
+          createKey={() => {
             setOpen('key');
           }}
         />
       )}
       <RecoveryKey
         opened={open === 'key'}
-        again={health.data?.recoveryKey !== null}
+        replacing={health.data?.recoveryKey !== null}
         close={() => {
           setOpen(null);
         }}

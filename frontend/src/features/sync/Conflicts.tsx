@@ -59,7 +59,7 @@ export function Conflicts() {
                   ),
                 )}
               </div>
-              <ShowMore part={paging} />
+              <ShowMore state={paging} />
             </>
           )
         }
@@ -86,9 +86,9 @@ function Conflict({ item }: { item: ConflictView }) {
       <ConflictCard
         text={item.rule === 'text'}
         label={fieldLabel(t, item.field, item.label)}
-        shown={toSide(item.shown)}
+        current={toSide(item.shown)}
         others={(item.others ?? []).map(toSide)}
-        settle={(value, display) =>
+        resolve={(value, display) =>
           void edits.save('settle', [resolveConflict(field, item.seen, value)], { final: true, display })
         }
       />

@@ -30,7 +30,7 @@ it("lets an administrator assign a device's sites", async () => {
     },
     'PUT /sync/devices/d1/sites': { devices: [] },
   });
-  await renderWithProviders(<Devices own="d2" />);
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
   expect(await screen.findByText('BER')).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Name and sites of Desktop B…' }));
   const home = await screen.findByRole('combobox', { name: 'Where it stands' });
@@ -49,7 +49,7 @@ it('lets an administrator rename a device without changing its sites', async () 
     'GET /places': { places: [] },
     'PUT /sync/devices/d1/name': { devices: [] },
   });
-  await renderWithProviders(<Devices own="d2" />);
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
   await userEvent.click(await screen.findByRole('button', { name: 'Name and sites of Desktop B…' }));
   const name = await screen.findByRole('textbox', { name: 'Name' });
   await userEvent.clear(name);
@@ -76,7 +76,7 @@ it('flags a copied device until an administrator confirms that only one copy rem
     'GET /records/d1': { id: 'd1', fields: [{ name: 'copied', value: true, seen: ['e1'], conflicts: [] }] },
     'POST /records/d1/changes': {},
   });
-  await renderWithProviders(<Devices own="d2" />);
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
   expect(await screen.findAllByText('Two copies write under its name')).toHaveLength(1);
   await userEvent.click(screen.getByRole('button', { name: 'Only one copy of Desktop B is left' }));
   await waitFor(() => {
@@ -98,7 +98,7 @@ it('generates the rejoin command for a node left behind by a recovery', async ()
       ],
     },
   });
-  await renderWithProviders(<Devices own="d2" />);
+  await renderWithProviders(<Devices ownDeviceId="d2" />);
   expect(await screen.findAllByText('Begun anew without it')).toHaveLength(2);
   await userEvent.click(await screen.findByRole('button', { name: /^Take .* back…$/ }));
   await userEvent.click(await screen.findByRole('button', { name: 'Make the command' }));

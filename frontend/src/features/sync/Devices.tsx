@@ -24,7 +24,7 @@ const pageSize = 50;
 const minDevicesForSearch = 10;
 
 /** Lists all enrolled devices, with actions to rename, revoke or reinstate them. */
-export function Devices({ own }: { own: string }) {
+export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   const t = useText();
   const query = useQuery(queries.devices());
   const canRevoke = useMay('device.revoke');
@@ -87,7 +87,7 @@ export function Devices({ own }: { own: string }) {
                       <tr key={device.id}>
                         <td>
                           <b>{displayName(device)}</b>
-                          {device.id === own && <span className="muted"> · {t.sync.thisDevice}</span>}
+                          {device.id === ownDeviceId && <span className="muted"> · {t.sync.thisDevice}</span>}
                           <div className="muted">
                             {device.role === 'node' || device.role === 'desktop'
                               ? t.sync.role[device.role]
@@ -108,7 +108,7 @@ export function Devices({ own }: { own: string }) {
                           <RelativeTime at={device.enrolled} />
                         </td>
                         <td>
-                          {device.id === own ? (
+                          {device.id === ownDeviceId ? (
                             t.common.unset
                           ) : device.lastSeen === null || device.lastSeen === undefined ? (
                             <span className="faint">{t.sync.never}</span>
@@ -118,9 +118,9 @@ export function Devices({ own }: { own: string }) {
                         </td>
                         <td>
                           {isRevoked(device) ? (
-                            <RevokedBadge device={device} may={canRevoke} />
+                            <RevokedBadge device={device} mayRevoke={canRevoke} />
                           ) : device.copied === true ? (
-                            <CopiedBadge device={device} may={canRevoke} />
+                            <CopiedBadge device={device} mayRevoke={canRevoke} />
                           ) : (device.clockOff ?? 0) !== 0 ? (
                             <ToneBadge
                               tone="risk"
@@ -131,8 +131,8 @@ export function Devices({ own }: { own: string }) {
                             (device.leftBehind ?? '') !== '' && (
                               <LeftBehindBadge
                                 device={device}
-                                takeBack={
-                                  canManage && device.id !== own
+                                onRejoin={
+                                  canManage && device.id !== ownDeviceId
                                     ? () => {
                                         setRejoining(device);
                                       }
@@ -156,7 +156,7 @@ export function Devices({ own }: { own: string }) {
                               {t.standing.open}
                             </Button>
                           )}
-                          {canRevoke && device.id !== own && !isRevoked(device) && (
+                          {canRevoke && device.id !== ownDeviceId && !isRevoked(device) && (
                             <Button
                               size="compact-xs"
                               variant="subtle"
@@ -175,7 +175,7 @@ export function Devices({ own }: { own: string }) {
                   </tbody>
                 </table>
               )}
-              <ShowMore part={paging} />
+              <ShowMore state={paging} />
             </>
           )
         }
@@ -212,7 +212,7 @@ function matches(device: Device, searchText: string): boolean {
 const isRevoked = (device: Device) => device.revoked !== undefined && device.revoked !== '';
 
 /** Warns that a device was cloned. A user who may revoke devices can confirm that only one copy remains. */
-function CopiedBadge({ device, may: mayRevoke }: { device: Device; may: boolean }) {
+function CopiedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const settle = () => {
@@ -248,19 +248,19 @@ function CopiedBadge({ device, may: mayRevoke }: { device: Device; may: boolean 
   );
 }
 
-/** Warns that the cluster was recovered without this node, and offers to rejoin it if `takeBack` is given. */
-function LeftBehindBadge({ device, takeBack }: { device: Device; takeBack: (() => void) | undefined }) {
+/** Warns that the cluster was recovered without this node, and offers to rejoin it if `onRejoin` is given. */
+function LeftBehindBadge({ device, onRejoin }: { device: Device; onRejoin: (() => void) | undefined }) {
   const t = useText();
   return (
     <>
       <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.shutOut.leftBehind} />
-      {takeBack !== undefined && (
+      {onRejoin !== undefined && (
         <div>
           <Button
             mt={4}
             size="compact-xs"
             variant="default"
-            onClick={takeBack}
+            onClick={onRejoin}
             aria-label={t.standing.backFor(device.name)}
           >
             {t.standing.back}
@@ -272,7 +272,7 @@ function LeftBehindBadge({ device, takeBack }: { device: Device; takeBack: (() =
 }
 
 /** Shows why a device was revoked and offers to reinstate it. A revoked node can only rejoin with an empty data folder. */
-function RevokedBadge({ device, may: mayRevoke }: { device: Device; may: boolean }) {
+function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const reinstate = () => {
@@ -345,7 +345,7 @@ export function ClusterMembers() {
                     <MemberRow
                       key={member.id}
                       member={member}
-                      fixed={seen === true}
+                      readOnly={seen === true}
                       promote={() => {
                         changeMember(member, 'promote');
                       }}
@@ -410,13 +410,13 @@ export function ClusterMembers() {
  */
 function MemberRow({
   member,
-  fixed: readOnly,
+  readOnly,
   promote,
   move,
   remove,
 }: {
   member: Member;
-  fixed: boolean;
+  readOnly: boolean;
   promote: () => void;
   move: () => void;
   remove: () => void;

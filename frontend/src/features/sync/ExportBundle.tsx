@@ -21,17 +21,25 @@ const commitChoices: readonly BundleCommits[] = ['lacking', 'all', 'none'];
 const sizes = ['0', '32000000', '700000000', '4000000000'] as const;
 
 /** A dialog that asks what to include in an offline bundle, writes it and saves it where the user chooses. */
-export function ExportBundle({ opened, own: ownDeviceId, close }: { opened: boolean; own: string; close: () => void }) {
+export function ExportBundle({
+  opened,
+  ownDeviceId,
+  close,
+}: {
+  opened: boolean;
+  ownDeviceId: string;
+  close: () => void;
+}) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.writeTitle}>
-      {opened && <ExportSteps own={ownDeviceId} close={close} />}
+      {opened && <ExportSteps ownDeviceId={ownDeviceId} close={close} />}
     </Dialog>
   );
 }
 
 /** Shows the export form, then the progress of writing the bundle, then the step that saves it. Unmounting cancels the job. */
-function ExportSteps({ own: ownDeviceId, close }: { own: string; close: () => void }) {
+function ExportSteps({ ownDeviceId, close }: { ownDeviceId: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [job, setJob] = useState<BundleJob | null>(null);
@@ -61,9 +69,9 @@ function ExportSteps({ own: ownDeviceId, close }: { own: string; close: () => vo
         toastError(error);
       });
   };
-  if (job === null) return <ExportForm own={ownDeviceId} start={start} close={close} />;
+  if (job === null) return <ExportForm ownDeviceId={ownDeviceId} start={start} close={close} />;
   if (job.written !== undefined && job.written !== null)
-    return <SaveBundle id={job.id} written={job.written} close={close} />;
+    return <SaveBundle id={job.id} result={job.written} close={close} />;
   return (
     <div role="status">
       <Progress value={100} animated aria-label={t.bundles.writing} size="sm" />
@@ -79,11 +87,11 @@ function ExportSteps({ own: ownDeviceId, close }: { own: string; close: () => vo
 
 /** Asks for a bundle's recipient, which committed edits to include, whether to include attachments, and the size of its parts. */
 function ExportForm({
-  own: ownDeviceId,
+  ownDeviceId,
   start,
   close,
 }: {
-  own: string;
+  ownDeviceId: string;
   start: (request: WriteBundleRequest) => void;
   close: () => void;
 }) {
@@ -169,11 +177,11 @@ function ExportForm({
 }
 
 /** Summarises a written bundle's size and contents, with a button that saves its parts and closes the dialog. */
-function SaveBundle({ id, written, close }: { id: string; written: BundleWriteResult; close: () => void }) {
+function SaveBundle({ id, result, close }: { id: string; result: BundleWriteResult; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [busy, setBusy] = useState(false);
-  const parts = written.parts ?? [];
+  const parts = result.parts ?? [];
   const bytes = parts.reduce((all, part) => all + part, 0);
   const save = () => {
     setBusy(true);
@@ -184,7 +192,7 @@ function SaveBundle({ id, written, close }: { id: string; written: BundleWriteRe
     )
       .then((savedPath) => {
         if (savedPath === null) return;
-        toast({ tone: 'good', sentence: t.bundles.saved(savedPath) });
+        toast({ tone: 'good', message: t.bundles.saved(savedPath) });
         close();
       }, toastError)
       .finally(() => {
@@ -197,15 +205,15 @@ function SaveBundle({ id, written, close }: { id: string; written: BundleWriteRe
         <ToneBadge tone="good" icon={IconCircleCheck} label={t.bundles.written(formatFileSize(bytes, language))} />
       </div>
       <ul className={classes.counts}>
-        {describeBundleContents(t, written.spaces ?? [], written.files).map((text) => (
+        {describeBundleContents(t, result.spaces ?? [], result.files).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
-      {written.filesAbsent > 0 && <p className={classes.warn}>{t.bundles.absent(written.filesAbsent)}</p>}
-      {(written.spaces ?? []).some((space) => space.incomplete) && (
+      {result.filesAbsent > 0 && <p className={classes.warn}>{t.bundles.absent(result.filesAbsent)}</p>}
+      {(result.spaces ?? []).some((space) => space.incomplete) && (
         <p className={classes.warn}>{t.bundles.incomplete}</p>
       )}
-      <p className="muted">{t.bundles.readers(written.readers)}</p>
+      <p className="muted">{t.bundles.readers(result.readers)}</p>
       <Group mt="lg">
         <Button onClick={save} loading={busy} data-autofocus>
           {t.bundles.save(parts.length)}

@@ -11,17 +11,17 @@ import classes from './clusterHealth.module.css';
 interface FailedChecksProps {
   checks: readonly Check[];
   mayManage: boolean;
-  makesKeys: boolean;
-  go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
+  mayCreateKey: boolean;
+  openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
   open: (what: 'backup' | 'key') => void;
-  lookAgain: () => void;
+  recheck: () => void;
 }
 
 /** The messages that the user has acknowledged. They stay hidden until Holdfast is restarted. */
 const acknowledgedStore = createStore<readonly string[]>([]);
 
 /** Lists the failed health checks, each with a message and one remedy button. Renders nothing if there are none. */
-export function FailedChecks({ checks, mayManage, makesKeys, go, open, lookAgain }: FailedChecksProps) {
+export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, recheck }: FailedChecksProps) {
   const t = useText();
   const navigate = useNavigate();
   const acknowledged = useStore(acknowledgedStore);
@@ -29,30 +29,30 @@ export function FailedChecks({ checks, mayManage, makesKeys, go, open, lookAgain
   if (failed.length === 0) return null;
   const copy = (check: Check) => {
     navigator.clipboard.writeText(`${check.sentence} (${check.name})`).then(() => {
-      toast({ tone: 'good', sentence: t.care.copied });
+      toast({ tone: 'good', message: t.care.copied });
     }, toastError);
   };
   const remedyActions: Record<Remedy, (check: Check) => void> = {
-    again: lookAgain,
+    again: recheck,
     understood: (check) => {
       acknowledgedStore.set((before) => [...before, check.sentence]);
     },
-    sync: lookAgain,
+    sync: recheck,
     copy,
     waiting: () => {
-      go('waiting');
+      openTab('waiting');
     },
     nodes: () => {
-      go('members');
+      openTab('members');
     },
     invites: () => {
-      go('invites');
+      openTab('invites');
     },
     devices: () => {
-      go('devices');
+      openTab('devices');
     },
     decisions: () => {
-      go('decisions');
+      openTab('decisions');
     },
     check: () => void navigate({ to: '/settings' }),
     backup: () => {
@@ -64,7 +64,7 @@ export function FailedChecks({ checks, mayManage, makesKeys, go, open, lookAgain
   };
   const permittedRemedy = (check: Check): Remedy => {
     const wanted = remedyOf(check.name);
-    return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && makesKeys)) ? 'nodes' : wanted;
+    return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && mayCreateKey)) ? 'nodes' : wanted;
   };
   return (
     <section aria-label={t.care.needs} className={classes.faults}>

@@ -65,7 +65,7 @@ describe('bundle descriptions', () => {
       ),
     ).toEqual({
       texts: ['1 new change that waits', '2 changes were left out'],
-      why: ['Because.'],
+      skipReasons: ['Because.'],
       nothingNew: false,
     });
   });
@@ -83,16 +83,18 @@ describe('bundle descriptions', () => {
       sentence:
         'The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken.',
     };
-    expect(summariseImport(textsIn('de'), info({ taken: [taken({ left: 1, why: [recovered] })] })).why).toEqual([
-      'Der Standort hat neu begonnen, seit dieses Gerät oder das schreibende zuletzt dabei war. Vereinbarte Änderungen wurden ausgelassen, wartende übernommen.',
-    ]);
+    expect(summariseImport(textsIn('de'), info({ taken: [taken({ left: 1, why: [recovered] })] })).skipReasons).toEqual(
+      [
+        'Der Standort hat neu begonnen, seit dieses Gerät oder das schreibende zuletzt dabei war. Vereinbarte Änderungen wurden ausgelassen, wartende übernommen.',
+      ],
+    );
   });
 
   it('list refused files, new edits and missing parts', () => {
     render(
       <MantineProvider>
         <BundleImportResult
-          read={{
+          result={{
             files: [
               {
                 name: 'work.001',

@@ -57,7 +57,7 @@ function ImportSteps({ close }: { close: () => void }) {
       );
       if (ids === null) return;
       const job = await waitForBundle(await api.readBundle(ids), () => undefined, signal);
-      if (job.state === 'cancelled') toast({ tone: 'idle', sentence: stopped });
+      if (job.state === 'cancelled') toast({ tone: 'idle', message: stopped });
       setRead(job.read ?? null);
     } finally {
       setBusy(null);
@@ -69,7 +69,7 @@ function ImportSteps({ close }: { close: () => void }) {
   const needsFiles = read === null || hasMissingParts;
   return (
     <div>
-      {read === null ? <p className="muted">{t.bundles.hint}</p> : <BundleImportResult read={read} />}
+      {read === null ? <p className="muted">{t.bundles.hint}</p> : <BundleImportResult result={read} />}
       <Group mt="lg">
         <FileButton
           multiple
@@ -113,11 +113,11 @@ function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => vo
 }
 
 /** Shows the result of an import: the refused files with their reasons, then each bundle. */
-export function BundleImportResult({ read }: { read: BundleReadResult }) {
+export function BundleImportResult({ result }: { result: BundleReadResult }) {
   const t = useText();
   return (
     <div role="status">
-      {(read.files ?? [])
+      {(result.files ?? [])
         .filter((file) => file.state === 'refused')
         .map((file) => (
           <div key={file.name} className={classes.refused}>
@@ -128,7 +128,7 @@ export function BundleImportResult({ read }: { read: BundleReadResult }) {
             </p>
           </div>
         ))}
-      {(read.bundles ?? []).map((info) => (
+      {(result.bundles ?? []).map((info) => (
         <BundleSummary key={info.bundle} info={info} />
       ))}
     </div>
@@ -156,7 +156,7 @@ function BundleSummary({ info }: { info: BundleInfo }) {
           ))}
         </ul>
       )}
-      {outcome.why.map((why) => (
+      {outcome.skipReasons.map((why) => (
         <p key={why} className={classes.warn}>
           {why}
         </p>

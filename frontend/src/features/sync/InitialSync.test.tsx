@@ -15,7 +15,7 @@ describe('the initial sync', () => {
       'All records are here. Their history is still arriving.',
     ],
   ])('with %j says "%s"', async (arrival, text) => {
-    await renderWithProviders(<InitialSync of={arrival} />);
+    await renderWithProviders(<InitialSync progress={arrival} />);
     expect(screen.getByText(text)).toBeVisible();
   });
 });

@@ -5,7 +5,7 @@ import { useText } from '@/state/language';
 import classes from './sync.module.css';
 
 /** Shows the progress of this device's initial sync. */
-export function InitialSync({ of: arrival }: { of: Arrival }) {
+export function InitialSync({ progress: arrival }: { progress: Arrival }) {
   const t = useText();
   const hasAllRecords = arrival.records >= arrival.of;
   const rate =

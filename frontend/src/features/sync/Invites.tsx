@@ -146,7 +146,7 @@ export function Invites() {
                       {(invite.used === null || invite.used === undefined) && (
                         <ConfirmButton
                           label={t.sync.withdraw}
-                          sentence={t.sync.withdrawAsk}
+                          message={t.sync.withdrawAsk}
                           onConfirm={() => {
                             withdraw(invite);
                           }}

@@ -22,14 +22,14 @@ export function groupByMissingRecord(edits: readonly PendingEdit[]): PendingEdit
 }
 
 /** Explains that edits wait for a record that will never arrive, shows their text, and offers to discard them. */
-export function OrphanedEdits({ edits, behind }: { edits: PendingEdit[]; behind: number }) {
+export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; blockedCount: number }) {
   const t = useText();
   const client = useQueryClient();
   const title = t.waiting.goneTitle(edits.length);
   const enteredText = edits.flatMap((edit) => edit.texts.map((entry) => entry.text)).join('\n\n');
   const discard = () => {
     api.discardEdits(edits.map((edit) => edit.edit)).then(() => {
-      toast({ tone: 'good', sentence: t.waiting.givenUp });
+      toast({ tone: 'good', message: t.waiting.givenUp });
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);
   };
@@ -40,7 +40,7 @@ export function OrphanedEdits({ edits, behind }: { edits: PendingEdit[]; behind:
         <span>{title}</span>
       </div>
       <div>
-        {t.waiting.gone} {t.waiting.behindCount(behind)}
+        {t.waiting.gone} {t.waiting.behindCount(blockedCount)}
       </div>
       {edits.map((edit) => (
         <div key={edit.edit} className={classes.held}>
@@ -62,9 +62,9 @@ export function OrphanedEdits({ edits, behind }: { edits: PendingEdit[]; behind:
           variant="filled"
           label={t.waiting.giveUp}
           confirm={t.waiting.giveUpDo}
-          sentence={t.waiting.giveUpAsk}
+          message={t.waiting.giveUpAsk}
           onConfirm={discard}
-          about={title}
+          objectName={title}
         />
         {enteredText !== '' && (
           <CopyButton value={enteredText}>

@@ -34,7 +34,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
               <OrphanedEdits
                 key={group[0]?.edit}
                 edits={group}
-                behind={
+                blockedCount={
                   edits.filter((edit) => edit.lacks.length === 0 && group.some((orphan) => orphan.edit === edit.behind))
                     .length
                 }
@@ -79,11 +79,11 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
               </tbody>
             </table>
             <ShowMore
-              part={{
+              state={{
                 shown: edits,
                 all: total,
                 step: pageSize,
-                more: () => {
+                showMore: () => {
                   setLimit((current) => Math.min(current + pageSize, maxListed));
                 },
               }}

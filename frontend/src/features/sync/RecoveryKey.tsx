@@ -12,7 +12,7 @@ import { Secret } from '@/ui/Secret';
  * Creates the site's recovery key and shows it until the user confirms having written it down. After a reload, `RecoverySecrets` shows it
  * instead.
  */
-export function RecoveryKey({ opened, again, close }: { opened: boolean; again: boolean; close: () => void }) {
+export function RecoveryKey({ opened, replacing, close }: { opened: boolean; replacing: boolean; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');
@@ -70,10 +70,10 @@ export function RecoveryKey({ opened, again, close }: { opened: boolean; again: 
         </>
       ) : (
         <>
-          {again && <p>{t.care.newKeySure}</p>}
+          {replacing && <p>{t.care.newKeySure}</p>}
           <Group mt="lg">
             <Button onClick={createKey} loading={busy} data-autofocus>
-              {again ? t.care.newKey : t.care.makeKey}
+              {replacing ? t.care.newKey : t.care.makeKey}
             </Button>
             <Button variant="default" onClick={close}>
               {t.common.cancel}

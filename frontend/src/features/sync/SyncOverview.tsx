@@ -24,17 +24,17 @@ const peersPerPage = 25;
 /** The sync overview: cluster health, peers, offline bundles, and each space's commit and digest for comparing devices. */
 export function SyncOverview({
   status,
-  go,
+  openTab,
 }: {
   status: SyncStatus;
-  go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
+  openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
 }) {
   const t = useText();
   const peers = [...(status.peers ?? [])].sort(comparePeers);
   const paging = useShowMore(peers, peersPerPage);
   return (
     <div className={classes.overview}>
-      <ClusterHealth go={go}>
+      <ClusterHealth openTab={openTab}>
         <Section title={t.sync.peers}>
           <PeerMap status={status} />
           {peers.length === 0 ? (
@@ -44,7 +44,7 @@ export function SyncOverview({
               action={{
                 label: t.sync.inviteDevice,
                 run: () => {
-                  go('invites');
+                  openTab('invites');
                 },
               }}
             />
@@ -66,12 +66,12 @@ export function SyncOverview({
                   ))}
                 </tbody>
               </table>
-              <ShowMore part={paging} />
+              <ShowMore state={paging} />
             </>
           )}
         </Section>
       </ClusterHealth>
-      <Bundles own={status.device.id} />
+      <Bundles ownDeviceId={status.device.id} />
       <details className={classes.details}>
         <summary>{t.sync.spaces}</summary>
         <p className="muted">

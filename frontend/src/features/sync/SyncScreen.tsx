@@ -19,6 +19,7 @@ import { PendingEdits } from './PendingEdits';
 const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
 export type SyncTab = (typeof tabs)[number];
 
+/** Returns the tab that the text names, defaulting to the overview. */
 export function readSyncTab(text: string): SyncTab {
   return tabs.find((tab) => tab === text) ?? 'overview';
 }
@@ -38,7 +39,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
           <>
             <StatusLine
               status={status}
-              decide={
+              openConflicts={
                 tab === 'decisions'
                   ? undefined
                   : () => {
@@ -46,7 +47,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                     }
               }
             />
-            {status.arriving !== undefined && <InitialSync of={status.arriving} />}
+            {status.arriving !== undefined && <InitialSync progress={status.arriving} />}
             <Tabs
               value={tab}
               onChange={(next) => {
@@ -62,7 +63,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                 ))}
               </Tabs.List>
               <Tabs.Panel value="overview">
-                <SyncOverview status={status} go={onTab} />
+                <SyncOverview status={status} openTab={onTab} />
               </Tabs.Panel>
               <Tabs.Panel value="waiting">
                 <PendingEdits status={status} />
@@ -71,7 +72,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                 <Conflicts />
               </Tabs.Panel>
               <Tabs.Panel value="devices">
-                <Devices own={status.device.id} />
+                <Devices ownDeviceId={status.device.id} />
               </Tabs.Panel>
               <Tabs.Panel value="members">
                 <ClusterMembers />
@@ -88,7 +89,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
 }
 
 /** Shows the sync status and the "work offline" switch, with a button to the conflicts unless that tab is already open. */
-function StatusLine({ status, decide }: { status: SyncStatus; decide: (() => void) | undefined }) {
+function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflicts: (() => void) | undefined }) {
   const t = useText();
   const client = useQueryClient();
   const paused = status.state === 'paused';
@@ -106,8 +107,8 @@ function StatusLine({ status, decide }: { status: SyncStatus; decide: (() => voi
         <p className={classes.state} role="status">
           {t.errors.said(status.state, status.sentence)}
         </p>
-        {status.decisions > 0 && decide !== undefined && (
-          <Button size="compact-sm" mt={4} onClick={decide}>
+        {status.decisions > 0 && openConflicts !== undefined && (
+          <Button size="compact-sm" mt={4} onClick={openConflicts}>
             {t.frame.short.decide}
           </Button>
         )}

@@ -27,7 +27,7 @@ export interface ImportOutcome {
   /** Describes what was new to this device. */
   texts: string[];
   /** The distinct reasons why something was skipped. */
-  why: string[];
+  skipReasons: string[];
   nothingNew: boolean;
 }
 
@@ -52,7 +52,7 @@ export function summariseImport(t: Catalogue, info: BundleInfo): ImportOutcome {
   const missing = (info.missing ?? []).length > 0;
   return {
     texts,
-    why: [
+    skipReasons: [
       ...new Set(
         taken.flatMap((space) => (space.why ?? []).map((reason) => t.errors.said(reason.code, reason.sentence))),
       ),

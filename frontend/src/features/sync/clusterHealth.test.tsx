@@ -45,7 +45,7 @@ describe('cluster health', () => {
         ],
       },
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     await waitFor(() => {
       expect(section).toHaveTextContent('1 of 2 nodes answer · N1 leads');
@@ -75,7 +75,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     const rows = within(section).getAllByRole('listitem');
     expect(rows).toHaveLength(2);
@@ -92,7 +92,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     expect(await within(section).findByText('This device found nothing wrong.')).toBeVisible();
   });
@@ -104,7 +104,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     expect(await within(section).findByText('1 thing needs somebody: see above.')).toBeVisible();
   });
@@ -117,7 +117,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: `All right: ${folder}` }));
     expect(screen.queryByText(folder)).toBeNull();
   });
@@ -139,7 +139,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     expect(section).toHaveTextContent('Einige Änderungen stammen von einem neueren Holdfast');
     await userEvent.click(within(section).getByRole('button', { name: /^Wartendes ansehen/ }));
@@ -163,7 +163,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     expect(section).toHaveTextContent('Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.');
     await userEvent.click(within(section).getByRole('button', { name: /^Geräte ansehen/ }));
@@ -183,7 +183,7 @@ describe('cluster health', () => {
           ? errorResponse(507, 'disk_full', 'The disk is full.')
           : { file: '/mnt/new.age.2', at: '2026-03-10T12:00:00Z', bytes: 2_100_000, files: 1, waiting: 0, spaces: 2 },
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: /^Back up now: / }));
     const dialog = await screen.findByRole('dialog', { name: 'Back up this site' });
     const file = within(dialog).getByRole('textbox', { name: 'File' });
@@ -209,7 +209,7 @@ describe('cluster health', () => {
       'POST /sync/recovery-key': { key: 'hfr-AAAA' },
       'POST /setup/secrets/written': {},
     });
-    await renderWithProviders(<ClusterHealth go={() => {}} />);
+    await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: 'Make a recovery key' }));
     const dialog = await screen.findByRole('dialog');
     await userEvent.click(within(dialog).getByRole('button', { name: 'Make a recovery key' }));

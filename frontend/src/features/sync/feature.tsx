@@ -11,43 +11,44 @@ export const sync: Feature = {
     {
       kind: 'device',
       icon: IconDeviceLaptop,
-      one: { en: 'Device', de: 'Gerät' },
-      many: { en: 'Devices', de: 'Geräte' },
+      singular: { en: 'Device', de: 'Gerät' },
+      plural: { en: 'Devices', de: 'Geräte' },
       list: { to: '/sync', search: { tab: 'devices' } },
       page: '/sync',
     },
     {
       kind: 'invite',
       icon: IconMailOpened,
-      one: { en: 'Invite', de: 'Einladung' },
-      many: { en: 'Invites', de: 'Einladungen' },
+      singular: { en: 'Invite', de: 'Einladung' },
+      plural: { en: 'Invites', de: 'Einladungen' },
       list: { to: '/sync', search: { tab: 'invites' } },
       page: '/sync',
     },
     {
       kind: 'cluster',
       icon: IconServer2,
-      one: { en: 'Cluster', de: 'Verbund' },
-      many: { en: 'Nodes', de: 'Knoten' },
+      singular: { en: 'Cluster', de: 'Verbund' },
+      plural: { en: 'Nodes', de: 'Knoten' },
       list: { to: '/sync', search: { tab: 'members' } },
       page: '/sync',
     },
   ],
-  places: [
+  navEntries: [
     {
       to: '/sync',
       label: { en: 'Sync', de: 'Abgleich' },
       icon: IconCloudNetwork,
       key: 's',
-      lower: true,
+      administrative: true,
       badge: ConflictCount,
     },
   ],
   screens: [{ path: '/sync', show: SyncRoute }],
 };
 
+/** The navigation badge: the number of sync conflicts that need a decision. */
 function ConflictCount() {
-  return <NavCount of={useQuery(queries.sync()).data?.decisions} />;
+  return <NavCount count={useQuery(queries.sync()).data?.decisions} />;
 }
 
 /** Connects the sync screen's tab to the URL. */

@@ -32,7 +32,7 @@ describe('long lists on the sync screen', () => {
         })),
       },
     });
-    await renderWithProviders(<Devices own="d0" />);
+    await renderWithProviders(<Devices ownDeviceId="d0" />);
     expect(await screen.findByText('50 of 300 shown.', { exact: false })).toBeVisible();
     expect(rowCount('Devices')).toBe(50);
     await userEvent.click(screen.getByRole('button', { name: 'Show 50 more' }));
@@ -120,7 +120,7 @@ describe('long lists on the sync screen', () => {
       spaces: [],
       peers: [peer('Away', {}), peer('Node', { role: 'node', connected: true, covered: true })],
     } as unknown as SyncStatus;
-    await renderWithProviders(<SyncOverview status={status} go={() => undefined} />);
+    await renderWithProviders(<SyncOverview status={status} openTab={() => undefined} />);
     const [, first, second] = within(
       await screen.findByRole('table', { name: 'Who this device shares with' }),
     ).getAllByRole('row');

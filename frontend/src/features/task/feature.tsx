@@ -6,15 +6,15 @@ import { recordScreens } from '@/records/page/screens';
 const tasks: KindConfig = {
   kind: 'task',
   icon: IconChecklist,
-  one: { en: 'Task', de: 'Aufgabe' },
-  many: { en: 'Tasks', de: 'Aufgaben' },
-  newOne: { en: 'New task', de: 'Neue Aufgabe' },
+  singular: { en: 'Task', de: 'Aufgabe' },
+  plural: { en: 'Tasks', de: 'Aufgaben' },
+  newLabel: { en: 'New task', de: 'Neue Aufgabe' },
   empty: {
     en: 'Tasks belong to a ticket, a change or another record, and are written on its page. All of them come together here.',
     de: 'Aufgaben gehören zu einem Ticket, einer Änderung oder einem anderen Datensatz und entstehen auf dessen Seite. Hier stehen alle beisammen.',
   },
   ...standardRoutes('/tasks'),
-  amongOthers: true,
+  inOtherKinds: true,
   columns: ['number', 'title', 'status', 'assignee', 'team', 'due_on', 'task_for'],
 };
 
@@ -22,15 +22,15 @@ const tasks: KindConfig = {
 const handovers: KindConfig = {
   kind: 'handover',
   icon: IconArrowsExchange,
-  one: { en: 'Hand-over note', de: 'Übergabe' },
-  many: { en: 'Hand-over notes', de: 'Übergaben' },
-  newOne: { en: 'New hand-over note', de: 'Neue Übergabe' },
+  singular: { en: 'Hand-over note', de: 'Übergabe' },
+  plural: { en: 'Hand-over notes', de: 'Übergaben' },
+  newLabel: { en: 'New hand-over note', de: 'Neue Übergabe' },
   empty: {
     en: 'Write down what the next shift has to know. It stands on top of My work until somebody takes it over.',
     de: 'Halten Sie fest, was die nächste Schicht wissen muss. Es steht oben in Meine Arbeit, bis es jemand übernimmt.',
   },
   ...standardRoutes('/handovers'),
-  amongOthers: true,
+  inOtherKinds: true,
   columns: ['title', 'status', 'team', 'assignee', 'changedAt'],
 };
 

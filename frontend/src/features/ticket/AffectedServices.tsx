@@ -20,11 +20,11 @@ const shortcutKey = 'i';
 interface AffectedServicesProps {
   ticket: TicketView;
   /** Whether the user may edit links. */
-  may: boolean;
+  mayEdit: boolean;
 }
 
 /** Suggests the services that depend on the ticket's linked assets and are not linked yet. One key links them all. */
-export function AffectedServices({ ticket, may }: AffectedServicesProps) {
+export function AffectedServices({ ticket, mayEdit }: AffectedServicesProps) {
   const t = useText();
   const kinds = useAllKinds();
   const link = useLinking(ticket.id);
@@ -42,7 +42,7 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
         .filter((node) => !node.loose && node.record.id !== service && !linkedIds.has(node.record.id))
         .map((node) => node.record)
     : [];
-  const canAdd = may && suggestions.length > 0;
+  const canAdd = mayEdit && suggestions.length > 0;
   const add = async () => {
     const added: RecordSummary[] = [];
     for (const suggestion of suggestions) {
@@ -52,7 +52,7 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
     if (added.length === 0) return;
     toast({
       tone: 'good',
-      sentence: t.impact.affectedAdded(added.length),
+      message: t.impact.affectedAdded(added.length),
       action: {
         label: t.common.undo,
         run: () => {

@@ -56,7 +56,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
         { records: [ticket.id] },
         { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
       );
-      toast({ tone: 'good', sentence: t.merging.undone(numberOf(ticket)) });
+      toast({ tone: 'good', message: t.merging.undone(numberOf(ticket)) });
     } catch (error) {
       toastError(error);
     }

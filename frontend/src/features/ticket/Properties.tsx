@@ -113,7 +113,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
             field={status}
             label={t.fields.status}
             display={t.common.word(ticket.status.label)}
-            settle={(value, display) => void edits.settle(status, value, display)}
+            resolve={(value, display) => void edits.resolveConflict(status, value, display)}
           />
         )}
         {pick(belowStatus)
@@ -123,12 +123,12 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <Priority
         record={ticket}
         priority={ticket.priority}
-        may={mayOverride && ticket.status.phase !== 'closed' && !isMovedOrMerged(ticket)}
+        mayOverride={mayOverride && ticket.status.phase !== 'closed' && !isMovedOrMerged(ticket)}
         edits={edits}
       />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.clocks}</div>
-        <SlaTimers clocks={ticket.clocks ?? []} start={ticket.createdAt} />
+        <SlaTimers timers={ticket.clocks ?? []} start={ticket.createdAt} />
         {mayEdit && ticket.status.phase === 'open' && (ticket.clocks ?? []).length > 0 && (
           <DueTime ticket={ticket} edits={edits} />
         )}
@@ -137,8 +137,8 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         <div className={classes.groupTitle}>{t.ticket.people}</div>
         {pick(peopleFields).map(property)}
       </div>
-      <RequesterDevices ticket={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
-      <AffectedServices ticket={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
+      <RequesterDevices ticket={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
+      <AffectedServices ticket={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.classification}</div>
         {pick(classificationFields).map(property)}
@@ -160,7 +160,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
           </Button>
         )}
       </div>
-      <Links record={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
+      <Links record={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
     </aside>
   );
 }
@@ -258,7 +258,7 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
     }
   };
   const takeOnce = () => {
-    steps.take(take);
+    steps.run(take);
   };
   useShortcuts(canTake ? [{ keys: 't', label: t.ticket.take, group: 'ticket', run: takeOnce }] : []);
   if (!canTake) return null;

@@ -13,7 +13,7 @@ export function RecentChanges({ id }: { id: string }) {
   return (
     <section aria-label={t.changes.recent}>
       <span className="muted">{t.changes.recent}</span>
-      <SuggestedCauses id={id} as="caused_by" proposed={changes.slice(0, maxShown)} />
+      <SuggestedCauses id={id} linkType="caused_by" proposed={changes.slice(0, maxShown)} />
     </section>
   );
 }

@@ -17,7 +17,7 @@ import classes from './ticket.module.css';
 interface RelatedProblemProps {
   ticket: TicketView;
   /** Starts a reply that contains the workaround. */
-  answer: (workaround: string) => void;
+  insertReply: (workaround: string) => void;
 }
 
 const findCause = ({ links }: LinkList) => links.find((link) => link.as === 'caused_by')?.record;
@@ -26,7 +26,7 @@ const findCause = ({ links }: LinkList) => links.find((link) => link.as === 'cau
  * Suggests matching known errors for an open incident, and offers to create a problem from it and similar incidents. Once a problem is
  * linked, `p` opens it.
  */
-export function RelatedProblem({ ticket, answer }: RelatedProblemProps) {
+export function RelatedProblem({ ticket, insertReply }: RelatedProblemProps) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
@@ -45,14 +45,14 @@ export function RelatedProblem({ ticket, answer }: RelatedProblemProps) {
   );
   const isOpen = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
   if (ticket.kind !== 'incident' || data === undefined || cause !== undefined || !isOpen) return null;
-  return <ProblemSuggestions ticket={ticket} answer={answer} />;
+  return <ProblemSuggestions ticket={ticket} insertReply={insertReply} />;
 }
 
 /**
  * Suggests known errors and similar incidents for an incident, and offers to create a problem from them. Using a workaround also links the
  * incident to its problem.
  */
-function ProblemSuggestions({ ticket, answer }: RelatedProblemProps) {
+function ProblemSuggestions({ ticket, insertReply }: RelatedProblemProps) {
   const t = useText();
   const canCreate = useKind('problem').detail?.may.create === true;
   const link = useLinking(ticket.id);
@@ -70,7 +70,7 @@ function ProblemSuggestions({ ticket, answer }: RelatedProblemProps) {
         service={typeof service === 'string' ? service : ''}
         // Links the incident too, so that a requester who gets the workaround is also told about the fix.
         onUse={(known) => {
-          answer(known.text);
+          insertReply(known.text);
           linkToProblem(known);
         }}
         onChoose={linkToProblem}
@@ -101,7 +101,7 @@ function useCreateProblem(incidents: string[]) {
     try {
       const problem = await api.createProblem(incidents);
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', sentence: t.problems.made(problem.title) });
+      toast({ tone: 'good', message: t.problems.made(problem.title) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);

@@ -27,11 +27,11 @@ export function ReplySuggestions({ ticket, text, add }: ReplySuggestionsProps) {
   const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
   return (
     <>
-      <SuggestedArticles ticket={ticket} about={debouncedWords} written={text} answer={add} />
+      <SuggestedArticles ticket={ticket} searchText={debouncedWords} replyText={text} insertReply={add} />
       {ticket.kind === 'incident' && (
         <KnownErrors
           text={words}
-          written={text}
+          replyText={text}
           service=""
           onChoose={linkToProblem}
           onUse={(known) => {

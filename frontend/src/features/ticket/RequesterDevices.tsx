@@ -16,10 +16,10 @@ const relatesTo = 'relates_to';
 /** Lists the assets assigned to the requester, each with a button that links it to the ticket or unlinks it. */
 export function RequesterDevices({
   ticket,
-  may,
+  mayEdit,
 }: {
   ticket: TicketView;
-  /** Whether the user may edit links. */ may: boolean;
+  /** Whether the user may edit links. */ mayEdit: boolean;
 }) {
   const t = useText();
   const { detail } = useKind('asset');
@@ -48,7 +48,7 @@ export function RequesterDevices({
               <span className="faint ellipsis">
                 {[t.common.word(device.words['class'] ?? ''), device.words['asset_tag']].filter(Boolean).join(' · ')}
               </span>
-              {may && (
+              {mayEdit && (
                 <Tooltip label={label}>
                   <ActionIcon
                     size={22}

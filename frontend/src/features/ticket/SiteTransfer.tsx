@@ -57,7 +57,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
       >
         <TransferForm
           ticket={ticket}
-          places={places}
+          sites={places}
           close={() => {
             setOpen(false);
           }}
@@ -70,16 +70,16 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
 /** Asks for the target site, preselected if there is only one, and transfers the ticket there. */
 function TransferForm({
   ticket,
-  places,
+  sites,
   close,
 }: {
   ticket: TicketView;
-  places: { code: string; name: string }[];
+  sites: { code: string; name: string }[];
   close: () => void;
 }) {
   const t = useText();
   const client = useQueryClient();
-  const [site, setSite] = useState<string | null>(places.length === 1 ? (places[0]?.code ?? null) : null);
+  const [site, setSite] = useState<string | null>(sites.length === 1 ? (sites[0]?.code ?? null) : null);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (site === null) return;
@@ -98,7 +98,7 @@ function TransferForm({
         required
         data-autofocus
         allowDeselect={false}
-        data={places.map((place) => ({
+        data={sites.map((place) => ({
           value: place.code,
           label: place.name === place.code ? place.code : `${place.name} (${place.code})`,
         }))}

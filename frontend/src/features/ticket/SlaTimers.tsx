@@ -33,33 +33,33 @@ export function elapsedFraction(start: string, due: string | null, now: Date): n
 }
 
 /** Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. */
-export function SlaTimers({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
+export function SlaTimers({ timers, start }: { timers: readonly SlaClock[]; start: string }) {
   const t = useText();
-  if (clocks.length === 0) return <span className="faint">{t.ticket.noClocks}</span>;
+  if (timers.length === 0) return <span className="faint">{t.ticket.noClocks}</span>;
   return (
     <>
-      {[...new Set(clocks.map((clock) => clock.name))].map((name) => (
-        <SlaTarget key={name} clocks={clocks.filter((clock) => clock.name === name)} start={start} />
+      {[...new Set(timers.map((clock) => clock.name))].map((name) => (
+        <SlaTarget key={name} timers={timers.filter((clock) => clock.name === name)} start={start} />
       ))}
     </>
   );
 }
 
 /** Shows the current timer of one SLA target and collapses its earlier ones. An update target restarts after each reply. */
-function SlaTarget({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
+function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: string }) {
   const t = useText();
-  const current = clocks.findLast(({ state }) => state === 'running' || state === 'paused') ?? clocks.at(-1);
+  const current = timers.findLast(({ state }) => state === 'running' || state === 'paused') ?? timers.at(-1);
   if (current === undefined) return null;
-  const earlier = clocks.filter((clock) => clock !== current);
+  const earlier = timers.filter((clock) => clock !== current);
   const breachedCount = earlier.filter(({ state }) => state === 'breached').length;
   return (
     <>
-      <SlaTimer clock={current} start={start} />
+      <SlaTimer timer={current} start={start} />
       {earlier.length > 0 && (
         <details className={classes.earlier}>
           <summary>{t.ticket.earlierClocks(earlier.length, breachedCount)}</summary>
           {earlier.map((clock, i) => (
-            <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} clock={clock} start={start} />
+            <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} timer={clock} start={start} />
           ))}
         </details>
       )}
@@ -71,28 +71,28 @@ function SlaTarget({ clocks, start }: { clocks: readonly SlaClock[]; start: stri
  * One SLA timer with its state, due time, progress bar and expandable explanation. A running timer is at risk from four hours before it is
  * due.
  */
-function SlaTimer({ clock, start }: { clock: SlaClock; start: string }) {
+function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
   const t = useText();
   const now = useNow();
   const [open, setOpen] = useState(false);
-  const due = parseInstant(clock.due);
-  const atRisk = clock.state === 'running' && due !== null && due.getTime() - now.getTime() < atRiskMs;
-  const [baseTone, StateIcon] = appearance[clock.state];
+  const due = parseInstant(timer.due);
+  const atRisk = timer.state === 'running' && due !== null && due.getTime() - now.getTime() < atRiskMs;
+  const [baseTone, StateIcon] = appearance[timer.state];
   const tone = atRisk ? 'risk' : baseTone;
-  const ended = clock.state === 'met' || clock.state === 'cancelled';
-  const fraction = ended || clock.state === 'breached' ? 1 : elapsedFraction(start, clock.due, now);
+  const ended = timer.state === 'met' || timer.state === 'cancelled';
+  const fraction = ended || timer.state === 'breached' ? 1 : elapsedFraction(start, timer.due, now);
   return (
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>
         <StateIcon size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
-        <span>{t.common.word(clock.label)}</span>
-        <span className="muted">{t.ticket.clockState[clock.state]}</span>
-        <span className={classes.clockWhen}>{due !== null && !ended && <RelativeTime at={clock.due} />}</span>
+        <span>{t.common.word(timer.label)}</span>
+        <span className="muted">{t.ticket.clockState[timer.state]}</span>
+        <span className={classes.clockWhen}>{due !== null && !ended && <RelativeTime at={timer.due} />}</span>
       </div>
       <div className={classes.bar} aria-hidden>
         <div className={classes.fill} style={{ width: `${String(Math.round(fraction * 100))}%` }} />
       </div>
-      {clock.explain !== '' && (
+      {timer.explain !== '' && (
         <button
           type="button"
           className={classes.why}
@@ -104,7 +104,7 @@ function SlaTimer({ clock, start }: { clock: SlaClock; start: string }) {
           {t.ticket.why}
         </button>
       )}
-      {open && <div className={classes.explained}>{t.errors.said('', clock.explain)}</div>}
+      {open && <div className={classes.explained}>{t.errors.said('', timer.explain)}</div>}
     </div>
   );
 }

@@ -12,29 +12,29 @@ import classes from './ticket.module.css';
 interface SuggestedArticlesProps {
   ticket: TicketView;
   /** The text to find articles for. */
-  about: string;
+  searchText: string;
   /** The reply being written. Articles that it already contains are left out. */
-  written?: string;
+  replyText?: string;
   /** Inserts an article's text into a reply. */
-  answer: (text: string) => void;
+  insertReply: (text: string) => void;
 }
 
 /**
  * Suggests knowledge articles for a ticket. An article that is used is linked to the ticket, so that its author sees how often it helps.
  */
-export function SuggestedArticles({ ticket, about, written, answer }: SuggestedArticlesProps) {
+export function SuggestedArticles({ ticket, searchText, replyText, insertReply }: SuggestedArticlesProps) {
   const t = useText();
   const client = useQueryClient();
   const isOpen = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
   const { data } = useQuery({
-    ...queries.suggestedArticles(about),
-    enabled: isOpen && about !== '',
+    ...queries.suggestedArticles(searchText),
+    enabled: isOpen && searchText !== '',
     placeholderData: keepPreviousData,
   });
-  const articles = (data?.articles ?? []).filter((suggestion) => written?.includes(suggestion.text.trim()) !== true);
+  const articles = (data?.articles ?? []).filter((suggestion) => replyText?.includes(suggestion.text.trim()) !== true);
   if (!isOpen || articles.length === 0) return null;
   const insertArticle = async ({ article, text }: SuggestedArticle) => {
-    answer(text);
+    insertReply(text);
     try {
       await api.link(ticket.id, { as: 'explained_in', to: article.id });
       await client.invalidateQueries({ queryKey: keys.record(ticket.id) });
@@ -45,7 +45,7 @@ export function SuggestedArticles({ ticket, about, written, answer }: SuggestedA
   };
   return (
     <section
-      aria-label={written === undefined ? t.ticket.articles : t.ticket.articlesForText}
+      aria-label={replyText === undefined ? t.ticket.articles : t.ticket.articlesForText}
       className={classes.articles}
     >
       <span className="muted">{t.ticket.articlesHint}</span>

@@ -10,11 +10,11 @@ import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
 
 /** Shows the requester's satisfaction rating of a resolved ticket, or offers to record one. */
-export function Survey({ id, may }: { id: string; may: boolean }) {
+export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
   const messages = useText().figures;
   const { open = false, rating, by } = useQuery(reportQueries.survey(id)).data ?? {};
   const [dialogOpen, setDialogOpen] = useState(false);
-  if (!open || (rating === undefined && !may)) return null;
+  if (!open || (rating === undefined && !mayRecord)) return null;
   return (
     <Section title={messages.survey} hint={by?.title}>
       {rating === undefined ? (

@@ -181,26 +181,26 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 parked={parked}
                 dismiss={() => void edits.dismiss(parked.edit)}
                 useText={prefillNote}
-                here
+                onRecordPage
               />
             ))}
             {description !== undefined && (
               <LongText recordId={ticket.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
             )}
             {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
-            {['resolved', 'closed'].includes(ticket.status.phase) && <Survey id={ticket.id} may={mayEdit} />}
+            {['resolved', 'closed'].includes(ticket.status.phase) && <Survey id={ticket.id} mayRecord={mayEdit} />}
             {mails.map((line) => (
               <Invitation key={line.record.id} line={line} />
             ))}
-            <RelatedProblem ticket={ticket} answer={prefillReply} />
+            <RelatedProblem ticket={ticket} insertReply={prefillReply} />
             <ChildTickets ticket={ticket} />
             <Tasks
               record={ticket}
               merged={(ticket.merged ?? []).map((source) => source.id)}
-              may={!isMovedOrMerged(ticket) && mayEdit}
+              mayEdit={!isMovedOrMerged(ticket) && mayEdit}
             />
             <OnSite record={ticket} />
-            <SuggestedArticles ticket={ticket} about={ticket.title} answer={prefillReply} />
+            <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
             <Attachments id={ticket.id} />
             <Tabs defaultValue="conversation">
               <Tabs.List mb="sm">
@@ -209,7 +209,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 {hasMail && <Tabs.Tab value="mail">Mail</Tabs.Tab>}
               </Tabs.List>
               <Tabs.Panel value="conversation">
-                <Conversation id={ticket.id} entries={ticket.conversation ?? []} answered />
+                <Conversation id={ticket.id} entries={ticket.conversation ?? []} hasRequester />
               </Tabs.Panel>
               {hasMail && (
                 <Tabs.Panel value="mail">
@@ -225,10 +225,10 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               id={ticket.id}
               kind={kind}
               onKind={focusComposer}
-              say={sendEntry}
-              takesFiles
+              saveEntry={sendEntry}
+              allowsFiles
               focusSignal={writeSignal}
-              help={(text, add) => <ReplySuggestions ticket={ticket} text={text} add={add} />}
+              renderSuggestions={(text, add) => <ReplySuggestions ticket={ticket} text={text} add={add} />}
             />
           </article>
         </div>
@@ -284,8 +284,8 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         <PdfMenu record={ticket} />
         <RecordPager
           record={ticket}
-          words={t.ticket}
-          usual={{ request: { view: open ? 'open' : 'all', sort: '-changedAt' } }}
+          labels={t.ticket}
+          defaultList={{ request: { view: open ? 'open' : 'all', sort: '-changedAt' } }}
         />
       </span>
     </div>

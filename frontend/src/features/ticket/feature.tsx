@@ -6,6 +6,7 @@ export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: TicketR
 
 const focuses: readonly TicketFocus[] = ['title', 'status', 'assign'];
 
+/** Opens the ticket screen with the ticket id and the initial focus from the URL. */
 function TicketRoute({ params, search }: ScreenProps) {
   const focus = firstParam(search['focus']);
   return <TicketScreen id={params['id'] ?? ''} focus={focuses.find((option) => option === focus) ?? ''} />;

@@ -22,7 +22,7 @@ function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   const kind: RecordColumn = {
     id: 'kind',
     label: t.tickets.kind,
-    reads: kindLabel,
+    cellText: kindLabel,
     unsorted: true,
     cell: kindLabel,
   };
@@ -50,8 +50,8 @@ const tickets: ListDefinition = {
   address: '/tickets',
   name: 'tickets',
   columns: ticketColumns,
-  words: ticketListTexts,
-  above: { team: ShiftNotes },
+  labels: ticketListTexts,
+  viewHeaders: { team: ShiftNotes },
 };
 const requests: ListDefinition = { ...tickets, kinds: ['request'], address: '/requests' };
 

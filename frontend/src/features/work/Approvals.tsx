@@ -13,11 +13,11 @@ import classes from './work.module.css';
 /** Lists the approvals waiting for the current user, most urgent first. On the focused row, y approves and d rejects. */
 export function Approvals() {
   const approvals = useQuery(queries.approvals()).data ?? [];
-  return approvals.length === 0 ? null : <ApprovalList asked={approvals} />;
+  return approvals.length === 0 ? null : <ApprovalList approvals={approvals} />;
 }
 
 /** Lists pending approvals with voting buttons. The shortcuts apply to the row that last had the focus, initially the first. */
-function ApprovalList({ asked: approvals }: { asked: readonly PendingApproval[] }) {
+function ApprovalList({ approvals }: { approvals: readonly PendingApproval[] }) {
   const t = useText();
   const language = useLanguage();
   // The focus does not advance by itself, so that a second y cannot approve something unread.
@@ -41,7 +41,7 @@ function ApprovalList({ asked: approvals }: { asked: readonly PendingApproval[] 
               {change !== undefined && <span className="muted">{formatChangeSummary(t, language, change)}</span>}
             </div>
             <RelativeTime at={approval.until} className="muted" />
-            <Vote id={record.id} about={record.title} approval={approval} keyboard={focused === record.id} />
+            <Vote id={record.id} recordName={record.title} approval={approval} keyboard={focused === record.id} />
           </li>
         ))}
       </ul>

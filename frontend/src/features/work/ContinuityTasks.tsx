@@ -21,7 +21,7 @@ export function ContinuityTasks() {
   if (relevantMajors.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
   return (
     <Section title={t.continuity.title}>
-      {confirm !== undefined && <ConfirmContact own={confirm} />}
+      {confirm !== undefined && <ConfirmContact contact={confirm} />}
       <ul className={shared.lines}>
         <MajorIncidentLines majors={relevantMajors} />
         {exercises.map(({ plan, due }) => (

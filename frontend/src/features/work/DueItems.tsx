@@ -28,7 +28,7 @@ export function DueItems() {
           </li>
         ))}
       </ul>
-      <ShowMore part={paging} />
+      <ShowMore state={paging} />
     </Section>
   );
 }

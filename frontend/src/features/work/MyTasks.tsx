@@ -22,7 +22,7 @@ export function MyTasks() {
   return (
     <>
       <OpenTasks view="mine" title={t.tasks.mine} hint={t.tasks.mineHint} />
-      <OpenTasks view="team" free title={t.tasks.team} hint={t.tasks.teamHint} />
+      <OpenTasks view="team" unassignedOnly title={t.tasks.team} hint={t.tasks.teamHint} />
     </>
   );
 }
@@ -30,15 +30,15 @@ export function MyTasks() {
 interface OpenTasksProps {
   view: BuiltInView;
   /** Shows only unassigned tasks. */
-  free?: boolean;
+  unassignedOnly?: boolean;
   title: string;
   hint: string;
 }
 
 /** Lists open tasks with checkboxes to complete them. Renders nothing if there are none. */
-function OpenTasks({ view, free = false, title, hint }: OpenTasksProps) {
+function OpenTasks({ view, unassignedOnly = false, title, hint }: OpenTasksProps) {
   const t = useText();
-  const filter = free ? ['status:open', 'assignee:-'] : ['status:open'];
+  const filter = unassignedOnly ? ['status:open', 'assignee:-'] : ['status:open'];
   const request = { view, filter, sort: 'due_on', fields: ['due_on', 'task_for'] };
   const { data } = useQuery(queries.recordPage(['task'], request, 0, maxShown));
   if (data === undefined || data.rows.length === 0) return null;

@@ -59,7 +59,7 @@ function NoteForm({ close }: { close: () => void }) {
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
       updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
       close();
-      toast({ tone: 'good', sentence: t.handover.left });
+      toast({ tone: 'good', message: t.handover.left });
     } catch (error) {
       toastError(error);
     }

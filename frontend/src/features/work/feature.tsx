@@ -6,7 +6,7 @@ import { NavCount } from '@/ui/NavCount';
 import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
-  places: [
+  navEntries: [
     { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: MyWorkCount },
   ],
   screens: [{ path: '/my-work', show: WorkScreen }],
@@ -17,5 +17,5 @@ function MyWorkCount() {
   const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
   const approvals = useQuery(queries.approvals()).data ?? [];
-  return <NavCount of={tickets + mentions.length + approvals.length} />;
+  return <NavCount count={tickets + mentions.length + approvals.length} />;
 }

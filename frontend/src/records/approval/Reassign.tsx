@@ -55,7 +55,7 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
     onSuccess: (record) => {
       onDone();
       updateCachedRecord(client, record);
-      toast({ tone: 'good', sentence: approver === undefined ? labels.assigned : labels.reassigned });
+      toast({ tone: 'good', message: approver === undefined ? labels.assigned : labels.reassigned });
     },
     onError: toastError,
   });

@@ -13,7 +13,7 @@ interface VoteProps {
   /** the ID of the record to vote on */
   id: string;
   /** the record's name, added to the buttons' accessible names when several votes are listed */
-  about?: string;
+  recordName?: string;
   approval: ApprovalView;
   /** enables the shortcuts y (approve) and d (reject) */
   keyboard?: boolean;
@@ -22,7 +22,7 @@ interface VoteProps {
 }
 
 /** Buttons to approve a record, or to reject it with a reason. */
-export function Vote({ id, about, approval, keyboard = false, meeting }: VoteProps) {
+export function Vote({ id, recordName, approval, keyboard = false, meeting }: VoteProps) {
   const t = useText();
   const client = useQueryClient();
   const [refusing, setRefusing] = useState(false);
@@ -35,7 +35,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
     try {
       const ballot = { approve, reason: approve ? '' : reason, round: approval.round };
       updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
-      toast({ tone: 'good', sentence: approve ? t.requests.approved : t.requests.refused });
+      toast({ tone: 'good', message: approve ? t.requests.approved : t.requests.refused });
     } catch (error) {
       toastError(error);
     }
@@ -58,7 +58,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         {key}
       </Kbd>
     ) : undefined;
-  const accessibleName = (label: string) => (about === undefined ? undefined : `${label}: ${about}`);
+  const accessibleName = (label: string) => (recordName === undefined ? undefined : `${label}: ${recordName}`);
   if (refusing)
     return (
       <form

@@ -32,11 +32,11 @@ export function Attachments({ id }: { id: string }) {
   const attachAll = (files: NamedFile[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
-      if (attached > 0) toast({ tone: 'good', sentence: t.attachments.attached(attached) });
+      if (attached > 0) toast({ tone: 'good', message: t.attachments.attached(attached) });
     });
   };
   const isDraggingOver = useDroppedFiles(t.attachments.screenshot, attachAll, () => {
-    toast({ tone: 'bad', sentence: t.attachments.noFolder });
+    toast({ tone: 'bad', message: t.attachments.noFolder });
   });
   const pick = () => picker.current?.click();
   useShortcuts([{ keys: 'u', label: t.attachments.shortcut, group: 'ticket', run: pick }]);
@@ -85,7 +85,7 @@ export function Attachments({ id }: { id: string }) {
       {recordUploads.length > 0 && (
         <ul className={classes.list} aria-label={t.attachments.sending}>
           {recordUploads.map((upload) => (
-            <UploadRow key={upload.item} one={upload} />
+            <UploadRow key={upload.item} upload={upload} />
           ))}
         </ul>
       )}
@@ -151,7 +151,7 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
         ) : (
           file.state === 'elsewhere' && <FetchButton id={id} file={file} />
         )}
-        {!file.pending && <EraseButton record={id} field="attachments" item={file.item} what={file.name} />}
+        {!file.pending && <EraseButton record={id} field="attachments" item={file.item} contentName={file.name} />}
       </span>
     </li>
   );
@@ -199,7 +199,7 @@ function FetchButton({ id, file }: { id: string; file: Attachment }) {
 }
 
 /** Shows an upload's progress, or its error with a retry button. The upload can be cancelled. */
-function UploadRow({ one: upload }: { one: PendingUpload }) {
+function UploadRow({ upload }: { upload: PendingUpload }) {
   const t = useText();
   const client = useQueryClient();
   const language = useLanguage();
@@ -226,7 +226,7 @@ function UploadRow({ one: upload }: { one: PendingUpload }) {
           </span>
         ) : (
           <span className={classes.wrong} role="alert">
-            {failed.sentence === '' ? t.errors.code(failed.code) : t.errors.said(failed.code, failed.sentence)}
+            {failed.message === '' ? t.errors.code(failed.code) : t.errors.said(failed.code, failed.message)}
           </span>
         )}
       </div>

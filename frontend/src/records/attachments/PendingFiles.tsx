@@ -21,7 +21,7 @@ export function PendingFiles({ files, onChange }: PendingFilesProps) {
     onChange([...files, ...more]);
   };
   const isDraggingOver = useDroppedFiles(t.attachments.screenshot, addFiles, () => {
-    toast({ tone: 'bad', sentence: t.attachments.noFolder });
+    toast({ tone: 'bad', message: t.attachments.noFolder });
   });
   return (
     <div>

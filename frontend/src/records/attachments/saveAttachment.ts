@@ -8,6 +8,6 @@ export function saveAttachment(t: Catalogue, record: string, file: { item: strin
   const extensions = file.name.includes('.') ? [file.name.slice(file.name.lastIndexOf('.') + 1)] : [];
   const dialog = { title: t.attachments.save(file.name), name: file.name, kind: file.media, extensions };
   saveDownloads(dialog, [api.attachmentUrl(record, file.item)]).then((path) => {
-    if (path !== null) toast({ tone: 'good', sentence: t.attachments.saved(path) });
+    if (path !== null) toast({ tone: 'good', message: t.attachments.saved(path) });
   }, toastError);
 }

@@ -6,6 +6,7 @@ export interface NamedFile {
   name: string;
 }
 
+/** Reports whether the target is a text area, editable content or any input other than a file input. */
 function isTextInput(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLTextAreaElement ||

@@ -49,13 +49,13 @@ interface ComposerProps {
   /** omit this to hide the switch between reply and note */
   onKind?: (kind: ComposerKind) => void;
   /** saves the entry; its item ID makes a retry idempotent */
-  say: (kind: ComposerKind, entry: NewEntry, along: readonly MutationRequest[]) => Promise<RecordView>;
+  saveEntry: (kind: ComposerKind, entry: NewEntry, along: readonly MutationRequest[]) => Promise<RecordView>;
   /** the record can have attachments */
-  takesFiles: boolean;
+  allowsFiles: boolean;
   /** incremented to move the focus to the text field */
   focusSignal: number;
   /** renders suggestions for the current text; `add` appends to the text */
-  help?: (text: string, add: (more: string) => void) => ReactNode;
+  renderSuggestions?: (text: string, add: (more: string) => void) => ReactNode;
 }
 
 /** Scrolls the suggestions into view while the user is typing, because they often appear below the window's edge. */
@@ -71,7 +71,7 @@ function keepInView(offers: HTMLDivElement): () => void {
 }
 
 /** The editor for replies and internal notes. Each of the two has its own draft. */
-export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help }: ComposerProps) {
+export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal, renderSuggestions }: ComposerProps) {
   const t = useText();
   const client = useQueryClient();
   const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, emptyDraft, isDraft);
@@ -82,13 +82,13 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
     if (focusSignal + additions > 0) box.current?.focus();
   }, [box, focusSignal, additions]);
   const reply = kind === 'reply';
-  const files = useDraftFiles({ id, reply, box, draft, setDraft });
+  const files = useDraftFiles({ id, reply, textareaRef: box, draft, setDraft });
   const sendable = draft.text.trim() !== '' && files.ready;
   const send = async () => {
     if (!sendable || busy) return;
     setBusy(true);
     try {
-      const updated = await say(
+      const updated = await saveEntry(
         kind,
         { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
         [...(draft.along?.changes ?? []), ...mentionMutations(draft.text, draft.mentions ?? [])],
@@ -166,7 +166,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
           );
         }}
       />
-      {takesFiles && <ComposerFiles reply={reply} files={files} />}
+      {allowsFiles && <ComposerFiles reply={reply} files={files} />}
       <Presence id={id} text={draft.text} />
       {cannedResponses.list}
       {mentionSuggestions.list}
@@ -198,7 +198,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
         {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
       </div>
       <div ref={keepInView} className={classes.help}>
-        {help?.(draft.text, add)}
+        {renderSuggestions?.(draft.text, add)}
       </div>
     </section>
   );

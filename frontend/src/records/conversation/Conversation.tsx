@@ -41,11 +41,11 @@ interface ConversationProps {
   id: string;
   entries: readonly ConversationEntry[];
   /** the record has a requester who can receive replies */
-  answered: boolean;
+  hasRequester: boolean;
 }
 
 /** Shows a record's replies and notes in chronological order, with its other edits collapsed between them. */
-export function Conversation({ id, entries, answered }: ConversationProps) {
+export function Conversation({ id, entries, hasRequester }: ConversationProps) {
   const t = useText();
   const history = useQuery(queries.history(id));
   const timeline = buildTimeline(entries, history.data?.changes ?? []);
@@ -63,7 +63,7 @@ export function Conversation({ id, entries, answered }: ConversationProps) {
       {entries.length === 0 && (
         <Empty
           compact
-          title={answered ? `${t.ticket.noConversation}. ${t.ticket.noConversationHint}` : t.ticket.noNotes}
+          title={hasRequester ? `${t.ticket.noConversation}. ${t.ticket.noConversationHint}` : t.ticket.noNotes}
         />
       )}
     </>
@@ -96,7 +96,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
               record={entry.on?.id ?? id}
               field={reply ? 'replies' : 'notes'}
               item={entry.item}
-              what={reply ? t.ticket.reply : t.ticket.note}
+              contentName={reply ? t.ticket.reply : t.ticket.note}
             />
           )}
         </span>

@@ -44,13 +44,14 @@ interface Draft {
 interface Options<D extends Draft> {
   id: string;
   reply: boolean;
-  box: RefObject<HTMLTextAreaElement | null>;
+  textareaRef: RefObject<HTMLTextAreaElement | null>;
   draft: D;
   setDraft: (draft: D) => void;
 }
 
 const picturePath = (id: string, item: string) => `/api/v1/records/${id}/attachments/${item}/content`;
 
+/** Returns a copy of the draft with the file appended, and generates the item id of the draft if it has none. */
 function withFile<D extends Draft>(draft: D, { item, name, size }: DraftFile): D {
   return { ...draft, item: draft.item || newId(), files: [...(draft.files ?? []), { item, name, size }] };
 }
@@ -76,7 +77,7 @@ function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
  * Manages the files of a draft reply or note. Files attached to the record while it is being written join the draft, and an image pasted or
  * dropped into the text is embedded at the caret.
  */
-export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft }: Options<D>): DraftFiles {
+export function useDraftFiles<D extends Draft>({ id, reply, textareaRef, draft, setDraft }: Options<D>): DraftFiles {
   const client = useQueryClient();
   const me = useQuery(queries.me()).data?.person?.id;
   const attachments = useQuery(queries.attachments(id)).data?.attachments;
@@ -88,7 +89,7 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
   });
   const picking = useRef(false);
   useNewUploads(id, ({ item, name, file }) => {
-    const field = box.current;
+    const field = textareaRef.current;
     const typing = field !== null && field === document.activeElement;
     const { text, files = [] } = latest.current;
     if (!typing && !picking.current && text === '' && files.length === 0) return;

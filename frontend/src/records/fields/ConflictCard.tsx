@@ -21,9 +21,9 @@ export interface ConflictSide {
 
 interface ConflictCardProps {
   label: string;
-  shown: ConflictSide;
+  current: ConflictSide;
   others: ConflictSide[];
-  settle: (value: FieldValue, display: string) => void;
+  resolve: (value: FieldValue, display: string) => void;
   /** opens the field's editor so that the user can enter a different value */
   edit?: (() => void) | undefined;
   /** the values are long texts that can be merged */
@@ -33,7 +33,7 @@ interface ConflictCardProps {
 const shortMax = 28;
 
 /** Shows the conflicting values of a field with their authors and times, and a button to choose each. */
-export function ConflictCard({ label, shown, others, settle, edit, text = false }: ConflictCardProps) {
+export function ConflictCard({ label, current, others, resolve, edit, text = false }: ConflictCardProps) {
   const t = useText();
   if (text) {
     return (
@@ -43,18 +43,18 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
           <span>{t.ticket.conflictTitle(label)}</span>
         </div>
         <TextMerge
-          key={[shown, ...others].map((side) => side.key).join()}
+          key={[current, ...others].map((side) => side.key).join()}
           label={label}
-          shown={shown}
+          current={current}
           others={others}
-          settle={(value) => {
-            settle(value, value);
+          resolve={(value) => {
+            resolve(value, value);
           }}
         />
       </div>
     );
   }
-  const sides = [shown, ...others];
+  const sides = [current, ...others];
   const values = sides.map((side) => (side.display === '' ? t.ticket.emptyValue : side.display));
   const short = distinguishingLabels(values, shortMax);
   return (
@@ -81,7 +81,7 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
                   size="compact-xs"
                   variant={i === 0 ? 'default' : 'filled'}
                   onClick={() => {
-                    settle(side.value, side.display);
+                    resolve(side.value, side.display);
                   }}
                 >
                   {i === 0 ? t.ticket.keep(words) : t.ticket.use(words)}
@@ -128,13 +128,13 @@ export function FieldConflict({
   field,
   label,
   display,
-  settle,
+  resolve,
   edit,
 }: {
   field: FieldView;
   label: string;
   display: string;
-  settle: (value: FieldValue, display: string) => void;
+  resolve: (value: FieldValue, display: string) => void;
   edit?: () => void;
 }) {
   const t = useText();
@@ -150,11 +150,11 @@ export function FieldConflict({
   return (
     <ConflictCard
       label={label}
-      shown={shown}
+      current={shown}
       others={field.conflicts.map((concurrent) =>
         toConflictSide(concurrent, t.common.unknownPerson, valueTranslator(t, field.type)),
       )}
-      settle={settle}
+      resolve={resolve}
       edit={edit}
       text={field.rule === 'text'}
     />

@@ -23,7 +23,7 @@ export function CreatableRefInput({ target, ...field }: PickerProps & { target: 
     try {
       const { id } = await api.create(target, { id: newId(), action: 'create', fields: { title } });
       void client.invalidateQueries({ queryKey: keys.listOf(target) });
-      toast({ tone: 'good', sentence: t.newTicket.created(title) });
+      toast({ tone: 'good', message: t.newTicket.created(title) });
       choose(id, title);
     } catch (error) {
       toastError(error);
@@ -31,10 +31,10 @@ export function CreatableRefInput({ target, ...field }: PickerProps & { target: 
     setAdding(false);
   };
   const label = target === 'supplier' ? t.assets.addSupplier : t.plans.makeRole;
-  const beyond = { label, take: (title: string) => void add(title), deliberate: true };
+  const beyond = { label, run: (title: string) => void add(title), explicitOnly: true };
   return (
     <div data-settling={adding || undefined}>
-      <RefInput {...field} target={target} beyond={mayCreate(kind) ? beyond : undefined} />
+      <RefInput {...field} target={target} fallbackAction={mayCreate(kind) ? beyond : undefined} />
     </div>
   );
 }

@@ -14,22 +14,22 @@ interface DateTimeInputProps {
   /** the props of the date input, including its label */
   day: BaseInputProps;
   /** the field is a date without a time */
-  alone?: boolean;
+  dateOnly?: boolean;
   value: FieldValue;
   onChange: (value: FieldValue) => void;
 }
 
 /** A date with an optional time. A date alone is stored as midnight and displayed without a time. */
-export function DateTimeInput({ label, day, alone = false, value, onChange }: DateTimeInputProps) {
+export function DateTimeInput({ label, day, dateOnly = false, value, onChange }: DateTimeInputProps) {
   const t = useText();
   const [pendingTime, setPendingTime] = useState(''); // a time that was typed before the date
   const parsed = parseInstant(typeof value === 'string' ? value : '');
-  const at = parsed !== null && alone ? storedDateToInstant(parsed) : parsed;
+  const at = parsed !== null && dateOnly ? storedDateToInstant(parsed) : parsed;
   const [date = '', clock = ''] = at === null ? ['', pendingTime] : toLocalInput(at).split('T');
   const shown = at !== null && clock === '00:00' ? '' : clock;
   const change = (nextDate: string, nextClock: string) => {
     setPendingTime(nextClock);
-    if (alone) onChange(isDay(nextDate) ? nextDate : null);
+    if (dateOnly) onChange(isDay(nextDate) ? nextDate : null);
     else onChange(fromLocalInput(`${nextDate}T${nextClock === '' ? '00:00' : nextClock}`)?.toISOString() ?? null);
   };
   return (
@@ -42,7 +42,7 @@ export function DateTimeInput({ label, day, alone = false, value, onChange }: Da
           change(next, shown);
         }}
       />
-      {!alone && (
+      {!dateOnly && (
         <TextInput
           type="time"
           aria-label={t.common.timeOf(label)}

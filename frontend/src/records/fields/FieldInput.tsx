@@ -22,7 +22,7 @@ interface FieldInputProps {
   /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
   /** an extra action for the typed text, such as creating a record */
-  beyond?: FallbackAction | undefined;
+  fallbackAction?: FallbackAction | undefined;
   hideLabel?: boolean;
   autoFocus?: boolean;
   error?: string | undefined;
@@ -81,7 +81,7 @@ export function FieldInput(props: FieldInputProps) {
         <DateTimeInput
           label={spec.label}
           day={labelProps(props)}
-          alone={spec.day ?? false}
+          dateOnly={spec.day ?? false}
           value={value}
           onChange={onChange}
         />
@@ -146,7 +146,15 @@ function ChoiceInput(props: FieldInputProps) {
 }
 
 /** Returns the props that the single-value pickers share. */
-function pickerProps({ spec, hideLabel = false, error, description, onChange, onLeftOpen, beyond }: FieldInputProps) {
+function pickerProps({
+  spec,
+  hideLabel = false,
+  error,
+  description,
+  onChange,
+  onLeftOpen,
+  fallbackAction,
+}: FieldInputProps) {
   return {
     label: spec.label,
     hideLabel,
@@ -155,7 +163,7 @@ function pickerProps({ spec, hideLabel = false, error, description, onChange, on
     description,
     onChange,
     onLeftOpen,
-    beyond,
+    fallbackAction,
     name: spec.name,
   };
 }

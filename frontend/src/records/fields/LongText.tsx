@@ -79,7 +79,7 @@ export function LongText({
           </Button>
         )}
         {edit.editing === null && !readOnly && !field.pending && text !== '' && !isErased(text) && (
-          <EraseButton record={recordId} field={field.name} what={label} />
+          <EraseButton record={recordId} field={field.name} contentName={label} />
         )}
       </div>
       {edit.editing !== null ? (
@@ -120,7 +120,7 @@ export function LongText({
         field={field}
         label={label}
         display={text}
-        settle={(value, display) => void edits.settle(field, value, display)}
+        resolve={(value, display) => void edits.resolveConflict(field, value, display)}
       />
     </section>
   );

@@ -20,21 +20,21 @@ export function ParkedCard({
   parked,
   dismiss,
   useText: takeText,
-  here = false,
+  onRecordPage = false,
 }: {
   parked: ParkedEdit;
   dismiss: () => void;
   /** copies the typed text into an editor, from where it can be sent */
   useText?: ((text: string) => void) | undefined;
   /** the card is shown on the page of the edit's record */
-  here?: boolean;
+  onRecordPage?: boolean;
 }) {
   const t = useText();
-  const { again, saveAsNote: keepNote, busy } = useParkedActions(parked);
+  const { retry, saveAsNote: keepNote, busy } = useParkedActions(parked);
   const options = optionsForReason(parked.reason.code);
-  const linked = !here && parked.record.kind !== '';
+  const linked = !onRecordPage && parked.record.kind !== '';
   // On the record's own page there is nothing to open.
-  const first = options.first === 'look' && !linked ? 'dismiss' : options.first;
+  const first = options.recommended === 'look' && !linked ? 'dismiss' : options.recommended;
   const renderAction = (action: typeof first) => {
     const look = { size: 'compact-xs', variant: action === first ? 'filled' : 'default' } as const;
     if (action === 'dismiss')
@@ -52,9 +52,9 @@ export function ParkedCard({
         )
       );
     return (
-      options.again !== null && (
-        <Button {...look} key={action} onClick={again} loading={busy}>
-          {t.waiting[options.again]}
+      options.retry !== null && (
+        <Button {...look} key={action} onClick={retry} loading={busy}>
+          {t.waiting[options.retry]}
         </Button>
       )
     );

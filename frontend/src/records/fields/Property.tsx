@@ -27,7 +27,7 @@ interface PropertyProps {
   /** rendered next to the value */
   extra?: ReactNode;
   /** a link to the referenced record */
-  leads?: ReactNode;
+  link?: ReactNode;
   /** creates a record with this name and returns its ID, so that the field can refer to it */
   addNew?: ((name: string) => Promise<string>) | undefined;
   /** incremented to open the editor */
@@ -38,7 +38,7 @@ interface PropertyProps {
 const derivedRules: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
 
 /** Shows one field of a record with its label, value and inline editor. */
-export function Property({ recordId, kind, edits, show, extra, leads, addNew, openSignal = 0, ...of }: PropertyProps) {
+export function Property({ recordId, kind, edits, show, extra, link, addNew, openSignal = 0, ...of }: PropertyProps) {
   const t = useText();
   const language = useLanguage();
   const meta = useMeta();
@@ -62,12 +62,12 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
         <PropertyEditor spec={spec} edit={edit} addNew={addNew} />
       ) : (
         <div className={classes.beside}>
-          <PropertyValue label={spec.label} fixed={fixed} edit={begin} hasDraft={edit.hasDraft}>
-            {show ?? <ValueText spec={spec} field={field} words={words} />}
+          <PropertyValue label={spec.label} readOnly={fixed} edit={begin} hasDraft={edit.hasDraft}>
+            {show ?? <ValueText spec={spec} field={field} text={words} />}
             {field.pending && <PendingDot />}
             {extra}
           </PropertyValue>
-          {leads}
+          {link}
         </div>
       )}
       {field.conflicts.length > 0 && (
@@ -76,7 +76,7 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
             field={field}
             label={spec.label}
             display={words}
-            settle={(value, display) => void edits.settle(field, value, display)}
+            resolve={(value, display) => void edits.resolveConflict(field, value, display)}
           />
         </div>
       )}
@@ -85,9 +85,9 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
 }
 
 /** Shows a field's formatted value: a placeholder if it is empty, and one chip for each member of a set of choices or tags. */
-function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldView; words: string }) {
+function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; text: string }) {
   const t = useText();
-  if (words === '') return <span className={classes.unset}>{t.common.noValue}</span>;
+  if (text === '') return <span className={classes.unset}>{t.common.noValue}</span>;
   if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
     return (
       <span className={classes.chips}>
@@ -99,7 +99,7 @@ function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldView; 
       </span>
     );
   }
-  return <span className={classes.text}>{words}</span>;
+  return <span className={classes.text}>{text}</span>;
 }
 
 /** The inline editor of a field. A single reference, choice or flag is saved as soon as it is picked; other values need confirmation. */
@@ -121,7 +121,7 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
         display={editing.display ?? ''}
         onChange={(id, display) => void edit.commit(id, display)}
         onClose={edit.leave}
-        {...(addNew === undefined ? {} : { beyond: { label: t.picker.addPerson, take: add } })}
+        {...(addNew === undefined ? {} : { fallbackAction: { label: t.picker.addPerson, run: add } })}
       />
     );
   }

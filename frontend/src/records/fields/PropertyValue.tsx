@@ -5,19 +5,19 @@ import classes from './property.module.css';
 /** Shows a value as a button that opens its editor, or as plain content if it is read-only. */
 export function PropertyValue({
   label,
-  fixed,
+  readOnly,
   edit,
   hasDraft,
   children,
 }: {
   label: string;
-  fixed: boolean;
+  readOnly: boolean;
   edit: () => void;
   hasDraft: boolean;
   children: ReactNode;
 }) {
   const t = useText();
-  if (fixed) return <div className={classes.value}>{children}</div>;
+  if (readOnly) return <div className={classes.value}>{children}</div>;
   return (
     <button type="button" className={classes.value} onClick={edit} aria-label={`${t.common.edit}: ${label}`}>
       {children}

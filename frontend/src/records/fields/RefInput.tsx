@@ -15,6 +15,7 @@ import { rankByLabel, type Option, withSelectedOptions } from '@/ui/inputs/picke
 
 const maxOptions = 30;
 
+/** Reports whether a kind has a list endpoint of its own. */
 function isListKind(kind: string): kind is ListKind {
   return kind in listPaths;
 }

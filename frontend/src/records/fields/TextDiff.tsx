@@ -2,8 +2,8 @@ import type { DiffSegment } from '@/lib/wordDiff';
 import classes from './textMerge.module.css';
 
 /** Renders a diff with insertions and deletions highlighted. */
-export function TextDiff({ pieces }: { pieces: readonly DiffSegment[] }) {
-  return pieces.map((segment, i) =>
+export function TextDiff({ segments }: { segments: readonly DiffSegment[] }) {
+  return segments.map((segment, i) =>
     segment.op === '+' ? (
       <ins key={i} className={classes.added}>
         {segment.text}

@@ -9,23 +9,23 @@ import classes from './textMerge.module.css';
 
 interface TextMergeProps {
   label: string;
-  shown: ConflictSide;
+  current: ConflictSide;
   others: ConflictSide[];
-  settle: (text: string) => void;
+  resolve: (text: string) => void;
 }
 
 const textOf = (side: ConflictSide): string => (typeof side.value === 'string' ? side.value : '');
 
 /** Shows conflicting versions of a long text as diffs against their base, with an editable merge. */
-export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
+export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
   const t = useText();
-  const base = others.find((side) => side.base !== undefined)?.base ?? shown.base;
+  const base = others.find((side) => side.base !== undefined)?.base ?? current.base;
   const merged = others.reduce(
     (sum, side) => {
       const next = mergeWords(base ?? '', sum.text, textOf(side));
-      return { text: next.text, clashes: sum.clashes + next.clashes };
+      return { text: next.text, clashes: sum.clashes + next.conflicts };
     },
-    { text: textOf(shown), clashes: 0 },
+    { text: textOf(current), clashes: 0 },
   );
   const [text, setText] = useState<string | null>(null);
   return (
@@ -37,20 +37,20 @@ export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
             <div className={classes.text}>{base === '' ? t.ticket.emptyValue : base}</div>
           </div>
         )}
-        {[shown, ...others].map((side, i) => (
+        {[current, ...others].map((side, i) => (
           <Version
             key={side.key}
             side={side}
             current={i === 0}
-            pieces={
+            segments={
               base === undefined
                 ? i === 0
                   ? [{ op: ' ', text: textOf(side) }]
-                  : diffWords(textOf(shown), textOf(side))
+                  : diffWords(textOf(current), textOf(side))
                 : diffWords(base, textOf(side))
             }
-            take={() => {
-              settle(textOf(side));
+            choose={() => {
+              resolve(textOf(side));
             }}
           />
         ))}
@@ -73,7 +73,7 @@ export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
         size="compact-xs"
         className={classes.foot ?? ''}
         onClick={() => {
-          settle(text ?? merged.text);
+          resolve(text ?? merged.text);
         }}
       >
         {t.merge.use}
@@ -86,13 +86,13 @@ export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
 function Version({
   side,
   current,
-  pieces,
-  take,
+  segments,
+  choose,
 }: {
   side: ConflictSide;
   current: boolean;
-  pieces: DiffSegment[];
-  take: () => void;
+  segments: DiffSegment[];
+  choose: () => void;
 }) {
   const t = useText();
   return (
@@ -102,10 +102,15 @@ function Version({
         {side.device === '' ? '' : ` · ${t.ticket.on(side.device)}`}
       </div>
       <div className={classes.text}>
-        {pieces.length === 0 && t.ticket.emptyValue}
-        <TextDiff pieces={pieces} />
+        {segments.length === 0 && t.ticket.emptyValue}
+        <TextDiff segments={segments} />
       </div>
-      <Button size="compact-xs" className={classes.foot ?? ''} variant={current ? 'default' : 'filled'} onClick={take}>
+      <Button
+        size="compact-xs"
+        className={classes.foot ?? ''}
+        variant={current ? 'default' : 'filled'}
+        onClick={choose}
+      >
         {current ? t.merge.keepOf(side.by) : t.merge.useOf(side.by)}
       </Button>
     </div>

@@ -73,7 +73,7 @@ export function TitleField({
         field={field}
         label={label}
         display={text}
-        settle={(value, display) => void edits.settle(field, value, display)}
+        resolve={(value, display) => void edits.resolveConflict(field, value, display)}
         edit={begin}
       />
     </>

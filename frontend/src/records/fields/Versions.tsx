@@ -74,7 +74,7 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
             onChange={choose(side)}
           />
           <div className={classes.version}>
-            <TextDiff pieces={segments.filter((segment) => segment.op !== (side === 0 ? '+' : '-'))} />
+            <TextDiff segments={segments.filter((segment) => segment.op !== (side === 0 ? '+' : '-'))} />
           </div>
         </section>
       ))}

@@ -117,10 +117,12 @@ export function formatFieldValue(
   }
 }
 
+/** Returns the label of a choice, or the key itself if there is no such choice. */
 export function choiceLabel(choices: readonly Choice[], key: string): string {
   return choices.find((one) => one.key === key)?.label ?? key;
 }
 
+/** Returns the value of an unset field: an empty list for a set, or else null. */
 export function emptyValue(spec: Pick<FieldSpec, 'rule'>): FieldValue {
   return spec.rule === 'set' ? [] : null;
 }

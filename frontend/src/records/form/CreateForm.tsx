@@ -151,7 +151,7 @@ export function CreateForm({
       drop();
       setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
-      toast({ tone: 'good', sentence: t.newTicket.created(record.title) });
+      toast({ tone: 'good', message: t.newTicket.created(record.title) });
       onCreated(record);
     } catch (error) {
       toastError(error);

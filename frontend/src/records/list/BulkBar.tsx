@@ -29,7 +29,7 @@ interface BulkProps {
   all: boolean;
   selectAll: () => void;
   /** the bulk target for the whole list */
-  whole: Extract<BulkTarget, { list: unknown }>;
+  wholeList: Extract<BulkTarget, { list: unknown }>;
   total: number;
   kind: KindDetail | undefined;
   dialog: BulkDialog;
@@ -38,21 +38,21 @@ interface BulkProps {
   /** whether to show the toolbar; the dialogs also work on the active row without a selection */
   bar: boolean;
   /** the assignee or owner field; without it, assigning is not offered */
-  whose: string | undefined;
-  tagged: boolean;
-  words: ListLabels;
+  assigneeField: string | undefined;
+  hasTags: boolean;
+  labels: ListLabels;
 }
 
 /** The toolbar and dialogs for bulk actions on the selected rows or the whole list. */
 export function BulkBar(props: BulkProps) {
-  const { ids, all, selectAll, whole, total, kind, setDialog, clear, bar, whose, tagged, words } = props;
+  const { ids, all, selectAll, wholeList, total, kind, setDialog, clear, bar, assigneeField, hasTags, labels } = props;
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();
   const undo = useUndo();
-  const macros = useQuery(queries.macros(whole.list.kind ?? [])).data ?? [];
+  const macros = useQuery(queries.macros(wholeList.list.kind ?? [])).data ?? [];
   const [busy, setBusy] = useState(false);
-  const target: BulkTarget = all ? whole : { records: ids };
+  const target: BulkTarget = all ? wholeList : { records: ids };
   const size = all ? total : ids.length;
   const tooMany = size > bulkEditMax;
   const dialog = tooMany ? null : props.dialog;
@@ -63,7 +63,7 @@ export function BulkBar(props: BulkProps) {
   const ofTickets = !all && kind?.fields.some((field) => field.name === 'merged_into') === true;
   const mergeable = ofTickets && ids.length > 1;
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
-  const { marked: More } = useKind(kind?.name ?? '');
+  const { bulkActions: More } = useKind(kind?.name ?? '');
 
   const run = async (action: string, changes: readonly Mutation[], along?: { reply: string } | { macro: string }) => {
     setDialog(null);
@@ -73,15 +73,16 @@ export function BulkBar(props: BulkProps) {
         action,
         ...(along ?? { changes }),
       });
-      if (changed > 0) toastWithUndo(t, words.bulkDone(changed), undo);
-      if (refused > 0) toast({ tone: 'bad', sentence: words.bulkFailed(refused) });
+      if (changed > 0) toastWithUndo(t, labels.bulkDone(changed), undo);
+      if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed(refused) });
     } catch (error) {
       toastError(error);
     } finally {
       setBusy(false);
     }
   };
-  const assign = (person: string) => void run('assign', [{ op: 'set', field: whose ?? '', value: person, seen: [] }]);
+  const assign = (person: string) =>
+    void run('assign', [{ op: 'set', field: assigneeField ?? '', value: person, seen: [] }]);
   const dialogButton = (next: BulkDialog, label: string) => (
     <Button
       variant="default"
@@ -109,7 +110,7 @@ export function BulkBar(props: BulkProps) {
               {t.records.bulkAll(total)}
             </Button>
           )}
-          {me !== null && whose !== undefined && (
+          {me !== null && assigneeField !== undefined && (
             <Button
               variant="default"
               size="compact-sm"
@@ -121,12 +122,12 @@ export function BulkBar(props: BulkProps) {
               {t.tickets.bulkTake}
             </Button>
           )}
-          {whose !== undefined && dialogButton('assign', t.tickets.bulkAssign)}
-          {tagged && dialogButton('tag', t.tickets.bulkTag)}
+          {assigneeField !== undefined && dialogButton('assign', t.tickets.bulkAssign)}
+          {hasTags && dialogButton('tag', t.tickets.bulkTag)}
           {kind !== undefined && dialogButton('change', t.records.bulkChange)}
           {kind?.traits.includes('discussed') === true && dialogButton('reply', t.records.bulkReply)}
           {macros.length > 0 && dialogButton('macro', t.macros.many)}
-          {More !== undefined && <More meant={target} count={size} />}
+          {More !== undefined && <More target={target} count={size} />}
           {mergeable && dialogButton('merge', t.merging.many)}
           {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.behind)}
           <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
@@ -137,11 +138,11 @@ export function BulkBar(props: BulkProps) {
       <Dialog
         opened={dialog === 'assign'}
         onClose={closeDialog}
-        title={words.bulkPreview(size, t.tickets.bulkAssign)}
+        title={labels.bulkPreview(size, t.tickets.bulkAssign)}
         size="sm"
       >
         <RefInput
-          label={whose === 'owner' ? t.fields.owner : t.tickets.assignee}
+          label={assigneeField === 'owner' ? t.fields.owner : t.tickets.assignee}
           target="person"
           value={null}
           display=""
@@ -154,7 +155,7 @@ export function BulkBar(props: BulkProps) {
       <Dialog
         opened={dialog === 'tag'}
         onClose={closeDialog}
-        title={words.bulkPreview(size, t.tickets.bulkTag)}
+        title={labels.bulkPreview(size, t.tickets.bulkTag)}
         size="sm"
       >
         <TagForm
@@ -163,16 +164,21 @@ export function BulkBar(props: BulkProps) {
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'reply'} onClose={closeDialog} title={words.bulkPreview(size, t.records.bulkReply)}>
+      <Dialog opened={dialog === 'reply'} onClose={closeDialog} title={labels.bulkPreview(size, t.records.bulkReply)}>
         <BulkReply
           id={ids[0] ?? ''}
-          meant={target}
-          words={words}
+          target={target}
+          labels={labels}
           submit={(reply) => void run('reply', [], { reply })}
         />
       </Dialog>
-      <Dialog opened={dialog === 'macro'} onClose={closeDialog} title={words.bulkPreview(size, t.macros.many)}>
-        <BulkMacro macros={macros} meant={target} words={words} submit={(macro) => void run('macro', [], { macro })} />
+      <Dialog opened={dialog === 'macro'} onClose={closeDialog} title={labels.bulkPreview(size, t.macros.many)}>
+        <BulkMacro
+          macros={macros}
+          target={target}
+          labels={labels}
+          submit={(macro) => void run('macro', [], { macro })}
+        />
       </Dialog>
       <Dialog opened={dialog === 'merge'} onClose={closeDialog} title={t.merging.title(ids.length, '')}>
         <MergeForm
@@ -183,16 +189,21 @@ export function BulkBar(props: BulkProps) {
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'problem'} onClose={closeDialog} title={words.bulkPreview(size, t.problems.behind)}>
+      <Dialog opened={dialog === 'problem'} onClose={closeDialog} title={labels.bulkPreview(size, t.problems.behind)}>
         <ProblemForm ids={ids} close={closeDialog} />
       </Dialog>
       {kind !== undefined && (
         <Dialog
           opened={dialog === 'change'}
           onClose={closeDialog}
-          title={words.bulkPreview(size, t.records.bulkChange)}
+          title={labels.bulkPreview(size, t.records.bulkChange)}
         >
-          <BulkEdit kind={kind} meant={target} words={words} submit={(action, changes) => void run(action, changes)} />
+          <BulkEdit
+            kind={kind}
+            target={target}
+            labels={labels}
+            submit={(action, changes) => void run(action, changes)}
+          />
         </Dialog>
       )}
     </>

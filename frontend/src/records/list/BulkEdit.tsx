@@ -15,8 +15,8 @@ import type { ListLabels } from './listDefinition';
 
 interface BulkEditProps {
   kind: KindDetail;
-  meant: BulkTarget;
-  words: ListLabels;
+  target: BulkTarget;
+  labels: ListLabels;
   submit: (action: string, changes: readonly Mutation[]) => void;
 }
 
@@ -49,7 +49,7 @@ function additionalRequiredFields(kind: KindDetail, field: FieldMeta | undefined
 }
 
 /** Edits one field or the state of many records, previewing how many will be updated and why others will not. */
-export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
+export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
   const [name, setName] = useState<string | null>(null);
@@ -67,9 +67,9 @@ export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
   const changes = field === undefined || !complete ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
-    queryKey: ['bulk', meant, debouncedChanges],
+    queryKey: ['bulk', target, debouncedChanges],
     queryFn: () =>
-      api.bulkEdit({ ...meant, action: 'edit', changes: JSON.parse(debouncedChanges) as Mutation[], dry: true }),
+      api.bulkEdit({ ...target, action: 'edit', changes: JSON.parse(debouncedChanges) as Mutation[], dry: true }),
     enabled: debouncedChanges !== '[]',
     gcTime: 0,
   });
@@ -131,7 +131,7 @@ export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
           {...(isStatus ? { description: t.records.bulkOnlyEmpty } : {})}
         />
       ))}
-      {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
+      {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
         <Button type="submit" disabled={changes.length === 0 || plan.data?.changed === 0} loading={plan.isFetching}>
           {t.records.bulkGo}
@@ -181,11 +181,11 @@ function Effect({ effect }: { effect: FieldEffect }) {
 }
 
 /** Shows a bulk edit's dry run: how many records it updates, the effect on each field, and which records it refuses and why. */
-export function BulkPreview({ plan, words }: { plan: BulkEditResult; words: ListLabels }) {
+export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: ListLabels }) {
   const t = useText();
   return (
     <div role="status">
-      <div>{words.bulkFits(plan.changed)}</div>
+      <div>{labels.bulkFits(plan.changed)}</div>
       {plan.fields.length > 0 && (
         <ul style={{ margin: 0, overflowWrap: 'anywhere' }}>
           {plan.fields.map((effect) => (
@@ -193,7 +193,7 @@ export function BulkPreview({ plan, words }: { plan: BulkEditResult; words: List
           ))}
         </ul>
       )}
-      {plan.same > 0 && <div className="muted">{words.bulkSame(plan.same)}</div>}
+      {plan.same > 0 && <div className="muted">{labels.bulkSame(plan.same)}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">
           {t.records.bulkUnfit(reason.count)}: {t.errors.said(reason.code, reason.sentence)}

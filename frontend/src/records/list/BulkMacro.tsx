@@ -11,19 +11,19 @@ import type { ListLabels } from './listDefinition';
 
 interface BulkMacroProps {
   macros: readonly Macro[];
-  meant: BulkTarget;
-  words: ListLabels;
+  target: BulkTarget;
+  labels: ListLabels;
   submit: (macro: string) => void;
 }
 
 /** Runs a macro on many records: a digit selects it, a preview shows the effect, and Enter applies it. */
-export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
+export function BulkMacro({ macros, target, labels, submit }: BulkMacroProps) {
   const t = useText();
   const [chosen, setChosen] = useState('');
   const applyButton = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
-    queryKey: ['bulk', meant, 'macro', chosen],
-    queryFn: () => api.bulkEdit({ ...meant, action: 'macro', macro: chosen, dry: true }),
+    queryKey: ['bulk', target, 'macro', chosen],
+    queryFn: () => api.bulkEdit({ ...target, action: 'macro', macro: chosen, dry: true }),
     enabled: chosen !== '',
     gcTime: 0,
   });
@@ -41,7 +41,7 @@ export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
           setChosen(macro.key);
         }}
       />
-      {plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
+      {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
         <Button
           ref={applyButton}

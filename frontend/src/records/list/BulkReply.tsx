@@ -11,21 +11,21 @@ import type { ListLabels } from './listDefinition';
 interface BulkReplyProps {
   /** the ID of one selected record, used to preview the responses */
   id: string;
-  meant: BulkTarget;
-  words: ListLabels;
+  target: BulkTarget;
+  labels: ListLabels;
   submit: (reply: string) => void;
 }
 
 /** Sends a canned response and its field edits to many records, after previewing the text and the effect. */
-export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
+export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
   const t = useText();
   const [key, setKey] = useState<string | null>(null);
   const { data } = useQuery({ ...queries.cannedResponses(id), enabled: id !== '' });
   const replies = data?.replies ?? [];
   const reply = replies.find((one) => one.key === key);
   const plan = useQuery({
-    queryKey: ['bulk', meant, 'reply', key],
-    queryFn: () => api.bulkEdit({ ...meant, action: 'reply', reply: key ?? '', dry: true }),
+    queryKey: ['bulk', target, 'reply', key],
+    queryFn: () => api.bulkEdit({ ...target, action: 'reply', reply: key ?? '', dry: true }),
     enabled: key !== null,
     gcTime: 0,
   });
@@ -51,7 +51,7 @@ export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
           {reply.says.length > 0 && <p>{reply.says.map(t.common.word).join(' · ')}</p>}
         </div>
       )}
-      {plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
+      {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
         <Button type="submit" disabled={key === null || plan.data?.changed === 0} loading={plan.isFetching}>
           {t.records.bulkSend}

@@ -18,6 +18,7 @@ const presetNames = Object.keys(presetRanges) as PresetRange[];
 
 const dayPattern = /^\d{4}-\d\d-\d\d$/;
 
+/** Formats a YYYY-MM-DD day for a language. Other text is returned unchanged. */
 function formatFilterDay(language: string, day: string): string {
   return dayPattern.test(day) ? new Date(`${day}T12:00:00`).toLocaleDateString(language, { dateStyle: 'medium' }) : day;
 }

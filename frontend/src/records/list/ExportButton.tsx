@@ -28,7 +28,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
     // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
     const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
     const written = identifiesKind ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
-    const readers = known.map((kind) => buildReaderLocale(t, language, kind.detail, kind.one[language]));
+    const readers = known.map((kind) => buildReaderLocale(t, language, kind.detail, kind.singular[language]));
     const address = api.exportUrl({
       ...request,
       title,
@@ -45,7 +45,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
       address,
     ])
       .then((path) => {
-        if (path !== null) toast({ tone: 'good', sentence: t.exchange.exported(path) });
+        if (path !== null) toast({ tone: 'good', message: t.exchange.exported(path) });
       })
       .catch(toastError);
   };

@@ -11,7 +11,7 @@ interface FacetFilterProps {
   label: string;
   facets: readonly FacetCount[];
   /** the labels come from the configuration and are translated, unlike names that users entered */
-  worded: boolean;
+  translateLabels: boolean;
   chosen: readonly string[];
   onChange: (keys: string[]) => void;
   /** opens the popover initially, for a filter that was just added */
@@ -19,13 +19,15 @@ interface FacetFilterProps {
 }
 
 /** A multi-select filter that shows the record count of each value. */
-export function FacetFilter({ label, facets, worded, chosen, onChange, open = false }: FacetFilterProps) {
+export function FacetFilter({ label, facets, translateLabels, chosen, onChange, open = false }: FacetFilterProps) {
   const t = useText();
   const [typed, setTyped] = useState('');
   const missing = chosen
     .filter((key) => !facets.some((facet) => facet.key === key))
     .map((key) => ({ key, label: key, count: 0 }));
-  const all = [...facets, ...missing].map((one) => (worded ? { ...one, label: t.common.word(one.label) } : one));
+  const all = [...facets, ...missing].map((one) =>
+    translateLabels ? { ...one, label: t.common.word(one.label) } : one,
+  );
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (

@@ -48,12 +48,12 @@ interface FilterBarProps {
   /** shows a segmented control for the states */
   byState: boolean;
   /** the filters that are always shown, replacing the defaults */
-  standing?: readonly string[] | undefined;
+  pinnedFilters?: readonly string[] | undefined;
 }
 
 /** The search box and filters above a list. Memoised so that it only renders when they change. */
 export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
-  const { query, facets, kind, onChange, searchBox, mixed, byState, standing: pinnedFilters = defaultFilters } = props;
+  const { query, facets, kind, onChange, searchBox, mixed, byState, pinnedFilters = defaultFilters } = props;
   const t = useText();
   const [added, setAdded] = useState<string | null>(null);
   const dates = kind?.dates ?? [];
@@ -87,7 +87,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
         onChange={(q) => {
           onChange({ ...query, q });
         }}
-        box={searchBox}
+        inputRef={searchBox}
       />
       {oneState && (
         <SegmentedControl
@@ -144,7 +144,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
           <FacetFilter
             key={field}
             label={filterName(t, kind, field)}
-            worded={
+            translateLabels={
               translatedFilters.includes(field) ||
               kind?.fields.find((definition) => definition.name === field)?.type === 'choice'
             }
@@ -205,11 +205,11 @@ const typingMs = 15;
 function TextFilter({
   value,
   onChange,
-  box,
+  inputRef,
 }: {
   value: string;
   onChange: (q: string) => void;
-  box: RefObject<HTMLInputElement | null>;
+  inputRef: RefObject<HTMLInputElement | null>;
 }) {
   const t = useText();
   // While the user types, the text runs ahead of the debounced filter.
@@ -222,7 +222,7 @@ function TextFilter({
   };
   return (
     <TextInput
-      ref={box}
+      ref={inputRef}
       className={classes.search ?? ''}
       aria-label={t.tickets.filterText}
       placeholder={t.tickets.filterText}
@@ -235,7 +235,7 @@ function TextFilter({
             aria-label={t.common.clear}
             onClick={() => {
               type('');
-              box.current?.focus();
+              inputRef.current?.focus();
             }}
           />
         )

@@ -6,10 +6,10 @@ import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
 import type { ListLayoutProps } from './RecordsFrame';
 
-type NoRecordsProps = Pick<ListLayoutProps, 'listing' | 'query' | 'onQuery' | 'create' | 'words'>;
+type NoRecordsProps = Pick<ListLayoutProps, 'listing' | 'query' | 'onQuery' | 'create' | 'labels'>;
 
 /** The empty state of a list, with an explanation and a suggested action. */
-export function NoRecords({ listing: { kinds }, query, onQuery, create, words }: NoRecordsProps) {
+export function NoRecords({ listing: { kinds }, query, onQuery, create, labels }: NoRecordsProps) {
   const t = useText();
   const any =
     useQuery({
@@ -20,7 +20,7 @@ export function NoRecords({ listing: { kinds }, query, onQuery, create, words }:
     return (
       <Empty
         icon={IconInbox}
-        title={words.emptyFiltered}
+        title={labels.emptyFiltered}
         action={{
           label: t.common.clearFilters,
           run: () => {
@@ -34,10 +34,10 @@ export function NoRecords({ listing: { kinds }, query, onQuery, create, words }:
     return (
       <Empty
         icon={IconInbox}
-        title={words.emptyOpen}
-        hint={words.emptyOpenHint}
+        title={labels.emptyOpen}
+        hint={labels.emptyOpenHint}
         action={{
-          label: words.showAll,
+          label: labels.showAll,
           run: () => {
             onQuery({ ...query, view: 'all' });
           },
@@ -49,9 +49,9 @@ export function NoRecords({ listing: { kinds }, query, onQuery, create, words }:
   return (
     <Empty
       icon={IconInbox}
-      title={words.emptyTitle}
-      hint={words.emptyHint}
-      {...(create === undefined ? {} : { action: { label: words.newOne, run: create, key: 'c' } })}
+      title={labels.emptyTitle}
+      hint={labels.emptyHint}
+      {...(create === undefined ? {} : { action: { label: labels.newOne, run: create, key: 'c' } })}
     />
   );
 }

@@ -35,7 +35,7 @@ interface DraggedCard {
 
 /** A Kanban board with one column for each value of a field. Cards are moved by mouse or keyboard. */
 export function RecordBoard(props: ListLayoutProps) {
-  const { listing, kind, words, query, title } = props;
+  const { listing, kind, labels, query, title } = props;
   const t = useText();
   const searchBox = useRef<HTMLInputElement>(null);
   const by = query.by ?? groupableFields(kind)[0] ?? 'status';
@@ -59,7 +59,7 @@ export function RecordBoard(props: ListLayoutProps) {
       dragged?.row.id === row.id && dragged.record !== null ? dragged.record : await fetchRecordToMove(row.id);
     setDragged(null);
     setFocused(row.id);
-    if (record !== null) await moves.put(record, column);
+    if (record !== null) await moves.move(record, column);
   };
   /** Moves a card to the nearest allowed column on the given side. */
   const shift = async (row: Row, from: number, side: 1 | -1) => {
@@ -69,7 +69,7 @@ export function RecordBoard(props: ListLayoutProps) {
     const to = beside.find((column) => checkMove(t, record, by, column.key).allowed) ?? beside[0];
     setDragged(null);
     setFocused(row.id);
-    if (to !== undefined) await moves.put(record, to);
+    if (to !== undefined) await moves.move(record, to);
   };
   const cards = () =>
     [...(frame.current?.querySelectorAll<HTMLElement>('[data-column]') ?? [])].map((column) => [
@@ -110,7 +110,7 @@ export function RecordBoard(props: ListLayoutProps) {
       {...props}
       total={head.data?.total}
       facets={head.data?.facets ?? {}}
-      leftOut={board.data?.leftOut ?? []}
+      ignoredFilters={board.data?.leftOut ?? []}
       searchBox={searchBox}
     >
       <p className="srOnly" id="board-hint">
@@ -139,17 +139,17 @@ export function RecordBoard(props: ListLayoutProps) {
             by={by}
             query={query}
             kinds={listing.kinds}
-            label={`${title}: ${t.common.word(column.label)}, ${words.resultCount(column.count)}`}
+            label={`${title}: ${t.common.word(column.label)}, ${labels.resultCount(column.count)}`}
             rows={rowsOf}
-            way={
+            moveCheck={
               dragged?.record === undefined || dragged.record === null
                 ? null
                 : checkMove(t, dragged.record, by, column.key)
             }
-            home={dragged !== null && column.records.some((row) => row.id === dragged.row.id)}
-            held={dragged?.row.id}
-            take={(row) => void startDrag(row)}
-            letGo={() => {
+            isSource={dragged !== null && column.records.some((row) => row.id === dragged.row.id)}
+            heldId={dragged?.row.id}
+            pickUp={(row) => void startDrag(row)}
+            release={() => {
               setDragged(null);
             }}
             drop={() => {
@@ -172,16 +172,29 @@ interface ColumnProps {
   /** the map in which the board looks up a card's record */
   rows: RefObject<Map<string, Row>>;
   /** whether the dragged card may move to this column */
-  way: MoveCheck | null;
-  home: boolean;
-  held: string | undefined;
-  take: (row: Row) => void;
-  letGo: () => void;
+  moveCheck: MoveCheck | null;
+  isSource: boolean;
+  heldId: string | undefined;
+  pickUp: (row: Row) => void;
+  release: () => void;
   drop: () => void;
 }
 
 /** One board column. It loads more cards as it is scrolled. */
-function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, take, letGo, drop }: ColumnProps) {
+function BoardColumn({
+  column,
+  by,
+  query,
+  kinds,
+  label,
+  rows,
+  moveCheck,
+  isSource,
+  heldId,
+  pickUp,
+  release,
+  drop,
+}: ColumnProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
@@ -209,7 +222,8 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
     if (where === 'here') open(row);
     else if (where === 'tab') openTab(pathOf(row));
   };
-  const dropState = held === undefined || home ? undefined : way === null ? undefined : way.allowed ? 'open' : 'shut';
+  const dropState =
+    heldId === undefined || isSource ? undefined : moveCheck === null ? undefined : moveCheck.allowed ? 'open' : 'shut';
   return (
     // This is a drop target; cards can also be moved with the keyboard.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
@@ -219,13 +233,13 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
       data-column={column.key}
       data-way={dropState}
       onDragOver={(event) => {
-        if (held === undefined || home) return;
+        if (heldId === undefined || isSource) return;
         event.preventDefault();
-        event.dataTransfer.dropEffect = way?.allowed === false ? 'none' : 'move';
+        event.dataTransfer.dropEffect = moveCheck?.allowed === false ? 'none' : 'move';
       }}
       onDrop={(event) => {
         event.preventDefault();
-        if (!home) drop();
+        if (!isSource) drop();
       }}
     >
       <header className={classes.columnHead}>
@@ -236,7 +250,7 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
         )}
         <span className="muted num">{column.count.toLocaleString(language)}</span>
       </header>
-      {dropState === 'shut' && way?.allowed === false && <p className={classes.why}>{way.why}</p>}
+      {dropState === 'shut' && moveCheck?.allowed === false && <p className={classes.why}>{moveCheck.reason}</p>}
       <ul
         className={classes.cards}
         onScroll={(event) => {
@@ -253,17 +267,17 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
               className={classes.card}
               data-row-link
               data-card={row.id}
-              data-held={held === row.id}
+              data-held={heldId === row.id}
               draggable
               onClick={press(row)}
               onDragStart={(event) => {
                 event.dataTransfer.setData('text/plain', `${numberOf(row)} ${row.title}`);
                 event.dataTransfer.effectAllowed = 'move';
-                take(row);
+                pickUp(row);
               }}
-              onDragEnd={letGo}
+              onDragEnd={release}
             >
-              <CardFace row={row} staffed={staffed} />
+              <CardFace row={row} hasAssignees={staffed} />
             </a>
           </li>
         ))}
@@ -276,11 +290,11 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
 interface CardFaceProps {
   row: Row;
   /** records of this kind have assignees, so an unassigned one is labelled */
-  staffed: boolean;
+  hasAssignees: boolean;
 }
 
 /** The content of a board card: priority, number, title, the responsible person and the due date. */
-function CardFace({ row, staffed }: CardFaceProps) {
+function CardFace({ row, hasAssignees }: CardFaceProps) {
   const t = useText();
   const person = row.assignee ?? row.user ?? row.owner;
   return (
@@ -297,7 +311,7 @@ function CardFace({ row, staffed }: CardFaceProps) {
       </span>
       <span className={classes.cardFoot}>
         {person === null ? (
-          staffed && <span className="faint">{t.tickets.unassignedCell}</span>
+          hasAssignees && <span className="faint">{t.tickets.unassignedCell}</span>
         ) : (
           <span className={classes.cardPerson}>
             <Initials name={person.title} size={18} />

@@ -72,7 +72,7 @@ export function RecordCalendar(props: ListLayoutProps) {
   };
   const moveToDay = (entry: Entry, day: string) => {
     if (!movable) {
-      toast({ tone: 'idle', sentence: t.records.calendarFixed });
+      toast({ tone: 'idle', message: t.records.calendarFixed });
       return;
     }
     setFocused(entry.id);
@@ -119,7 +119,7 @@ export function RecordCalendar(props: ListLayoutProps) {
       {...props}
       total={head.data?.total}
       facets={head.data?.facets ?? {}}
-      leftOut={calendar.data?.leftOut ?? []}
+      ignoredFilters={calendar.data?.leftOut ?? []}
       searchBox={searchBox}
     >
       <div className={classes.tools}>
@@ -199,7 +199,7 @@ export function RecordCalendar(props: ListLayoutProps) {
           <section
             key={day}
             className={classes.day}
-            aria-label={`${formatCalendarDay(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.words.resultCount(all)}`}
+            aria-label={`${formatCalendarDay(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.labels.resultCount(all)}`}
             data-day={day}
             data-today={day === today}
             data-beside={span === 'month' && day.slice(0, 7) !== at.slice(0, 7)}

@@ -69,7 +69,7 @@ export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: 
       {...props}
       total={total}
       facets={first.data?.facets ?? {}}
-      leftOut={first.data?.leftOut ?? []}
+      ignoredFilters={first.data?.leftOut ?? []}
       searchBox={searchBox}
       actions={rows.length > 0 && <ExportButton title={title} kinds={kinds} request={request} columns={seen} />}
     >

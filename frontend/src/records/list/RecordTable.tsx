@@ -39,7 +39,7 @@ function loadedNeighbours(rowAt: (index: number) => Row | undefined, index: numb
 
 /** A virtualised table of records with sorting, selection and keyboard navigation. */
 export function RecordTable(props: ListLayoutProps) {
-  const { title, listing, kind, words, start, query, onQuery } = props;
+  const { title, listing, kind, labels, start, query, onQuery } = props;
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
@@ -64,7 +64,7 @@ export function RecordTable(props: ListLayoutProps) {
   );
   const total = pages.total ?? 0;
   const selection = useListSelection(list, rowAt);
-  const rows = useVirtualRows({ scroller, count: total, size, head: headerHeight, shown, setShown });
+  const rows = useVirtualRows({ scroller, count: total, size, headerHeight, shown, setShown });
   const hasRows = total > 0;
   useEffect(() => {
     scroller.current?.scrollTo({ top: positionIn(list).scroll });
@@ -187,7 +187,7 @@ export function RecordTable(props: ListLayoutProps) {
       {...props}
       total={pages.total}
       facets={pages.facets}
-      leftOut={pages.leftOut}
+      ignoredFilters={pages.ignoredFilters}
       columns={ids}
       searchBox={searchBox}
       actions={
@@ -203,19 +203,19 @@ export function RecordTable(props: ListLayoutProps) {
         selectAll={() => {
           setFullySelectedList(list);
         }}
-        whole={{ list: { ...chosenBy, kind: kinds } }}
+        wholeList={{ list: { ...chosenBy, kind: kinds } }}
         total={total}
         kind={kind}
         dialog={dialog}
         setDialog={setDialog}
         clear={clear}
         bar={selection.selected.size > 0}
-        whose={assigneeField}
-        tagged={pages.facets['tags'] !== undefined}
-        words={words}
+        assigneeField={assigneeField}
+        hasTags={pages.facets['tags'] !== undefined}
+        labels={labels}
       />
       <span className="srOnly" role="status">
-        {pages.total === undefined ? '' : words.resultCount(total)}
+        {pages.total === undefined ? '' : labels.resultCount(total)}
       </span>
       {pages.total === undefined &&
         (pages.error === null ? <LoadingLines count={10} /> : <ErrorState error={pages.error} retry={pages.refetch} />)}
@@ -239,8 +239,8 @@ export function RecordTable(props: ListLayoutProps) {
           }}
         >
           <Rows
-            drawn={rows}
-            first={pages.first}
+            virtualRows={rows}
+            firstRows={pages.firstRows}
             rowAt={rowAt}
             columns={drawn}
             sort={query.sort}
@@ -280,8 +280,8 @@ function groupColumn(t: Catalogue, language: Language, label: string, groups: re
   return {
     id: 'group',
     label,
-    reads: () => longest,
-    room: 12,
+    cellText: () => longest,
+    extraWidth: 12,
     unsorted: true,
     cell: (_row, index) => (
       <GroupCell group={firsts.get(starts.findLast((start) => start <= index) ?? 0)} first={firsts.has(index)} />

@@ -21,7 +21,7 @@ export interface ListLayoutProps {
   start: ListDefaults;
   /** the server's definition of the kind; undefined while loading */
   kind: KindDetail | undefined;
-  words: ListLabels;
+  labels: ListLabels;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
   /** switches to a saved view */
@@ -30,14 +30,14 @@ export interface ListLayoutProps {
   views: readonly SavedView[];
   view: SavedView | undefined;
   /** fields in the query that no longer exist */
-  gone: readonly string[];
+  unknownFields: readonly string[];
 }
 
 interface FrameProps extends ListLayoutProps {
   total: number | undefined;
   facets: Record<string, FacetCount[]>;
   /** filters that the server ignored because they are no longer valid */
-  leftOut: readonly string[];
+  ignoredFilters: readonly string[];
   columns?: readonly string[];
   actions?: ReactNode;
   searchBox: RefObject<HTMLInputElement | null>;
@@ -46,7 +46,7 @@ interface FrameProps extends ListLayoutProps {
 
 /** The header and filter bar that all list layouts share. */
 export function RecordsFrame(props: FrameProps) {
-  const { title, listing, kind, words, query, onQuery, create, total, facets, searchBox } = props;
+  const { title, listing, kind, labels, query, onQuery, create, total, facets, searchBox } = props;
   const t = useText();
   const language = useLanguage();
   useShortcuts([
@@ -63,9 +63,9 @@ export function RecordsFrame(props: FrameProps) {
     const [field = '', ...value] = filter.split(':');
     return `${filterName(t, kind, field)}${value.length === 0 ? '' : ` ${value.join(':')}`}`;
   };
-  const { beside: Beside, head: Head } = listing;
-  const Above = listing.above?.[query.view ?? ''];
-  const leftOut = [...new Set([...props.gone, ...props.leftOut])].map(nameOf);
+  const { listActions: Beside, listHeader: Head } = listing;
+  const Above = listing.viewHeaders?.[query.view ?? ''];
+  const leftOut = [...new Set([...props.unknownFields, ...props.ignoredFilters])].map(nameOf);
   return (
     <Page
       title={title}
@@ -80,7 +80,7 @@ export function RecordsFrame(props: FrameProps) {
           onQuery={onQuery}
           onView={props.onView}
           views={props.views}
-          shown={props.view}
+          currentView={props.view}
           columns={props.columns ?? query.columns ?? []}
         />
       }
@@ -91,7 +91,7 @@ export function RecordsFrame(props: FrameProps) {
           {props.actions}
           {create !== undefined && (
             <Button leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />} variant="default" onClick={create}>
-              {words.newOne}
+              {labels.newOne}
             </Button>
           )}
         </>
@@ -106,7 +106,7 @@ export function RecordsFrame(props: FrameProps) {
         searchBox={searchBox}
         mixed={listing.kinds.length > 1}
         byState={listing.byState === true}
-        standing={listing.filters}
+        pinnedFilters={listing.filters}
       />
       {leftOut.length > 0 && (
         <div className={classes.leftOut} role="status">

@@ -45,8 +45,8 @@ export function dropUnknownFields(
   query: RecordQuery,
   kind: KindDetail | undefined,
   start: ListDefaults = standardListDefaults,
-): { query: RecordQuery; gone: string[] } {
-  if (kind === undefined) return { query, gone: [] };
+): { query: RecordQuery; unknownFields: string[] } {
+  if (kind === undefined) return { query, unknownFields: [] };
   const known = { ...query };
   const gone: string[] = [];
   const sort = query.sort.replace('-', '');
@@ -62,7 +62,7 @@ export function dropUnknownFields(
     gone.push(query.by);
     delete known.by;
   }
-  return { query: known, gone };
+  return { query: known, unknownFields: gone };
 }
 
 /** Lists the records of a kind on this device, in the layout that the saved view or the user selects. */
@@ -95,7 +95,7 @@ export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...oth
           ...(urlQuery.at === undefined ? {} : { at: urlQuery.at }),
           ...(urlQuery.span === undefined ? {} : { span: urlQuery.span }),
         };
-  const { query, gone } = dropUnknownFields(wanted, kind, start);
+  const { query, unknownFields } = dropUnknownFields(wanted, kind, start);
   // If a saved view is unmodified, the URL holds only its ID. Clearing everything leaves the view.
   const change = (next: RecordQuery) => {
     const savedView = views.find((one) => one.id === next.saved);
@@ -110,14 +110,14 @@ export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...oth
     listing,
     start,
     kind,
-    words: { ...t.records, ...listing.words?.(t) },
+    labels: { ...t.records, ...listing.labels?.(t) },
     ...others,
     query,
     onQuery: change,
     onView: onQuery,
     views,
     view,
-    gone,
+    unknownFields,
   };
   if (query.as === 'board') return <RecordBoard {...shown} />;
   if (query.as === 'calendar') return <RecordCalendar {...shown} />;

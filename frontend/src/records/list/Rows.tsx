@@ -11,9 +11,9 @@ import { computeGridLayout, type RecordColumn } from './columns';
 import classes from './records.module.css';
 
 interface RowsProps {
-  drawn: VirtualRows;
+  virtualRows: VirtualRows;
   /** the first rows of the list, which determine the column widths */
-  first: readonly RecordRow[];
+  firstRows: readonly RecordRow[];
   rowAt: (index: number) => RecordRow | undefined;
   /** the visible columns; the array must keep its identity while they are unchanged */
   columns: readonly RecordColumn[];
@@ -33,7 +33,7 @@ export const rowId = (index: number): string => `row-${String(index)}`;
 /** Renders the table's header and visible rows. */
 export function Rows(props: RowsProps) {
   const {
-    drawn: { items, height },
+    virtualRows: { items, height },
     rowAt,
     columns,
     cursor,
@@ -42,8 +42,8 @@ export function Rows(props: RowsProps) {
   } = props;
   const t = useText();
   const loaded = useLoadedRows(rowAt, items[0]?.index ?? 0, items.at(-1)?.index ?? -1);
-  const { first, sort } = props;
-  const { template, minWidth } = useMemo(() => computeGridLayout(columns, first, sort), [columns, first, sort]);
+  const { firstRows, sort } = props;
+  const { template, minWidth } = useMemo(() => computeGridLayout(columns, firstRows, sort), [columns, firstRows, sort]);
   const allChosen = all || (loaded.length > 0 && loaded.every((row) => selected.has(row.id)));
   const handlers = useRef<RowHandlers>(props);
   useEffect(() => {
@@ -81,7 +81,7 @@ export function Rows(props: RowsProps) {
               columns={columns}
               cursor={item.index === cursor}
               selected={all || selected.has(row.id)}
-              acts={handlers}
+              handlers={handlers}
             />
           );
         })}
@@ -139,21 +139,21 @@ interface TableRowProps extends RowLayout {
   cursor: boolean;
   selected: boolean;
   /** the current handlers, kept in a ref so that moving the cursor renders only two rows */
-  acts: RefObject<RowHandlers>;
+  handlers: RefObject<RowHandlers>;
 }
 
 /** One memoised table row. A click opens the record, a middle or Ctrl+click opens a tab, and Shift+click selects a range. */
 const ListedRow = memo(function ListedRow(props: TableRowProps) {
-  const { row: data, columns, index, cursor, selected, acts } = props;
+  const { row: data, columns, index, cursor, selected, handlers } = props;
   const t = useText();
   const pathOf = useRecordPath();
   const press = (event: MouseEvent) => {
     if (event.shiftKey && (event.target as Element).closest('a, button, input, label') === null) {
-      acts.current.onSelect(data, index, true);
+      handlers.current.onSelect(data, index, true);
       return;
     }
     const where = rowClickTarget(event);
-    if (where === 'here') acts.current.onOpen(data, index);
+    if (where === 'here') handlers.current.onOpen(data, index);
     else if (where === 'tab') openTab(pathOf(data));
   };
   return (
@@ -180,7 +180,11 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
           aria-label={t.tickets.selectRow(data.title)}
           checked={selected}
           onChange={(e) => {
-            acts.current.onSelect(data, index, (e.nativeEvent as unknown as { shiftKey?: boolean }).shiftKey === true);
+            handlers.current.onSelect(
+              data,
+              index,
+              (e.nativeEvent as unknown as { shiftKey?: boolean }).shiftKey === true,
+            );
           }}
         />
       </div>

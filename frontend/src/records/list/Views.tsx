@@ -55,19 +55,19 @@ interface ViewsProps {
   onView: (query: RecordQuery) => void;
   views: readonly SavedView[];
   /** the current saved view, whether modified or not */
-  shown: SavedView | undefined;
+  currentView: SavedView | undefined;
   /** the visible columns, which are saved with a view */
   columns: readonly string[];
 }
 
 /** The menu of built-in and saved views, with controls to save modifications. */
-export function Views({ kinds, kind, start, query, onQuery, onView, views, shown, columns }: ViewsProps) {
+export function Views({ kinds, kind, start, query, onQuery, onView, views, currentView, columns }: ViewsProps) {
   const t = useText();
   const edits = useViewEdits();
-  const maySave = useMay('ticket.edit') || shown?.for === 'person';
+  const maySave = useMay('ticket.edit') || currentView?.for === 'person';
   const [dialog, setDialog] = useState<'new' | 'edit' | null>(null);
-  const name = shown?.title ?? viewName(t, kind, query.view);
-  const changed = shown !== undefined && !isSameQuery(query, shown.query);
+  const name = currentView?.title ?? viewName(t, kind, query.view);
+  const changed = currentView !== undefined && !isSameQuery(query, currentView.query);
   const groups = [
     { label: t.records.view.mine, members: views.filter((view) => view.for === 'person') },
     ...[...new Set(views.filter((view) => view.for === 'team').map((view) => view.teamName))].map((team) => ({
@@ -79,7 +79,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
   const save = async (view: SavedView) => {
     const updated = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
     if (await edits.change(view.id, updated)) {
-      toast({ tone: 'good', sentence: t.records.view.saved(view.title) });
+      toast({ tone: 'good', message: t.records.view.saved(view.title) });
       onView({ ...resetQuery(query, start), saved: view.id });
     }
   };
@@ -105,7 +105,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
             <Menu.Item
               key={view}
               onClick={() => {
-                if (shown === undefined) onQuery({ ...query, view });
+                if (currentView === undefined) onQuery({ ...query, view });
                 else onView({ ...resetQuery(query, start), view, saved: noView });
               }}
             >
@@ -118,7 +118,9 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
               {members.map((view) => (
                 <Menu.Item
                   key={view.id}
-                  {...(view.id === shown?.id ? { rightSection: <IconCheck size={14} stroke={1.5} aria-hidden /> } : {})}
+                  {...(view.id === currentView?.id
+                    ? { rightSection: <IconCheck size={14} stroke={1.5} aria-hidden /> }
+                    : {})}
                   onClick={() => {
                     onView({ ...resetQuery(query, start), saved: view.id });
                   }}
@@ -134,9 +136,9 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
               setDialog('new');
             }}
           >
-            {shown === undefined ? t.records.view.saveView : t.records.view.saveAs}
+            {currentView === undefined ? t.records.view.saveView : t.records.view.saveAs}
           </Menu.Item>
-          {shown !== undefined && maySave && (
+          {currentView !== undefined && maySave && (
             <>
               <Menu.Item
                 leftSection={<IconPencil size={14} stroke={1.5} aria-hidden />}
@@ -148,7 +150,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
               </Menu.Item>
               <Menu.Item
                 leftSection={<IconTrash size={14} stroke={1.5} aria-hidden />}
-                onClick={() => void remove(shown)}
+                onClick={() => void remove(currentView)}
               >
                 {t.records.view.remove}
               </Menu.Item>
@@ -157,11 +159,11 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
         </Menu.Dropdown>
       </Menu>
       {changed && maySave && (
-        <Button size="compact-sm" variant="light" onClick={() => void save(shown)}>
+        <Button size="compact-sm" variant="light" onClick={() => void save(currentView)}>
           {t.records.view.save}
         </Button>
       )}
-      {(changed || (shown === undefined && !isUnmodifiedQuery(query, start))) && (
+      {(changed || (currentView === undefined && !isUnmodifiedQuery(query, start))) && (
         <Button
           size="compact-sm"
           variant="subtle"
@@ -181,16 +183,16 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
         size="sm"
       >
         <ViewForm
-          view={dialog === 'edit' ? shown : undefined}
+          view={dialog === 'edit' ? currentView : undefined}
           submit={async (settings) => {
             const view = { ...settings, kinds, query: { ...query, columns } };
             const stored =
-              dialog === 'edit' && shown !== undefined
-                ? (await edits.change(shown.id, { ...view, query: shown.query })) && shown.id
+              dialog === 'edit' && currentView !== undefined
+                ? (await edits.change(currentView.id, { ...view, query: currentView.query })) && currentView.id
                 : await edits.create(view);
             if (stored === null || stored === false) return;
             setDialog(null);
-            toast({ tone: 'good', sentence: t.records.view.saved(settings.title) });
+            toast({ tone: 'good', message: t.records.view.saved(settings.title) });
             if (dialog === 'new') onView({ ...resetQuery(query, start), saved: stored });
           }}
         />

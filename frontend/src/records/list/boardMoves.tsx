@@ -10,20 +10,20 @@ import { toast, toastError } from '@/state/toasts';
 import { needsTransitionForm, TransitionForm } from '@/records/workflow/TransitionForm';
 
 /** Whether a record may move to a column, and if not, why. */
-export type MoveCheck = { allowed: true; step?: Transition } | { allowed: false; why: string };
+export type MoveCheck = { allowed: true; step?: Transition } | { allowed: false; reason: string };
 
 const emptyColumnKey = '-';
 
 /** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
 export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
   const state = record.fields.find((candidate) => candidate.name === field);
-  if (state === undefined) return { allowed: false, why: t.records.boardNoWay };
+  if (state === undefined) return { allowed: false, reason: t.records.boardNoWay };
   if (state.rule === 'state') {
     const step = record.next.find((transition) => transition.to === key);
-    if (step === undefined) return { allowed: false, why: t.records.boardNoWay };
-    return step.allowed ? { allowed: true, step } : { allowed: false, why: t.errors.said('', step.reason ?? '') };
+    if (step === undefined) return { allowed: false, reason: t.records.boardNoWay };
+    return step.allowed ? { allowed: true, step } : { allowed: false, reason: t.errors.said('', step.reason ?? '') };
   }
-  return state.readOnly === true ? { allowed: false, why: t.records.calendarFixed } : { allowed: true };
+  return state.readOnly === true ? { allowed: false, reason: t.records.calendarFixed } : { allowed: true };
 }
 
 interface PendingTransition {
@@ -34,7 +34,7 @@ interface PendingTransition {
 
 export interface BoardMoves {
   /** Moves a record to a column. It asks for the transition's required fields, or shows why the move is not allowed. */
-  put: (record: RecordDetail, column: { key: string; label: string }) => Promise<void>;
+  move: (record: RecordDetail, column: { key: string; label: string }) => Promise<void>;
   /** the dialog for a transition that needs input */
   form: React.ReactNode;
 }
@@ -45,12 +45,12 @@ export function useBoardMoves(field: string): BoardMoves {
   const client = useQueryClient();
   const [pending, setPending] = useState<PendingTransition | null>(null);
   return {
-    put: async (record, { key, label }) => {
+    move: async (record, { key, label }) => {
       const check = checkMove(t, record, field, key);
       const state = record.fields.find((candidate) => candidate.name === field);
       if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
       if (!check.allowed) {
-        toast({ tone: 'bad', sentence: t.records.boardRefused(t.common.word(label), check.why) });
+        toast({ tone: 'bad', message: t.records.boardRefused(t.common.word(label), check.reason) });
         return;
       }
       if (check.step !== undefined && needsTransitionForm(check.step)) {
@@ -72,6 +72,7 @@ export function useBoardMoves(field: string): BoardMoves {
   };
 }
 
+/** Asks for the fields that the transition of a moved card requires, then performs it. */
 function MoveTransitionForm({ record, from, step, close }: PendingTransition & { close: () => void }) {
   return <TransitionForm record={record} from={from} next={step} edits={useRecordEdits(record.id)} close={close} />;
 }

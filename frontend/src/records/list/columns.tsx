@@ -21,9 +21,9 @@ export interface RecordColumn {
   id: string;
   label: string;
   /** returns the cell's text, which determines the column's width */
-  reads?: (row: RecordRow) => string;
+  cellText?: (row: RecordRow) => string;
   /** the width in pixels needed in addition to the text */
-  room?: number;
+  extraWidth?: number;
   cell: (row: RecordRow, index: number) => ReactNode;
   /** the server cannot sort by this column */
   unsorted?: boolean;
@@ -64,10 +64,10 @@ export function computeGridLayout(
   rows: readonly RecordRow[],
   sort = '',
 ): { template: string; minWidth: number } {
-  const neededBy = ({ id, reads, room = 0 }: RecordColumn) => {
+  const neededBy = ({ id, cellText, extraWidth = 0 }: RecordColumn) => {
     const widthOf = untruncatedColumns.includes(id) ? numberWidth : textWidth;
-    const longest = reads === undefined ? 0 : Math.max(0, ...rows.map((row) => widthOf(reads(row))));
-    return longest + room + cellPadding;
+    const longest = cellText === undefined ? 0 : Math.max(0, ...rows.map((row) => widthOf(cellText(row))));
+    return longest + extraWidth + cellPadding;
   };
   const sized = columns.map((column) => {
     const { id, label } = column;
@@ -115,7 +115,7 @@ export function DueDate({ at }: { at: string | null }) {
 /** The title cell: a link to the record, markers for inactive, tentative, conflicting and parked edits, and up to three tags. */
 function Title({ row }: { row: RecordRow }) {
   const t = useText();
-  const Face = useKindConfig(row.kind)?.face;
+  const Face = useKindConfig(row.kind)?.rowIcon;
   return (
     <span className={classes.titleCell}>
       {Face !== undefined && <Face row={row} />}
@@ -204,8 +204,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
   const time = (at: unknown) => widestTimeText(language, at);
   const unset = <span className="faint">{t.common.unset}</span>;
   const person = (of: (row: RecordRow) => RecordRow['assignee']): Omit<RecordColumn, 'id' | 'label'> => ({
-    reads: (r) => of(r)?.title ?? t.tickets.unassignedCell,
-    room: iconWidth + 4,
+    cellText: (r) => of(r)?.title ?? t.tickets.unassignedCell,
+    extraWidth: iconWidth + 4,
     shown: true,
     cell: (r) => {
       const ref = of(r);
@@ -213,8 +213,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     },
   });
   const status: Omit<RecordColumn, 'id' | 'label'> = {
-    reads: (r) => t.common.word(r.statusLabel ?? r.status ?? ''),
-    room: iconWidth,
+    cellText: (r) => t.common.word(r.statusLabel ?? r.status ?? ''),
+    extraWidth: iconWidth,
     shown: true,
     cell: (r) =>
       r.status === undefined || r.status === '' ? (
@@ -227,14 +227,14 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'number',
       label: t.tickets.number,
-      reads: numberOf,
+      cellText: numberOf,
       always: true,
       cell: (r) => <span className={`num ${r.number === null ? 'muted' : ''}`}>{numberOf(r)}</span>,
     },
     {
       id: 'title',
       label: t.tickets.titleColumn,
-      reads: (r) => r.title,
+      cellText: (r) => r.title,
       always: true,
       cell: (r) => <Title row={r} />,
     },
@@ -243,8 +243,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'priority',
       label: t.tickets.priority,
-      reads: (r) => t.common.word(r.priorityLabel ?? r.priority ?? ''),
-      room: iconWidth,
+      cellText: (r) => t.common.word(r.priorityLabel ?? r.priority ?? ''),
+      extraWidth: iconWidth,
       shown: true,
       cell: (r) =>
         r.priority === null || r.priority === '' ? (
@@ -258,41 +258,41 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'team',
       label: t.tickets.team,
-      reads: (r) => r.team?.title ?? '',
+      cellText: (r) => r.team?.title ?? '',
       cell: (r) => r.team?.title ?? unset,
     },
     {
       id: 'due',
       label: t.tickets.due,
-      reads: (r) => time(r.due),
-      room: iconWidth,
+      cellText: (r) => time(r.due),
+      extraWidth: iconWidth,
       shown: true,
       cell: (r) => <DueDate at={r.due} />,
     },
     {
       id: 'changedAt',
       label: t.tickets.changed,
-      reads: (r) => time(r.changedAt),
+      cellText: (r) => time(r.changedAt),
       shown: true,
       cell: (r) => <RelativeTime at={r.changedAt} className="muted" />,
     },
     {
       id: 'createdAt',
       label: t.tickets.created,
-      reads: (r) => time(r.createdAt),
+      cellText: (r) => time(r.createdAt),
       cell: (r) => <RelativeTime at={r.createdAt} className="muted" />,
     },
     {
       id: 'category',
       label: t.tickets.category,
-      reads: (r) => r.category ?? '',
+      cellText: (r) => r.category ?? '',
       cell: (r) => (r.category === undefined || r.category === '' ? unset : r.category),
     },
-    { id: 'site', label: t.tickets.site, reads: (r) => r.site, unsorted: true, cell: (r) => r.site },
+    { id: 'site', label: t.tickets.site, cellText: (r) => r.site, unsorted: true, cell: (r) => r.site },
     {
       id: 'service',
       label: t.tickets.service,
-      reads: (r) => r.service?.title ?? '',
+      cellText: (r) => r.service?.title ?? '',
       cell: (r) => (r.service === null ? unset : <RecordLink record={r.service} />),
     },
   ];
@@ -342,11 +342,11 @@ export function columnsOf(
           label: fieldLabel(t, field.name, field.label),
           unsorted: !kind.sorts.includes(field.name),
           field: field.name,
-          reads: (row) =>
+          cellText: (row) =>
             isRelativeTime(field)
               ? widestTimeText(language, row.values[field.name])
               : cellText(t, language, row, field),
-          room: (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0,
+          extraWidth: (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0,
           cell: (row) => <Value row={row} field={field} />,
         },
     );

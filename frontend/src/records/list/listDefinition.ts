@@ -32,7 +32,7 @@ export interface ListDefinition {
   name?: string;
   /** custom columns, which come first and are available before the kind's definition has loaded */
   columns?: (t: Catalogue, language: Language) => RecordColumn[];
-  words?: (t: Catalogue) => Partial<ListLabels>;
+  labels?: (t: Catalogue) => Partial<ListLabels>;
   /** the initial view */
   start?: ListDefaults | undefined;
   /** shows a state switcher above the list */
@@ -40,11 +40,11 @@ export interface ListDefinition {
   /** the filters that are always shown */
   filters?: readonly string[] | undefined;
   /** rendered above the filters */
-  head?: ComponentType | undefined;
+  listHeader?: ComponentType | undefined;
   /** renders a record as a card */
   card?: ComponentType<RowProps> | undefined;
   /** rendered above the rows, by view name */
-  above?: Partial<Record<string, ComponentType>>;
+  viewHeaders?: Partial<Record<string, ComponentType>>;
   /** rendered next to the actions, for example a link to another screen */
-  beside?: ComponentType | undefined;
+  listActions?: ComponentType | undefined;
 }

@@ -150,16 +150,16 @@ it('formats number ranges and rejects invalid bounds', () => {
 
 it('sizes a column to its content and header, and gives the rest to the title', () => {
   const columns = [
-    { id: 'number', label: 'Number', reads: () => 'INC-LYO-00006', cell: () => null },
-    { id: 'title', label: 'Title', reads: () => 'VPN', cell: () => null },
-    { id: 'known', label: 'Bekannter Fehler', reads: () => 'Ja', cell: () => null },
-    { id: 'team', label: 'Team', reads: () => 'Network and Security', cell: () => null },
+    { id: 'number', label: 'Number', cellText: () => 'INC-LYO-00006', cell: () => null },
+    { id: 'title', label: 'Title', cellText: () => 'VPN', cell: () => null },
+    { id: 'known', label: 'Bekannter Fehler', cellText: () => 'Ja', cell: () => null },
+    { id: 'team', label: 'Team', cellText: () => 'Network and Security', cell: () => null },
   ];
   const widths = computeGridLayout(columns, [row]).template.match(/\d+px|1fr/g);
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
 
 it('never truncates a date, and measures it with tabular digits', () => {
-  const columns = [{ id: 'changedAt', label: 'Changed', reads: () => 'Dec 31, 2025', cell: () => null }];
+  const columns = [{ id: 'changedAt', label: 'Changed', cellText: () => 'Dec 31, 2025', cell: () => null }];
   expect(computeGridLayout(columns, [row]).template).toBe('36px minmax(113px, 113px)');
 });

@@ -28,8 +28,8 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
       const done = await bulkEdit(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
       const [refused] = done.reasons;
       if (refused !== undefined)
-        toast({ tone: 'bad', sentence: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });
-      else if (done.changed === 0) toast({ tone: 'idle', sentence: t.macros.same(label) });
+        toast({ tone: 'bad', message: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });
+      else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.same(label) });
       else toastWithUndo(t, t.macros.did(label), undo);
     } catch (error) {
       toastError(error);

@@ -8,12 +8,12 @@ import classes from './record.module.css';
 interface CausesProps {
   id: string;
   /** the type of link from this record to the suggested ones */
-  as: 'causes' | 'caused_by';
+  linkType: 'causes' | 'caused_by';
   proposed: readonly RecordSummary[];
 }
 
 /** Suggests records as possible causes or effects of a record, each with a button that links it. */
-export function SuggestedCauses({ id, as, proposed }: CausesProps) {
+export function SuggestedCauses({ id, linkType, proposed }: CausesProps) {
   const t = useText();
   const link = useLinking(id);
   return (
@@ -26,7 +26,7 @@ export function SuggestedCauses({ id, as, proposed }: CausesProps) {
             size="compact-xs"
             variant="default"
             aria-label={`${t.changes.causedIt}: ${candidate.title}`}
-            onClick={() => void link({ as, to: candidate.id })}
+            onClick={() => void link({ as: linkType, to: candidate.id })}
           >
             {t.changes.causedIt}
           </Button>

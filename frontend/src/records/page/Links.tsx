@@ -21,6 +21,7 @@ import classes from './Links.module.css';
 
 const linked = 'linked';
 
+/** Returns the translated label of a link type, falling back to the server's label. */
 function linkTypeLabel(t: Catalogue, meaning: { as: string; label: string }): string {
   return (t.links.meanings as Record<string, string>)[meaning.as] ?? meaning.label;
 }
@@ -47,13 +48,19 @@ export function useLinking(id: string) {
 }
 
 /** Lists a record's links by link type, with controls to add and remove them. Renders nothing if there are none and none may be added. */
-export function Links({ record, may }: { record: RecordView; /** the user may edit the links */ may: boolean }) {
+export function Links({
+  record,
+  mayEdit,
+}: {
+  record: RecordView;
+  /** the user may edit the links */ mayEdit: boolean;
+}) {
   const t = useText();
   const kind = useKind(record.kind);
   const { data } = useQuery(queries.links(record.id));
   const [adding, setAdding] = useState(false);
   const editLink = useLinking(record.id);
-  const changeable = may && !record.archived && kind.detail?.traits.includes(linked) === true;
+  const changeable = mayEdit && !record.archived && kind.detail?.traits.includes(linked) === true;
   useShortcuts(
     changeable
       ? [
@@ -74,7 +81,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
     if (!(await editLink({ as, to: other.id }, true))) return;
     toast({
       tone: 'idle',
-      sentence: t.links.removed(numberOf(other) || other.title),
+      message: t.links.removed(numberOf(other) || other.title),
       action: { label: t.common.undo, run: () => void editLink({ as, to: other.id }) },
     });
   };
@@ -131,7 +138,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
       {adding && (
         <LinkForm
           record={record}
-          meanings={data.meanings}
+          linkTypes={data.meanings}
           link={editLink}
           close={() => {
             setAdding(false);
@@ -168,22 +175,22 @@ function LinkedRecord({ other }: { other: RecordSummary }) {
 
 interface LinkFormProps {
   record: RecordView;
-  meanings: LinkList['meanings'];
+  linkTypes: LinkList['meanings'];
   link: (act: LinkAction) => Promise<boolean>;
   close: () => void;
 }
 
 /** An inline form that picks a record and a link type and links them. The type defaults to the usual one for the picked record's kind. */
-function LinkForm({ record, meanings, link, close }: LinkFormProps) {
+function LinkForm({ record, linkTypes, link, close }: LinkFormProps) {
   const t = useText();
   const kinds = useAllKinds();
   const [chosen, setChosen] = useState<string | null>(null);
   const [other, setOther] = useState<{ id: string; name: string } | null>(null);
   const found = useQuery({ ...queries.basicRecord(other?.id ?? ''), enabled: other !== null });
-  const usual = meanings.find(
+  const usual = linkTypes.find(
     (meaning) => found.data !== undefined && meaning.usualWith?.includes(found.data.kind) === true,
   );
-  const as = chosen ?? (usual ?? meanings[0])?.as ?? '';
+  const as = chosen ?? (usual ?? linkTypes[0])?.as ?? '';
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const submit = async () => {
@@ -232,7 +239,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
       />
       <Select
         label={t.links.meaning}
-        data={meanings.map((meaning) => ({ value: meaning.as, label: linkTypeLabel(t, meaning) }))}
+        data={linkTypes.map((meaning) => ({ value: meaning.as, label: linkTypeLabel(t, meaning) }))}
         value={as}
         onChange={(next) => {
           if (next !== null) setChosen(next);

@@ -4,12 +4,12 @@ import { useLanguage } from '@/state/language';
 import { useKind } from '@/records/kinds';
 
 /** Links to the list of a kind that has no navigation entry. */
-export function ListButton({ of, label }: { of: string; label?: string }) {
+export function ListButton({ kind, label }: { kind: string; label?: string }) {
   const language = useLanguage();
-  const { list, many } = useKind(of);
+  const { list, plural } = useKind(kind);
   return (
     <Button component={Link} to={list.to} variant="subtle" color="gray">
-      {label ?? many[language]}
+      {label ?? plural[language]}
     </Button>
   );
 }

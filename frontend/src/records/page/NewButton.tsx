@@ -4,13 +4,13 @@ import { useLanguage, useText } from '@/state/language';
 import { mayCreate, newRecordLabel, useKind } from '@/records/kinds';
 
 /** Links to a kind's creation form if the user may create such records. */
-export function NewButton({ of, first = false }: { of: string; first?: boolean }) {
+export function NewButton({ kind: of, primary = false }: { kind: string; primary?: boolean }) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(of);
   if (kind.form === undefined || !mayCreate(kind)) return null;
   return (
-    <Button component={Link} to={kind.form.to} variant={first ? 'filled' : 'default'}>
+    <Button component={Link} to={kind.form.to} variant={primary ? 'filled' : 'default'}>
       {newRecordLabel(t, language, kind)}
     </Button>
   );

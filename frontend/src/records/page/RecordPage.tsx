@@ -107,8 +107,8 @@ export function RecordPage({
           <PdfMenu record={record} />
           <RecordPager
             record={record}
-            words={t.record}
-            usual={{ kinds: [record.kind], request: { sort: defaultSort } }}
+            labels={t.record}
+            defaultList={{ kinds: [record.kind], request: { sort: defaultSort } }}
           />
         </span>
       </div>
@@ -144,7 +144,7 @@ export function RecordPage({
               })}
             </div>
           )}
-          <Links record={record} may={mayEdit} />
+          <Links record={record} mayEdit={mayEdit} />
         </aside>
       </div>
     </div>

@@ -8,16 +8,16 @@ import { useRecordPath } from '../kinds';
 interface RecordPagerProps {
   record: { id: string; kind: string };
   /** the list to page through if the record was not opened from a list */
-  usual: Pick<Neighbours, 'request' | 'kinds'>;
+  defaultList: Pick<Neighbours, 'request' | 'kinds'>;
   /** the labels of the two buttons */
-  words: { previous: string; next: string };
+  labels: { previous: string; next: string };
 }
 
 /** Shows a record's position in its list, with buttons and the shortcuts k and j for the previous and next record. */
-export function RecordPager({ record, usual, words }: RecordPagerProps) {
+export function RecordPager({ record, defaultList, labels }: RecordPagerProps) {
   const navigate = useNavigate();
   const pathOf = useRecordPath();
-  const { before, after, place, total } = useNeighbours(record.id, usual);
+  const { before, after, position, total } = useNeighbours(record.id, defaultList);
   const go = (id: string | undefined) => {
     if (id !== undefined) void navigate({ to: pathOf({ kind: record.kind, id }) });
   };
@@ -28,20 +28,20 @@ export function RecordPager({ record, usual, words }: RecordPagerProps) {
     go(after);
   };
   useShortcuts([
-    { keys: 'j', label: words.next, group: 'ticket', run: next },
-    { keys: 'k', label: words.previous, group: 'ticket', run: previous },
+    { keys: 'j', label: labels.next, group: 'ticket', run: next },
+    { keys: 'k', label: labels.previous, group: 'ticket', run: previous },
   ]);
   return (
     <>
-      {place >= 0 && (
+      {position >= 0 && (
         <span className="muted num">
-          {place + 1} / {total}
+          {position + 1} / {total}
         </span>
       )}
-      <ActionIcon aria-label={words.previous} disabled={before === undefined} onClick={previous}>
+      <ActionIcon aria-label={labels.previous} disabled={before === undefined} onClick={previous}>
         <IconChevronUp size={18} stroke={1.5} />
       </ActionIcon>
-      <ActionIcon aria-label={words.next} disabled={after === undefined} onClick={next}>
+      <ActionIcon aria-label={labels.next} disabled={after === undefined} onClick={next}>
         <IconChevronDown size={18} stroke={1.5} />
       </ActionIcon>
     </>

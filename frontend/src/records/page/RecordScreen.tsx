@@ -71,16 +71,16 @@ function LoadedRecordScreen({
 }) {
   const t = useText();
   const mayEdit = detail.may.edit;
-  const apart = kind.apart ?? [];
+  const apart = kind.sectionFields ?? [];
   const record = applyEditPermission(loaded, mayEdit);
   const edits = useRecordEdits(record.id);
   const [openedTexts, setOpenedTexts] = useState<readonly string[]>([]);
   const [writing, setWriting] = useState({ kind: 'note' as ComposerKind, round: 0, signal: 0 });
   const [statusOpen, setStatusOpen] = useState(false);
-  const { texts, unwritten, people, facts, more } = groupFields(
+  const { texts, emptyTexts, people, details, more } = groupFields(
     record.fields.filter(({ name }) => !apart.includes(name)),
     detail,
-    kind.shows,
+    kind.alwaysShownFields,
   );
   const has = (name: string) => detail.fields.some((field) => field.name === name);
   const hasNotes = has('notes');
@@ -129,8 +129,8 @@ function LoadedRecordScreen({
   ]);
   const checklist = record.fields.some(({ name, value }) => name === 'status' && value === kind.checklistIn);
   const sections = kind.sections ?? [];
-  const opened = unwritten.filter((field) => openedTexts.includes(field.name));
-  const offered = unwritten.filter((field) => !openedTexts.includes(field.name) && field.readOnly !== true);
+  const opened = emptyTexts.filter((field) => openedTexts.includes(field.name));
+  const offered = emptyTexts.filter((field) => !openedTexts.includes(field.name) && field.readOnly !== true);
   return (
     <RecordPage
       record={record}
@@ -144,7 +144,7 @@ function LoadedRecordScreen({
           kind={detail}
           edits={edits}
           people={people}
-          facts={facts}
+          details={details}
           more={more}
           statusOpen={statusOpen}
           setStatusOpen={setStatusOpen}
@@ -159,14 +159,14 @@ function LoadedRecordScreen({
               parked={parked}
               dismiss={() => void edits.dismiss(parked.edit)}
               useText={prefillNote}
-              here
+              onRecordPage
             />
           ))}
           <EditsSinceDecision changed={record.sinceDecided ?? []} />
-          {(kind.foremost ?? []).map((Section, i) => (
+          {(kind.topSections ?? []).map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
-          {checklist && <Tasks record={record} may={mayEdit} checklist />}
+          {checklist && <Tasks record={record} mayEdit={mayEdit} checklist />}
           {record.approval !== undefined && <ApprovalCard id={record.id} approval={record.approval} />}
           {[...texts, ...opened].map((field) => (
             <LongText
@@ -201,7 +201,7 @@ function LoadedRecordScreen({
             <Section key={i} record={record} edits={edits} />
           ))}
           {detail.traits.includes('discussed') && record.kind !== 'task' && !checklist && (
-            <Tasks record={record} may={mayEdit} />
+            <Tasks record={record} mayEdit={mayEdit} />
           )}
           {record.kind === 'task' && <OnSite record={record} />}
           {has('attachments') && <Attachments id={record.id} />}
@@ -213,7 +213,7 @@ function LoadedRecordScreen({
                   <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
                 </Tabs.List>
                 <Tabs.Panel value="conversation">
-                  <Conversation id={record.id} entries={record.conversation} answered={canReply} />
+                  <Conversation id={record.id} entries={record.conversation} hasRequester={canReply} />
                 </Tabs.Panel>
                 <Tabs.Panel value="history">
                   <History id={record.id} />
@@ -225,8 +225,8 @@ function LoadedRecordScreen({
                   id={record.id}
                   kind={writing.kind}
                   {...(canReply ? { onKind: write } : {})}
-                  say={saveEntry}
-                  takesFiles={has('attachments')}
+                  saveEntry={saveEntry}
+                  allowsFiles={has('attachments')}
                   focusSignal={writing.signal}
                 />
               )}

@@ -24,7 +24,7 @@ interface RecordSidebarProps {
   kind: KindDetail;
   edits: RecordEdits;
   people: readonly FieldView[];
-  facts: readonly FieldView[];
+  details: readonly FieldView[];
   /** fields that appear when the sidebar is expanded */
   more: readonly FieldView[];
   statusOpen: boolean;
@@ -37,7 +37,7 @@ export function RecordSidebar({
   kind,
   edits,
   people,
-  facts,
+  details,
   more,
   statusOpen,
   setStatusOpen,
@@ -59,14 +59,14 @@ export function RecordSidebar({
         <Priority
           record={record}
           priority={record.priority}
-          may={mayOverride && kind.may.edit && phase !== 'closed'}
+          mayOverride={mayOverride && kind.may.edit && phase !== 'closed'}
           edits={edits}
         />
       )}
       {people.length > 0 && <Group title={t.ticket.people}>{people.map(property)}</Group>}
-      {facts.length + more.length > 0 && (
+      {details.length + more.length > 0 && (
         <Group title={t.record.facts}>
-          {facts.map(property)}
+          {details.map(property)}
           {expanded && more.map(property)}
           {more.length > 0 && (
             <Button
@@ -129,7 +129,7 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
         field={field}
         label={fieldLabel(t, field.name, field.label)}
         display={t.common.word(label)}
-        settle={(value, display) => void edits.settle(field, value, display)}
+        resolve={(value, display) => void edits.resolveConflict(field, value, display)}
       />
     </div>
   );
@@ -164,7 +164,7 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
       {...(field.names === undefined || field.names === null
         ? {}
         : {
-            leads: (
+            link: (
               <ActionIcon
                 size={22}
                 aria-label={`${t.common.open}: ${field.names.title ?? ''}`}
@@ -176,7 +176,7 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
           })}
       {...(refers && !person && typeof field.value === 'string'
         ? {
-            leads: (
+            link: (
               <ActionIcon
                 size={22}
                 aria-label={`${t.common.open}: ${field.display ?? ''}`}

@@ -43,7 +43,7 @@ export async function toggleTask(client: QueryClient, taskView: Pick<TaskView, '
 interface TasksProps {
   record: RecordView;
   /** the user may edit the tasks */
-  may: boolean;
+  mayEdit: boolean;
   /** the IDs of the tickets merged into this record, whose tasks are listed while they are merged */
   merged?: readonly string[];
   /** shows the tasks as a checklist in which each can be marked as failed */
@@ -51,12 +51,12 @@ interface TasksProps {
 }
 
 /** Lists a record's tasks in order, with inline creation and completion. */
-export function Tasks({ record, may, merged = [], checklist = false }: TasksProps) {
+export function Tasks({ record, mayEdit, merged = [], checklist = false }: TasksProps) {
   const t = useText();
   const client = useQueryClient();
   const { detail } = useKind(task);
   const { data } = useQuery(queries.tasks(record.id, merged));
-  const changeable = may && !record.archived && detail?.may.create === true;
+  const changeable = mayEdit && !record.archived && detail?.may.create === true;
   const tasks = data?.tasks ?? [];
   if (data === undefined || (tasks.length === 0 && !changeable)) return null;
   // Tasks can only be reordered within the same ticket.
@@ -81,7 +81,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
               {item.part !== '' && item.part !== tasks[i - 1]?.part && <li className={classes.part}>{item.part}</li>}
               <TaskRow
                 task={item}
-                may={changeable}
+                mayEdit={changeable}
                 checklist={checklist}
                 up={sibling(item, i - 1) === undefined ? undefined : () => void move(item.id, sibling(item, i - 1))}
                 down={sibling(item, i + 1) === undefined ? undefined : () => void move(item.id, sibling(item, i + 2))}
@@ -97,14 +97,14 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
 
 interface TaskRowProps {
   task: TaskView;
-  may: boolean;
+  mayEdit: boolean;
   checklist: boolean;
   up: (() => void) | undefined;
   down: (() => void) | undefined;
 }
 
 /** One task with its completion checkbox, assignee and due date. Editors also get buttons to reorder it and expand its details. */
-function TaskRow({ task: item, may, checklist, up, down }: TaskRowProps) {
+function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
   const t = useText();
   const now = useNow();
   const language = useLanguage();
@@ -119,7 +119,7 @@ function TaskRow({ task: item, may, checklist, up, down }: TaskRowProps) {
         <Checkbox
           size="xs"
           checked={finished}
-          disabled={!may || item.status === 'waiting'}
+          disabled={!mayEdit || item.status === 'waiting'}
           aria-label={t.tasks.done(item.title)}
           onChange={() => void toggleTask(client, item)}
         />
@@ -144,7 +144,7 @@ function TaskRow({ task: item, may, checklist, up, down }: TaskRowProps) {
             <RelativeTime at={item.dueOn} />
           </span>
         )}
-        {may && (
+        {mayEdit && (
           <>
             {checklist && item.status === 'open' && <FailTaskButton id={item.id} />}
             <ActionIcon

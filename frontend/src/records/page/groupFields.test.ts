@@ -72,9 +72,9 @@ it('shows filled and key fields and collapses the rest', () => {
     problem,
   );
   expect(names(groups.texts)).toEqual(['description', 'fix']);
-  expect(names(groups.unwritten)).toEqual(['cause']);
+  expect(names(groups.emptyTexts)).toEqual(['cause']);
   expect(names(groups.people)).toEqual(['owner']);
-  expect(names(groups.facts)).toEqual(['impact']);
+  expect(names(groups.details)).toEqual(['impact']);
   expect(names(groups.more)).toEqual(['resolution_code', 'hold_reason', 'vendor', 'contract']);
 });
 
@@ -87,9 +87,9 @@ it('shows applicable conditional fields and watchers without expanding', () => {
       [makeField('class', { value }), makeField('own_disk'), makeField('watchers', { type: 'ref', value: [] })],
       asset,
     );
-  expect(names(shown('laptop').facts)).toEqual(['class', 'own_disk']);
+  expect(names(shown('laptop').details)).toEqual(['class', 'own_disk']);
   expect(names(shown('laptop').people)).toEqual(['watchers']);
-  expect(names([...shown('screen').facts, ...shown('screen').more])).toEqual(['class']);
+  expect(names([...shown('screen').details, ...shown('screen').more])).toEqual(['class']);
   expect(formFields(asset).first).toContain('own_disk');
 });
 

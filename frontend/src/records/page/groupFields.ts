@@ -8,9 +8,9 @@ export interface GroupedFields {
   /** long texts for the main column */
   texts: FieldView[];
   /** empty long texts */
-  unwritten: FieldView[];
+  emptyTexts: FieldView[];
   people: FieldView[];
-  facts: FieldView[];
+  details: FieldView[];
   /** empty, less important fields */
   more: FieldView[];
 }
@@ -45,22 +45,22 @@ export function groupFields(
 ): GroupedFields {
   const isKeyField = keyFieldPredicate(kind);
   const values: Values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
-  const groups: GroupedFields = { texts: [], unwritten: [], people: [], facts: [], more: [] };
+  const groups: GroupedFields = { texts: [], emptyTexts: [], people: [], details: [], more: [] };
   for (const field of fields) {
     const defined = kind.fields.find((definition) => definition.name === field.name);
     const readOnly = field.readOnly === true || defined?.readOnly === true;
     if (hasDedicatedControl(field, kind) || (readOnly && isEmpty(field))) continue;
     if (isEmpty(field) && field.conflicts.length === 0 && !isFieldApplicable(defined?.shownWhen, values)) continue;
     if (field.type === 'markdown') {
-      const first = groups.texts.length + groups.unwritten.length === 0;
-      (first || !isEmpty(field) || field.conflicts.length > 0 ? groups.texts : groups.unwritten).push(field);
+      const first = groups.texts.length + groups.emptyTexts.length === 0;
+      (first || !isEmpty(field) || field.conflicts.length > 0 ? groups.texts : groups.emptyTexts).push(field);
       continue;
     }
     const shown =
       defined !== undefined && (isKeyField(defined) || field.name === 'watchers' || shows.includes(field.name));
     if (isEmpty(field) && !shown && field.conflicts.length === 0) groups.more.push(field);
     else if (field.type === 'ref' && peopleKinds.includes(defined?.target ?? '')) groups.people.push(field);
-    else groups.facts.push(field);
+    else groups.details.push(field);
   }
   return groups;
 }

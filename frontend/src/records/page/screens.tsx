@@ -47,7 +47,7 @@ export const genericScreens: ScreenRoute[] = [
   {
     path: '/records/$kind',
     show: (props) => (
-      <GenericKindRoute kind={props.params['kind']} elsewhere={(kind) => kind.list}>
+      <GenericKindRoute kind={props.params['kind']} redirectTo={(kind) => kind.list}>
         {(kind) => <KindList kind={kind} {...props} />}
       </GenericKindRoute>
     ),
@@ -55,7 +55,7 @@ export const genericScreens: ScreenRoute[] = [
   {
     path: '/records/$kind/new',
     show: ({ params }) => (
-      <GenericKindRoute kind={params['kind']} elsewhere={(kind) => kind.form ?? kind.list}>
+      <GenericKindRoute kind={params['kind']} redirectTo={(kind) => kind.form ?? kind.list}>
         {(kind) => <NewRecordScreen kind={kind} />}
       </GenericKindRoute>
     ),
@@ -65,7 +65,7 @@ export const genericScreens: ScreenRoute[] = [
     show: ({ params }) => (
       <GenericKindRoute
         kind={params['kind']}
-        elsewhere={(kind) => ({ to: kind.page.replace('$id', params['id'] ?? '') })}
+        redirectTo={(kind) => ({ to: kind.page.replace('$id', params['id'] ?? '') })}
       >
         {(kind) => <RecordScreen kind={kind} id={params['id'] ?? ''} />}
       </GenericKindRoute>
@@ -75,15 +75,15 @@ export const genericScreens: ScreenRoute[] = [
 
 interface GenericKindRouteProps {
   kind: string | undefined;
-  elsewhere: (kind: KindConfig) => KindConfig['list'];
+  redirectTo: (kind: KindConfig) => KindConfig['list'];
   children: (kind: string) => ReactNode;
 }
 
-/** Renders its children for a kind that no feature registers, and redirects any other kind to the route that `elsewhere` returns. */
-function GenericKindRoute({ kind: name = '', elsewhere, children }: GenericKindRouteProps) {
+/** Renders its children for a kind that no feature registers, and redirects any other kind to the route that `redirectTo` returns. */
+function GenericKindRoute({ kind: name = '', redirectTo, children }: GenericKindRouteProps) {
   const kind = useKind(name);
-  if (kind.plain) return children(name);
-  const { to, search = {} } = elsewhere(kind);
+  if (kind.generic) return children(name);
+  const { to, search = {} } = redirectTo(kind);
   return <Navigate to={to} search={search} replace />;
 }
 
@@ -126,7 +126,7 @@ export function KindList({ kind: name, ...address }: ListProps & { kind: string 
 function LoadedKindList({
   kind,
   detail,
-  title = kind.many,
+  title = kind.plural,
   search,
   setSearch,
 }: ListProps & { kind: ResolvedKind; detail: KindDetail }) {
@@ -151,21 +151,21 @@ function LoadedKindList({
 
 /** Builds a list definition from a kind's configuration and labels. */
 function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: Language): ListDefinition {
-  const { columns, empty, list, start, byState, filters, beside, head, card } = kind;
+  const { columns, empty, list, start, byState, filters, listActions, listHeader, card } = kind;
   return {
     kinds: [kind.kind],
     address: `${list.to}${formatSearch(list.search ?? {})}`,
-    words: (t) => ({
+    labels: (t) => ({
       newOne: newRecordLabel(t, language, kind),
-      emptyTitle: t.records.noneOf(kind.many[language]),
+      emptyTitle: t.records.noneOf(kind.plural[language]),
       ...(empty === undefined ? {} : { emptyHint: empty[language] }),
     }),
     ...(columns === undefined ? {} : { columns: (t) => configuredColumns(t, language, detail, columns) }),
     start,
     byState,
     filters,
-    beside,
-    head,
+    listActions,
+    listHeader,
     card,
   };
 }
@@ -179,8 +179,8 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
   return (
     <WithKindDefinition kind={name}>
       {(kind, detail) => {
-        const { apart = [], asks, initial = {}, paired = [] } = kind;
-        const asked = { ...detail, fields: detail.fields.filter(({ name }) => !apart.includes(name)) };
+        const { sectionFields = [], formFields: asks, initial = {}, paired = [] } = kind;
+        const asked = { ...detail, fields: detail.fields.filter(({ name }) => !sectionFields.includes(name)) };
         const { required, ...defaults } = formFields(asked);
         const all = [...defaults.first, ...defaults.more];
         const counters = detail.fields.filter(({ rule }) => rule === 'counter').map(({ name }) => name);

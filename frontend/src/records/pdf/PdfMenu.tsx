@@ -13,9 +13,9 @@ import { savePdf } from './savePdf';
 export function PdfMenu({ record }: { record: RecordView }) {
   const t = useText();
   const language = useLanguage();
-  const { detail, one } = useKind(record.kind);
+  const { detail, singular } = useKind(record.kind);
   const save = (notes: boolean) => {
-    const reader = buildReaderLocale(t, language, detail, one[language]);
+    const reader = buildReaderLocale(t, language, detail, singular[language]);
     void savePdf(t, `${numberOf(record)} ${record.title}`, api.pdfUrl(record.id, { ...reader, notes }));
   };
   const print = () => {

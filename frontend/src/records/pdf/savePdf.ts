@@ -18,7 +18,7 @@ export async function savePdf(
       { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
       [address],
     );
-    if (path !== null) toast({ tone: 'good', sentence: t.exchange.exported(path) });
+    if (path !== null) toast({ tone: 'good', message: t.exchange.exported(path) });
   } catch (error) {
     toastError(error);
   }

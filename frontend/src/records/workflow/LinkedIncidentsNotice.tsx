@@ -9,16 +9,16 @@ import { numberOf } from '../links';
  * Previews what resolving a problem does to its open incidents: which are resolved with it, whose requesters will read the resolution, and
  * which stay open.
  */
-export function LinkedIncidentsNotice({ freed, values }: { freed: ProblemFixEffect; values: Values }) {
+export function LinkedIncidentsNotice({ effect, values }: { effect: ProblemFixEffect; values: Values }) {
   const t = useText();
-  if (!isFieldApplicable(freed.when, values)) return null;
+  if (!isFieldApplicable(effect.when, values)) return null;
   return (
     <div className={classes.freed}>
-      {freed.solved.length > 0 && (
+      {effect.solved.length > 0 && (
         <section>
           <p className="muted">{t.problems.solvedWithIt}</p>
           <ul>
-            {freed.solved.map(({ incident, caller }) => (
+            {effect.solved.map(({ incident, caller }) => (
               <li key={incident.id}>
                 <span className="num muted">{numberOf(incident)}</span>
                 <span className="ellipsis">{incident.title}</span>
@@ -28,11 +28,11 @@ export function LinkedIncidentsNotice({ freed, values }: { freed: ProblemFixEffe
           </ul>
         </section>
       )}
-      {freed.open.length > 0 && (
+      {effect.open.length > 0 && (
         <section>
           <p className="muted">{t.problems.staysOpen}</p>
           <ul>
-            {freed.open.map((incident) => (
+            {effect.open.map((incident) => (
               <li key={incident.id}>
                 <span className="num muted">{numberOf(incident)}</span>
                 <span className="ellipsis">{incident.title}</span>

@@ -17,18 +17,18 @@ interface PriorityProps {
 export function Priority({
   record,
   priority,
-  may,
+  mayOverride,
   edits,
 }: PriorityProps & {
   priority: PriorityView;
   /** the user may override the priority and the record is not closed */
-  may: boolean;
+  mayOverride: boolean;
 }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const priorityField = record.fields.find((field) => field.name === 'priority');
   const reason = record.fields.find((field) => field.name === 'priority_reason');
-  const changeable = may && priorityField !== undefined && reason !== undefined;
+  const changeable = mayOverride && priorityField !== undefined && reason !== undefined;
   useShortcuts(
     changeable
       ? [

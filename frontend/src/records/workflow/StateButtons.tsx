@@ -35,7 +35,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
   const move = (step: Transition) => {
     if (needsTransitionForm(step)) setChosen(step);
     else
-      transitions.take(() =>
+      transitions.run(() =>
         edits.save('transition', [{ op: 'transition', to: step.to, from: currentState, with: {} }]),
       );
   };
@@ -52,7 +52,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               key={step.to}
               size="compact-sm"
               label={label(step.to, step.label)}
-              sentence={t.common.retireAsk}
+              message={t.common.retireAsk}
               disabled={transitions.busy}
               onConfirm={() => {
                 move(step);
@@ -89,7 +89,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
         field={field}
         label={fieldLabel(t, field.name, field.label)}
         display={t.common.word(shown)}
-        settle={(value, display) => void edits.settle(field, value, display)}
+        resolve={(value, display) => void edits.resolveConflict(field, value, display)}
       />
     </div>
   );

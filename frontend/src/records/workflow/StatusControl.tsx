@@ -28,7 +28,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
   const move = (next: Transition) => {
     if (needsTransitionForm(next)) setChosen(next);
     else
-      transitions.take(() =>
+      transitions.run(() =>
         edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
           display: t.common.word(next.label),
         }),

@@ -115,7 +115,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
         {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
           <p className="muted">{t.ticket.holdEnds}</p>
         )}
-        {next.frees !== undefined && <LinkedIncidentsNotice freed={next.frees} values={values} />}
+        {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
         <Group gap={8}>
           <Button type="submit" loading={busy}>
             {t.ticket.transitionGo(t.common.word(next.label))}

@@ -6,7 +6,7 @@ interface TransitionRunner {
   /** a transition is in progress, so the next transitions are not known yet */
   busy: boolean;
   /** Runs a transition unless another one is in progress. */
-  take: (step: () => Promise<unknown>) => void;
+  run: (step: () => Promise<unknown>) => void;
 }
 
 /** Allows one transition of a record at a time, because the buttons are stale until the record has been fetched again. */
@@ -27,7 +27,7 @@ export function useTransitions(id: string): TransitionRunner {
   };
   return {
     busy,
-    take: (step) => {
+    run: (step) => {
       if (!inFlight.current) void run(step);
     },
   };

@@ -36,7 +36,7 @@ export function DateInput({ value, onChange, ...input }: DateInputProps) {
       }}
       parse={(typed) => (isFullDay(typed) ? typed : null)}
       format={String}
-      refusal={t.common.notDate}
+      parseError={t.common.notDate}
     />
   );
 }

@@ -25,7 +25,7 @@ export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInpu
       onChange={onChange}
       parse={parse}
       format={(number) => formatNumber(number, language, 0)}
-      refusal={upTo === undefined ? t.common.notWhole : t.common.notUpTo(upTo.toLocaleString(language))}
+      parseError={upTo === undefined ? t.common.notWhole : t.common.notUpTo(upTo.toLocaleString(language))}
     />
   );
 }
@@ -41,7 +41,7 @@ export function AmountInput({ value, onChange, ...input }: NumberInputProps) {
       onChange={onChange}
       parse={(typed) => parseAmount(typed, language)}
       format={(cents) => formatAmount(cents, language)}
-      refusal={t.common.notAmount}
+      parseError={t.common.notAmount}
     />
   );
 }
@@ -63,7 +63,7 @@ export function RateInput({ value, onChange, ...input }: NumberInputProps<string
       onChange={onChange}
       parse={parse}
       format={(stored) => formatExchangeRate(stored, language)}
-      refusal={t.common.notRate}
+      parseError={t.common.notRate}
     />
   );
 }
@@ -78,7 +78,7 @@ export function MinutesInput({ value, onChange, ...input }: NumberInputProps) {
       onChange={onChange}
       parse={parseMinutes}
       format={String}
-      refusal={t.plans.noSpan}
+      parseError={t.plans.noSpan}
     />
   );
 }

@@ -12,11 +12,11 @@ interface ParsedInputProps<T> {
   parse: (typed: string) => T | null;
   format: (value: T) => string;
   /** the error shown while the text cannot be parsed, which explains the format */
-  refusal: string;
+  parseError: string;
 }
 
 /** Keeps what a person types exactly as typed. Text that cannot be read makes the input invalid, so that no form saves it as empty. */
-export function ParsedInput<T>({ input, value, onChange, parse, format, refusal }: ParsedInputProps<T>) {
+export function ParsedInput<T>({ input, value, onChange, parse, format, parseError }: ParsedInputProps<T>) {
   const element = useRef<HTMLInputElement>(null);
   // The typed text stays until the parent switches to another value, because the parent may update late or ignore null.
   const [typed, setTyped] = useState<{ text: string; over: T | null } | null>(null);
@@ -25,15 +25,15 @@ export function ParsedInput<T>({ input, value, onChange, parse, format, refusal 
   if (typed !== null && parsed === value && typed.over !== value) setTyped({ text: typed.text, over: value });
   const unreadable = current && parsed === null && typed.text.trim() !== '';
   useLayoutEffect(() => {
-    element.current?.setCustomValidity(unreadable ? refusal : '');
-  }, [unreadable, refusal]);
+    element.current?.setCustomValidity(unreadable ? parseError : '');
+  }, [unreadable, parseError]);
   return (
     <TextInput
       autoComplete="off"
       {...input}
       ref={element}
       value={current ? typed.text : value === null ? '' : format(value)}
-      error={unreadable ? refusal : input.error}
+      error={unreadable ? parseError : input.error}
       onInvalid={(event) => {
         if (!unreadable) return;
         event.preventDefault(); // the browser's own bubble would cover the same message

@@ -39,7 +39,7 @@ function Channel({
       settled={settled}
       onChange={choose}
       onLeftOpen={onLeftOpen}
-      beyond={beyond}
+      fallbackAction={beyond}
     />
   );
 }
@@ -107,7 +107,7 @@ describe('Picker', () => {
 
   it('offers the fallback action for text that is not in the list', async () => {
     const take = vi.fn();
-    await renderWithProviders(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await renderWithProviders(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, run: take }} />);
     await userEvent.type(field(), 'phone');
     expect(screen.queryByRole('option', { name: 'Add phone' })).toBeNull();
     await userEvent.clear(field());
@@ -119,7 +119,7 @@ describe('Picker', () => {
 
   it('selects the only prefix match on Tab instead of the fallback action', async () => {
     const [take, chosen] = [vi.fn(), vi.fn()];
-    await renderWithProviders(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await renderWithProviders(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, run: take }} />);
     await userEvent.type(field(), 'person at');
     expect(screen.getByRole('option', { name: 'Add person at' })).toBeVisible();
     await userEvent.tab();

@@ -6,9 +6,9 @@ import { hasExactLabel, findUnambiguousMatch, findSoleOptionMatch, type Option }
 /** An extra option that acts on the typed text when no option matches, for example by creating a record. */
 export interface FallbackAction {
   label: (typed: string) => string;
-  take: (typed: string) => void;
+  run: (typed: string) => void;
   /** the action takes effect at once, so it needs an explicit choice and is not triggered on blur */
-  deliberate?: boolean;
+  explicitOnly?: boolean;
 }
 
 export interface PickerProps {
@@ -26,7 +26,7 @@ export interface PickerProps {
   onChange: (value: string | null, label: string) => void;
   /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
-  beyond?: FallbackAction | undefined;
+  fallbackAction?: FallbackAction | undefined;
   clearable?: boolean;
   autoFocus?: boolean;
   /** opens the list initially */
@@ -69,7 +69,7 @@ export function Picker(props: SearchedPickerProps) {
     display,
     onChange,
     onLeftOpen,
-    beyond,
+    fallbackAction,
     clearable = true,
     autoFocus = false,
     open = false,
@@ -95,9 +95,9 @@ export function Picker(props: SearchedPickerProps) {
         : (options.find((option) => option.value === value)?.label ?? '');
   const query = pickerSearchText(value, valueLabel, typed);
   const offered =
-    beyond === undefined || query === '' || options.some((option) => hasExactLabel(option, query))
+    fallbackAction === undefined || query === '' || options.some((option) => hasExactLabel(option, query))
       ? options
-      : [...options, { value: fallbackKey, label: beyond.label(query) }];
+      : [...options, { value: fallbackKey, label: fallbackAction.label(query) }];
   // Once the user has typed something, the first match is highlighted.
   const highlighted =
     active >= 0
@@ -111,7 +111,7 @@ export function Picker(props: SearchedPickerProps) {
     setActive(-1);
     setPendingAction(null);
     onTyped(null);
-    if (option.value === fallbackKey) beyond?.take(query);
+    if (option.value === fallbackKey) fallbackAction?.run(query);
     else if (option.value === value) onClose?.();
     else {
       setLastChosen(option);
@@ -124,8 +124,8 @@ export function Picker(props: SearchedPickerProps) {
   };
   const leave = () => {
     const unambiguous =
-      findUnambiguousMatch(query, beyond?.deliberate === true ? options : offered) ??
-      (beyond === undefined ? undefined : findSoleOptionMatch(query, options));
+      findUnambiguousMatch(query, fallbackAction?.explicitOnly === true ? options : offered) ??
+      (fallbackAction === undefined ? undefined : findSoleOptionMatch(query, options));
     setPendingAction(null);
     if (query === '') {
       const emptied = typed !== null && typed.trim() === '' && (value ?? '') !== '' && clearable;

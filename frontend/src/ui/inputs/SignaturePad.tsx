@@ -72,6 +72,7 @@ export function renderTypedSignature(name: string): Promise<Blob> {
   return blobOf(canvas);
 }
 
+/** Returns a canvas's displayed size in CSS pixels, at least 1 by 1. */
 function sizeOf(canvas: HTMLCanvasElement): { width: number; height: number } {
   const { width, height } = canvas.getBoundingClientRect();
   return { width: Math.max(width, 1), height: Math.max(height, 1) };
