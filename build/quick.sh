@@ -5,7 +5,7 @@
 quick_stages() {
   cat <<'TABLE'
 quick-shape     3 compute  formatting, imports and line widths
-quick-frontend  6 compute  the frontend's types, and ESLint and Prettier on its changed files
+quick-frontend  6 compute  the frontend's types and Oxlint, and Prettier on its changed files
 quick-go       10 alone    the affected Go tests
 quick-vitest    6 alone    the affected unit tests of the frontend
 TABLE
@@ -28,10 +28,10 @@ stage_quick_shape() {
 stage_quick_frontend() {
   local files
   changed_files | grep '^frontend/' >/dev/null || return 0
-  mapfile -t files < <(changed_frontend '\.(tsx?|m?js)$')
-  npm_script types || return 1
+  mapfile -t files < <(changed_frontend '\.(tsx?|m?js|css|html|json)$')
+  npm_script types && cd frontend && npm exec --no -- oxlint || return 1
   [ ${#files[@]} -gt 0 ] || return 0
-  cd frontend && npm exec --no -- eslint --max-warnings 0 --no-warn-ignored "${files[@]}" && npm exec --no -- prettier --check "${files[@]}"
+  npm exec --no -- prettier --check "${files[@]}"
 }
 
 stage_quick_go() {

@@ -54,18 +54,15 @@ function apiProxy({ url, token }) {
 
 const program = process.env.HOLDFAST_BINARY ?? buildProgram();
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-dev-'));
-let holdfast;
-process.on('exit', () => {
-  // The site is deleted anyway, so it needs no orderly shutdown.
-  holdfast?.kill('SIGKILL');
-  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-});
+process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());
 
 createSampleSite(program, folder, process.argv.slice(2));
-holdfast = spawn(program, ['serve', '--data', folder, '--peers', '127.0.0.1:0', '--json'], {
+const holdfast = spawn(program, ['serve', '--data', folder, '--peers', '127.0.0.1:0', '--json'], {
   stdio: ['ignore', 'pipe', 'inherit'],
 });
+// The program must stop before its folder is deleted, and for that reason needs no orderly shutdown.
+process.prependListener('exit', () => holdfast.kill('SIGKILL'));
 holdfast.on('exit', (code) => process.exit(code ?? 1));
 
 const vite = await createServer({

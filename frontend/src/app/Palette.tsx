@@ -426,7 +426,7 @@ function ItemLine({
   const ItemIcon = item.icon;
   return (
     // The input above handles the keyboard.
-    // eslint-disable-next-line jsx-a11y/click-events-have-key-events
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
     <div
       id={`palette-${String(index)}`}
       role="option"

@@ -1,7 +1,7 @@
 /** A UUIDv7: 48 bits of milliseconds, then random bits, so that ids made later sort later. */
 export function newId(
   now: number = Date.now(),
-  random: (bytes: Uint8Array) => Uint8Array = (b) => crypto.getRandomValues(b),
+  random: (bytes: Uint8Array<ArrayBuffer>) => Uint8Array = (b) => crypto.getRandomValues(b),
 ): string {
   const bytes = random(new Uint8Array(16));
   let rest = now;

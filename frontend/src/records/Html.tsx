@@ -34,7 +34,7 @@ export function Html({ html, className = 'prose' }: { html: string; className?: 
   };
   return (
     // The links inside take the mouse and keyboard input; their click events only bubble up to here.
-    // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <div
       dir="auto"
       className={className}

@@ -8,7 +8,7 @@ const press = (event: React.MouseEvent) => {
 };
 const row = () => (
   // In the app, the grid around the row handles the keyboard.
-  // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
+  // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
   <div onClick={press} onAuxClick={press}>
     <input type="checkbox" aria-label="choose" />
     <RowLink record={{ id: 'x', kind: 'incident' }} className="">

@@ -68,7 +68,7 @@ export function ConfirmButton({
   };
   return (
     // Escape bubbles up from the buttons inside.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div role="group" aria-label={message} className={classes.ask} onKeyDown={onKeyDown}>
       <span>{message}</span>
       <Button

@@ -27,7 +27,7 @@ export function MetricTable({
   const cellClass = (i: number) => (columns[i]?.numeric === true ? `num ${classes.right ?? ''}` : undefined);
   return (
     // Focusable so that a wide table can be scrolled with the keyboard.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className={classes.scroll} role="region" aria-label={label} tabIndex={0}>
       <table className={classes.table}>
         <thead>

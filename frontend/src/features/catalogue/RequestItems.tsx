@@ -126,7 +126,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
   return (
     <Page title={form.label} narrow>
       {/* Ctrl+Enter submits from any input in the form. */}
-      {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form
         className={classes.request}
         noValidate

@@ -94,7 +94,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
   const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;
   return (
     // The arrow keys move between the buttons inside.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <nav className={classes.tree} aria-label={t.config.files} onKeyDown={moveFocus}>
       <div className={classes.treeFiles}>
         {[...groupByFolder(state.files)].map(([folder, files]) => (

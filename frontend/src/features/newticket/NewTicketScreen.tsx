@@ -287,7 +287,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
 
   return (
     // Ctrl+Enter and Escape work from any input in the form.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
       noValidate

@@ -187,7 +187,7 @@ describe('a new ticket', () => {
     expect(person).toMatchObject({ path: '/records/person', body: { fields: { title: 'Nora New', active: true } } });
     expect(ticket).toMatchObject({
       path: '/records/incident',
-      body: { fields: { title: 'No tone', caller: (person?.body as { id: string }).id } },
+      body: { fields: { title: 'No tone', caller: (person!.body as { id: string }).id } },
     });
   });
 

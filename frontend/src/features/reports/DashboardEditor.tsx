@@ -100,7 +100,7 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
       <div className={classes.tiles}>
         {slots.map(({ id, tile }, i) => (
           // The tile's buttons provide the same reordering by keyboard.
-          // eslint-disable-next-line jsx-a11y/no-static-element-interactions
+          // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
           <div
             key={id}
             className={classes.arranged}

@@ -27,7 +27,7 @@ function ApprovalList({ approvals }: { approvals: readonly PendingApproval[] }) 
       <ul className={classes.lines} aria-label={t.requests.waits}>
         {approvals.map(({ record, approval, change }) => (
           // The handler only tracks which row contains the focus.
-          // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
           <li
             key={record.id}
             className={classes.approval}

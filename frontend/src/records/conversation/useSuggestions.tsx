@@ -31,7 +31,7 @@ export function useSuggestions(text: string, label: string, suggestions: readonl
       <div className={classes.ready} role="listbox" aria-label={label}>
         {suggestions.map((suggestion, i) => (
           // The text field above handles the keyboard.
-          // eslint-disable-next-line jsx-a11y/click-events-have-key-events
+          // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
           <div
             key={suggestion.key}
             role="option"

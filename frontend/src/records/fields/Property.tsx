@@ -194,7 +194,7 @@ function EscapeBox({
 }) {
   return (
     // Key events bubble up from the input inside.
-    // eslint-disable-next-line jsx-a11y/no-static-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       ref={ref}
       className={classes.editor}

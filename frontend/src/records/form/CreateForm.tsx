@@ -161,7 +161,7 @@ export function CreateForm({
   const { send, onKey } = useSubmission(submit);
   return (
     // Ctrl+Enter works from every input inside.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
       noValidate

@@ -124,7 +124,7 @@ export function RecordBoard(props: ListLayoutProps) {
         ))}
       {head.data?.total === 0 && <NoRecords {...props} />}
       {/* Key events bubble up from the cards, which are links. */}
-      {/* eslint-disable-next-line jsx-a11y/no-static-element-interactions */}
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions */}
       <div
         ref={frame}
         data-empty={head.data?.total === 0}
@@ -226,7 +226,7 @@ function BoardColumn({
     heldId === undefined || isSource ? undefined : moveCheck === null ? undefined : moveCheck.allowed ? 'open' : 'shut';
   return (
     // This is a drop target; cards can also be moved with the keyboard.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <section
       className={classes.column}
       aria-label={label}

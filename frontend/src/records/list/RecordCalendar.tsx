@@ -191,11 +191,11 @@ export function RecordCalendar(props: ListLayoutProps) {
         ))}
       </div>
       {/* Key events bubble up from the entries, which are links. */}
-      {/* eslint-disable-next-line jsx-a11y/no-static-element-interactions */}
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions */}
       <div ref={grid} className={classes.grid} data-span={span} aria-describedby="calendar-hint" onKeyDown={onKeyDown}>
         {days.map(({ day, count: all, records }) => (
           // This is a drop target; entries can also be moved with the keyboard.
-          // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
           <section
             key={day}
             className={classes.day}

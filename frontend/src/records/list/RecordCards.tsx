@@ -82,7 +82,7 @@ export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: 
       {total === 0 && <NoRecords {...props} />}
       {rows.length > 0 && (
         // Key events bubble up from the cards, which are links.
-        // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
         <ul
           ref={list}
           className={classes.cards}

@@ -158,7 +158,7 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
   };
   return (
     // The grid handles the keyboard and identifies the active row.
-    // eslint-disable-next-line jsx-a11y/click-events-have-key-events
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
     <div
       id={rowId(index)}
       className={classes.row}

@@ -207,7 +207,7 @@ function LinkForm({ record, linkTypes, link, close }: LinkFormProps) {
   const { send, onKey } = useSubmission(submit);
   return (
     // Escape and Ctrl+Enter work from every input inside.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
       aria-label={t.links.add}

@@ -90,7 +90,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
   return (
     <Dialog opened onClose={close} title={t.ticket.transitionTitle(t.common.word(next.label))}>
       {/* Ctrl+Enter works from every input inside. */}
-      {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form onSubmit={onSubmit} onKeyDown={onKey} noValidate style={{ display: 'grid', gap: 12 }}>
         {(next.tasks ?? 0) > 0 && (
           <Alert variant="light" color="yellow" title={t.tasks.stillOpen(next.tasks ?? 0)}>
