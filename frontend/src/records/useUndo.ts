@@ -14,9 +14,9 @@ import { useRecordPath } from './kinds';
 const shownMax = 60;
 
 /** Shows a success toast with an Undo button. */
-export function toastWithUndo(t: Catalogue, sentence: string, undo: () => void): void {
+export function toastWithUndo(t: Catalogue, message: string, undo: () => void): void {
   const undoes = undoStack.get().at(-1);
-  toast({ tone: 'good', message: sentence, action: { label: t.common.undo, run: undo }, undoes });
+  toast({ tone: 'good', message, action: { label: t.common.undo, run: undo }, undoes });
 }
 
 /** Returns a function that undoes the user's latest edit on any record and reports the result in a toast. */
@@ -67,11 +67,11 @@ export function useUndo(): () => void {
       .filter((field) => !first.changes.some((change) => change.op === 'transition') || field.name === 'status')
       .map(describeField)
       .join(', ');
-    const sentence =
+    const message =
       done.length > 1
         ? t.undo.many(done.length, isRedo)
         : (isRedo ? t.undo.redone : t.undo.undone)(what, recordLabel(first.record));
-    toast({ tone: 'good', message: sentence, action: open(first.record), ...redo });
+    toast({ tone: 'good', message, action: open(first.record), ...redo });
   };
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {

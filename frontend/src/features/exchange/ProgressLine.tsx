@@ -22,7 +22,7 @@ export function ProgressLine({
   label,
   done,
   total,
-  progressText: figures,
+  progressText: customText,
   rate,
   rateText,
   hint,
@@ -31,7 +31,7 @@ export function ProgressLine({
   const t = useText();
   const known = total > 0;
   const progressText =
-    figures ?? (known ? t.exchange.progress(Math.min(done, total), total) : done > 0 ? t.exchange.rows(done) : '');
+    customText ?? (known ? t.exchange.progress(Math.min(done, total), total) : done > 0 ? t.exchange.rows(done) : '');
   const remainingText = known && rate > 0 && done < total ? t.exchange.left(formatDuration((total - done) / rate)) : '';
   const speed = rate > 0 ? (rateText ?? t.exchange.rate)(rate) : '';
   return (

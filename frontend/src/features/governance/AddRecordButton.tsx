@@ -21,7 +21,7 @@ interface AddRecordButtonProps {
 
 /** A button that opens a form for creating a record related to the one on screen. */
 export function AddRecordButton({
-  kind: of,
+  kind: kindName,
   to,
   openAfterCreate = false,
   required = ['title'],
@@ -29,7 +29,7 @@ export function AddRecordButton({
 }: AddRecordButtonProps) {
   const t = useText();
   const language = useLanguage();
-  const kind = useKind(of);
+  const kind = useKind(kindName);
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const [opened, setOpened] = useState(false);
@@ -52,8 +52,8 @@ export function AddRecordButton({
         <Dialog opened onClose={close} title={newRecordLabel(t, language, kind)} size="lg">
           <CreateForm
             {...form}
-            kind={of}
-            draftKey={`new-${of}-${to}`}
+            kind={kindName}
+            draftKey={`new-${kindName}-${to}`}
             required={required}
             submitLabel={t.record.create}
             onBack={close}

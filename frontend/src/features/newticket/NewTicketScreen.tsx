@@ -121,7 +121,7 @@ function isMissing(value: FieldValue | undefined): boolean {
 }
 
 /** Offers to resume a ticket draft that was set aside for the current one. */
-function StashedDraftLink({ kind, onResume: take }: { kind: TicketKind; onResume: (key: string) => void }) {
+function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key: string) => void }) {
   const t = useText();
   const [stashed] = stashedTicketDrafts(kind);
   if (stashed === undefined) return null;
@@ -133,7 +133,7 @@ function StashedDraftLink({ kind, onResume: take }: { kind: TicketKind; onResume
         variant="subtle"
         size="compact-xs"
         onClick={() => {
-          take(stashed.key);
+          onResume(stashed.key);
         }}
       >
         {t.newTicket.takeUp}

@@ -18,14 +18,14 @@ export interface NewPassphrase {
 
 /** Holds a new passphrase and its confirmation, and reports whether they are valid. */
 export function useNewPassphrase(): NewPassphrase {
-  const [first, setFirst] = useState('');
-  const [again, setAgain] = useState('');
+  const [value, setValue] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   return {
-    value: first,
-    confirmation: again,
-    valid: [...first].length >= minPassphraseLength && first === again,
-    setValue: setFirst,
-    setConfirmation: setAgain,
+    value,
+    confirmation,
+    valid: [...value].length >= minPassphraseLength && value === confirmation,
+    setValue,
+    setConfirmation,
   };
 }
 
@@ -79,7 +79,7 @@ export function PassphraseFields({
 export interface UnlockMethod {
   passphrase: NewPassphrase;
   usesPassphrase: boolean;
-  setUsesPassphrase: (own: boolean) => void;
+  setUsesPassphrase: (usesPassphrase: boolean) => void;
   /** Reports whether the input is complete, and turns on validation messages. */
   check: () => boolean;
   submitted: boolean;
@@ -90,19 +90,19 @@ export interface UnlockMethod {
 /** Holds the choice between the keyring and a passphrase. It switches to a passphrase when setup fails for lack of a keyring. */
 export function useUnlockMethod(encrypt: boolean, problem: Problem | null): UnlockMethod {
   const passphrase = useNewPassphrase();
-  const [own, setOwn] = useState(false);
+  const [usesPassphrase, setUsesPassphrase] = useState(false);
   const [tried, setTried] = useState(false);
   const [handledProblem, setHandledProblem] = useState(problem);
   // Without a keyring, a passphrase is the only option.
   if (problem !== handledProblem) {
     setHandledProblem(problem);
-    if (problem?.code === 'keyring_missing') setOwn(true);
+    if (problem?.code === 'keyring_missing') setUsesPassphrase(true);
   }
-  const needsPassphrase = encrypt && own;
+  const needsPassphrase = encrypt && usesPassphrase;
   return {
     passphrase,
-    usesPassphrase: own,
-    setUsesPassphrase: setOwn,
+    usesPassphrase,
+    setUsesPassphrase,
     check: () => {
       setTried(needsPassphrase);
       return !needsPassphrase || passphrase.valid;

@@ -4,10 +4,10 @@ import { useLanguage, useText } from '@/state/language';
 import { mayCreate, newRecordLabel, useKind } from '@/records/kinds';
 
 /** Links to a kind's creation form if the user may create such records. */
-export function NewButton({ kind: of, primary = false }: { kind: string; primary?: boolean }) {
+export function NewButton({ kind: kindName, primary = false }: { kind: string; primary?: boolean }) {
   const t = useText();
   const language = useLanguage();
-  const kind = useKind(of);
+  const kind = useKind(kindName);
   if (kind.form === undefined || !mayCreate(kind)) return null;
   return (
     <Button component={Link} to={kind.form.to} variant={primary ? 'filled' : 'default'}>

@@ -179,12 +179,13 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
   return (
     <WithKindDefinition kind={name}>
       {(kind, detail) => {
-        const { sectionFields = [], formFields: asks, initial = {}, paired = [] } = kind;
+        const { sectionFields = [], formFields: configuredFields, initial = {}, paired = [] } = kind;
         const asked = { ...detail, fields: detail.fields.filter(({ name }) => !sectionFields.includes(name)) };
         const { required, ...defaults } = formFields(asked);
         const all = [...defaults.first, ...defaults.more];
         const counters = detail.fields.filter(({ rule }) => rule === 'counter').map(({ name }) => name);
-        const first = asks?.filter((name) => all.includes(name) || counters.includes(name)) ?? defaults.first;
+        const first =
+          configuredFields?.filter((name) => all.includes(name) || counters.includes(name)) ?? defaults.first;
         const more = all.filter((name) => !first.includes(name));
         return (
           <Page title={newRecordLabel(t, language, kind)} narrow>

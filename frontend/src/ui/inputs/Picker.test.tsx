@@ -14,12 +14,12 @@ const channels = ['Phone', 'Web form', 'Person at the desk', 'E-mail'].map((labe
 function Channel({
   onChange,
   onLeftOpen,
-  beyond,
+  fallbackAction,
   settled = true,
 }: {
   onChange: (value: string | null) => void;
   onLeftOpen?: (typed: string) => void;
-  beyond?: FallbackAction;
+  fallbackAction?: FallbackAction;
   settled?: boolean;
 }) {
   const [typed, setTyped] = useState<string | null>(null);
@@ -39,7 +39,7 @@ function Channel({
       settled={settled}
       onChange={choose}
       onLeftOpen={onLeftOpen}
-      fallbackAction={beyond}
+      fallbackAction={fallbackAction}
     />
   );
 }
@@ -107,7 +107,9 @@ describe('Picker', () => {
 
   it('offers the fallback action for text that is not in the list', async () => {
     const take = vi.fn();
-    await renderWithProviders(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, run: take }} />);
+    await renderWithProviders(
+      <Channel onChange={vi.fn()} fallbackAction={{ label: (typed) => `Add ${typed}`, run: take }} />,
+    );
     await userEvent.type(field(), 'phone');
     expect(screen.queryByRole('option', { name: 'Add phone' })).toBeNull();
     await userEvent.clear(field());
@@ -119,7 +121,9 @@ describe('Picker', () => {
 
   it('selects the only prefix match on Tab instead of the fallback action', async () => {
     const [take, chosen] = [vi.fn(), vi.fn()];
-    await renderWithProviders(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, run: take }} />);
+    await renderWithProviders(
+      <Channel onChange={chosen} fallbackAction={{ label: (typed) => `Add ${typed}`, run: take }} />,
+    );
     await userEvent.type(field(), 'person at');
     expect(screen.getByRole('option', { name: 'Add person at' })).toBeVisible();
     await userEvent.tab();
