@@ -2,6 +2,8 @@
 package itsm
 
 import (
+	"sync"
+
 	"holdfast/backend/itsm/area"
 	assetmodule "holdfast/backend/itsm/asset/module"
 	catalogmodule "holdfast/backend/itsm/catalog/module"
@@ -19,8 +21,11 @@ import (
 	ticketmodule "holdfast/backend/itsm/ticket/module"
 )
 
-// Areas returns the module of every area. A new area adds its line here. Guards and effects of one stage run in this order.
-func Areas() []area.Module {
+// Areas returns the module of every area. Guards and effects of one stage run in this order. Callers must not modify the result.
+func Areas() []area.Module { return areas() }
+
+// A new area adds its line here.
+var areas = sync.OnceValue(func() []area.Module {
 	return append([]area.Module{
 		peoplemodule.Module(),
 		ticketmodule.Module(),
@@ -37,4 +42,4 @@ func Areas() []area.Module {
 		governancemodule.Module(),
 		financemodule.Module(),
 	}, trialAreas()...)
-}
+})

@@ -42,6 +42,7 @@ func (r *Reminder) Mutation(ticket record.ID) record.Mutation {
 		named[itemTeam] = record.Text(r.Party)
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: ticket, Field: trait.FieldReminders, Value: record.Named(named), Item: uuid.NewSHA1(ticket, []byte(key)),
+		Op: record.OpAppend, Record: ticket, Field: trait.FieldReminders, Value: record.Named(named),
+		Item: uuid.NewSHA1(ticket, []byte(key)),
 	}
 }

@@ -109,7 +109,8 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 		return other.ID == state.ID
 	})
 	view := MajorView{
-		OpenMajor: openMajorView(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{},
+		OpenMajor: openMajorView(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others),
+		Updates: []MajorUpdate{},
 	}
 	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(linked *record.State) bool {
 		return !outage.FromRecord(linked).HasEnded(r.AsOf)
