@@ -86,7 +86,9 @@ missing_packages() {
         has fossil || echo fossil
         ;;
       browse)
-        chromium_path >/dev/null || echo chromium
+        # Another Chromium will do only where the headless shell cannot be installed, or if the variable names it.
+        if has apt-get && [ -z "${HOLDFAST_CHROMIUM:-}" ]; then has chromium-headless-shell; else chromium_path >/dev/null; fi ||
+          echo chromium-headless-shell
         [ -n "$(fc-list 2>/dev/null)" ] || echo fontconfig fonts-dejavu-core
         ;;
     esac
@@ -116,10 +118,10 @@ require_packages() {
   [ "${#packages[@]}" -eq 0 ] || die "Still missing after installing: ${packages[*]}"
 }
 
-# chromium_path: prints the path of the browser that the journeys use.
+# chromium_path: prints the path of the browser that the journeys use. The headless shell needs a third less processor time.
 chromium_path() {
   local name
-  for name in "${HOLDFAST_CHROMIUM:-}" chromium chromium-browser google-chrome; do
+  for name in "${HOLDFAST_CHROMIUM:-}" chromium-headless-shell chromium chromium-browser google-chrome; do
     [ -n "$name" ] && command -v "$name" && return 0
   done
   return 1

@@ -11,29 +11,30 @@ set -uo pipefail
 # follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.
 stages() {
   cat <<'TABLE'
-modules     6 first    npm ci
-interface   4 first    the frontend builds
-compile    20 compute  the program and all Go tests compile, with and without the race detector
-eslint      8 compute  the frontend passes ESLint and Prettier
-types       6 compute  the frontend passes the type checker
-cross      15 compute  the program builds for Linux and, with and without its window, for Windows; it type-checks for macOS
-shape       5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
-format      2 compute  every Go file is formatted by gofmt
-advisories  8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
-vet        12 compute  go vet, without and with the window
-lint       15 compute  staticcheck
-api         6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
-simulation 15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
-desktop    12 compute  the program with its window builds, and the window's own tests
-vitest     10 alone    the frontend's unit tests
-go         25 alone    the Go tests, with the race detector
-slow       15 alone    the Go tests that are marked slow or serial, without the race detector
-scenarios  26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
-window      3 alone    the real window shows its first screen
-installed   5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
-journeys   30 alone    a browser drives two desktops and a node
-readme      5 alone    the README's first command serves the frontend where there is no display
-released   15 alone    data of released programs still opens, and scripts written for them still work (../shared/released)
+modules        6 first    npm ci
+interface      4 first    the frontend builds
+compile       20 first    the static program builds, and the Go tests compile
+simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
+cross         15 compute  the program builds for Windows, with and without its window, and type-checks for macOS
+desktop       12 compute  the program with its window builds, and the window's own tests
+old-releases  12 compute  the released programs build, so that the scenarios can run them beside this version
+lint          15 compute  staticcheck
+vet           12 compute  go vet, without and with the window
+frontend-lint  8 compute  the frontend passes Oxlint and Prettier
+shape          5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
+advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
+types          6 compute  the frontend passes the type checker
+api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
+format         2 compute  every Go file is formatted by gofmt
+vitest        10 alone    the frontend's unit tests
+go            25 alone    the Go tests, with the race detector
+slow          15 alone    the Go tests that are marked slow or serial, without the race detector
+scenarios     26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
+window         3 alone    the real window shows its first screen
+installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
+journeys      30 alone    a browser drives two desktops and a node
+readme         5 alone    the README's first command serves the frontend where there is no display
+released      15 alone    data of released programs still opens, and scripts written for them still work (../shared/released)
 TABLE
 }
 
@@ -52,9 +53,12 @@ go_files() {
 
 stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
-# With cgo disabled, these checks share their compiled packages with the static build.
+# Every set of compiler flags costs a compilation of the whole program. The linters and the window therefore use those of the race tests.
+# Test binaries are linked without debugging information, so the compiler need not produce it.
+with_race() { CGO_ENABLED=1 GOFLAGS="$GOFLAGS -race -gcflags=holdfast/...=-dwarf=false" "$@"; }
+
 stage_vet() {
-  CGO_ENABLED=0 go vet ./... && CGO_ENABLED=0 go vet -tags specimen ./backend/itsm/loan && go vet -tags "$desktop_tags" . ./app/desktop
+  with_race go vet ./... && with_race go vet -tags specimen ./backend/itsm/loan && with_race go vet -tags "$desktop_tags" ./app/desktop
 }
 
 # The output is never run, so optimisation is disabled. When go build is given several packages, it links nothing.
@@ -63,16 +67,15 @@ stage_cross() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/typecheck" ./typecheck &&
     CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$bin/typecheck" -root "$top" || return 1
   echo "static, windows/amd64"
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l -dwarf=false" ./... || return 1
+  export CGO_ENABLED=0 GOOS=windows GOARCH=amd64
+  go build -gcflags="all=-N -l -dwarf=false" ./... || return 1
   echo "window, windows/amd64"
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l -dwarf=false" -tags desktop,production -o /dev/null . || return 1
-  echo "static, linux/amd64"
-  CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go build -o /dev/null .
+  go build -gcflags="all=-N -l -dwarf=false" -ldflags="-s -w" -tags desktop,production -o /dev/null .
 }
 
 stage_lint() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/staticcheck" honnef.co/go/tools/cmd/staticcheck &&
-    CGO_ENABLED=0 "$bin/staticcheck" ./... && "$bin/staticcheck" -tags "$desktop_tags" ./app/desktop/... &&
+    with_race "$bin/staticcheck" ./... && with_race "$bin/staticcheck" -tags "$desktop_tags" ./app/desktop/... &&
     (cd build/tools && "$bin/staticcheck" ./...)
 }
 
@@ -97,11 +100,11 @@ run_allowing_offline() {
 stage_modules() { install_frontend_modules; }
 npm_script() { install_frontend_modules && (cd frontend && npm run --silent "$@"); }
 stage_types() { npm_script types; }
-stage_eslint() { npm_script lint; }
+stage_frontend_lint() { npm_script lint; }
 stage_vitest() { npm_script test; }
 stage_api() {
   local description=$out/openapi.json types=$out/api.gen.ts
-  install_frontend_modules && CGO_ENABLED=0 go run . openapi >"$description" && node frontend/test/description.mjs "$description" &&
+  build_static && "$bin/holdfast" openapi >"$description" && node frontend/test/description.mjs "$description" &&
     (cd frontend && npm exec --no -- openapi-typescript "$description" --root-types --root-types-no-schema-prefix --root-types-keep-casing -o "$types") || return 1
   diff frontend/src/bridge/api.gen.ts "$types" || { echo "the interface's types are those of another API: npm run api in frontend/ makes them anew"; return 1; }
 }
@@ -113,9 +116,6 @@ testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 # At the default GOGC, the tests and the compiler spend a sixth of their time collecting garbage. go vet runs in its own stage.
 go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 go test -vet=off -timeout 24m "$@"; }
 
-# Test binaries are linked without debugging information, so the compiler need not produce it.
-race_flags=(-race -gcflags=holdfast/...=-dwarf=false)
-
 race_packages() {
   local all without
   all=$(go list -f '{{.Dir}}' ./...) && without=$(testplan without-race) || return 1
@@ -125,15 +125,17 @@ race_packages() {
 # Compiling in advance keeps the compiler away from the tests that depend on timing.
 stage_compile() {
   local packages
-  packages=$(race_packages) || return 1
-  CGO_ENABLED=1 go list "${race_flags[@]}" -export -test -f '' $packages || return 1
-  packages=$(testplan without-race && testplan with-slow-tests) && CGO_ENABLED=0 go list -export -test -f '' . $packages
+  with_race go list -export -test -f '' ./... || return 1
+  packages=$(testplan without-race && testplan with-slow-tests) && CGO_ENABLED=0 go list -export -test -f '' . $packages && build_static
 }
 
+stage_old_releases() { HOLDFAST_BINARY=$bin/holdfast CGO_ENABLED=0 go_test -count=1 -run TestReleasesBuild ./app/scenario; }
+
+# Some tests mostly wait, so three packages run at once.
 stage_go() {
   local packages slow
   packages=$(race_packages) && slow=$(testplan slow-tests) || return 1
-  CGO_ENABLED=1 go_test -count=1 "${race_flags[@]}" -skip "$slow" $packages
+  with_race go_test -p 3 -count=1 -skip "$slow" $packages
 }
 
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
@@ -142,10 +144,11 @@ stage_slow() {
   local whole marked slow
   whole=$(testplan without-race | grep -vxF ./app/scenario) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
   export CGO_ENABLED=0
-  go_test -count=1 $whole && go_test -count=1 -run "$slow" $marked && go_test -count=1 -tags specimen ./backend/itsm/loan
+  go_test -p 3 -count=1 $whole && go_test -p 3 -count=1 -run "$slow" $marked && go_test -count=1 -tags specimen ./backend/itsm/loan
 }
 
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 2 -count=1 -timeout 24m ./app/scenario/...; }
+# Scenarios spend most of their time waiting for elections and timeouts, so four run at once.
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 4 -count=1 -timeout 24m ./app/scenario/...; }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.
@@ -157,18 +160,19 @@ fast_temp_dir() {
 
 stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
 
-stage_desktop() { build_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
+stage_desktop() { with_race build_desktop && with_race go_test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
-  build_desktop && mkdir -p "$out" && go -C build/tools build -o "$bin/screen" ./screen &&
+  with_race build_desktop && mkdir -p "$out" && go -C build/tools build -o "$bin/screen" ./screen &&
     "$bin/screen" -program "$bin/holdfast-desktop" -expect "Start a new site" -expect "Join with an invite" -shot "$out/window.png"
 }
 
-stage_installed() { build_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
+stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
 
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
 stage_journeys() {
-  build_static && CGO_ENABLED=0 go build -tags specimen -o "$bin/holdfast-specimen" . && cd frontend &&
-    HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" HOLDFAST_OUT="$out/journeys" npm run --silent e2e
+  build_static && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" . && cd frontend &&
+    HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
+      HOLDFAST_OUT="$out/journeys" npm run --silent e2e
 }
 
 stage_readme() {
@@ -306,7 +310,7 @@ table_column() { { stages; quick_stages; } | awk -v name="$1" -v at="$2" '$1 == 
 run_inside() {
   local status
   # With their small heaps, the Go tools would spend a sixth of their time collecting garbage.
-  [ "$(table_column "$1" 3)" != compute ] || export GOGC=300
+  [ "$(table_column "$1" 3)" = alone ] || export GOGC=300
   "stage_${1//-/_}"
   status=$?
   times >"$out/logs/$1.times"

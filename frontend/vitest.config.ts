@@ -17,6 +17,7 @@ export default defineConfig({
     restoreMocks: true,
     // Loading the interface anew for each file would take three times as long as the tests themselves.
     isolate: false,
+    maxWorkers: 2,
     // The machine may be busy with other checks.
     testTimeout: 30_000,
   },

@@ -1,7 +1,3 @@
-//go:build !race
-
-// The race detector needs minutes for so many tickets, and what it watches is not what takes the memory.
-
 package program
 
 import (

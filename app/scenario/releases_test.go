@@ -24,8 +24,17 @@ var releaseBuilds = map[string]func() (string, error){
 	latestRelease: sync.OnceValues(func() (string, error) { return buildRelease(latestRelease) }),
 }
 
-// buildRelease builds a commit of the repository's history, in the temporary folder that TestMain removes.
+// TestReleasesBuild lets build/test.sh compile the releases before the scenarios, which must not share the machine with a compiler.
+func TestReleasesBuild(t *testing.T) { forEachRelease(t, func(*testing.T, string) {}) }
+
+// buildRelease builds a commit of the repository's history into build/bin, unless it is there already.
 func buildRelease(commit string) (program string, err error) {
+	if program, err = filepath.Abs(filepath.Join(moduleRoot, "build", "bin", "holdfast-"+commit+".exe")); err != nil {
+		return "", err
+	}
+	if _, err := os.Stat(program); err == nil {
+		return program, nil
+	}
 	folder, err := os.MkdirTemp("", commit)
 	if err != nil {
 		return "", err
@@ -37,15 +46,14 @@ func buildRelease(commit string) (program string, err error) {
 	if out, err := exec.Command("tar", "-xf", archive, "-C", folder).CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w: %s", err, out)
 	}
-	program = filepath.Join(folder, "holdfast.exe")
 	// The scenarios need its behaviour, not its speed, so its own packages are not optimised.
-	build := exec.Command("go", "build", "-gcflags=holdfast/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", program, ".")
+	build := exec.Command("go", "build", "-gcflags=holdfast/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", program+".part", ".")
 	build.Dir = folder
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w\n%s", err, out)
 	}
-	return program, nil
+	return program, os.Rename(program+".part", program)
 }
 
 // releasedProgram returns the program of a release, or "" in a shallow clone that lacks its commit.

@@ -8,7 +8,7 @@ const [base, folder, paths, scheme = 'light', size = '1280x800', language = 'en'
 const [width, height] = size.split('x').map(Number);
 await mkdir(folder, { recursive: true });
 const browser = await chromium.launch({
-  executablePath: '/usr/bin/chromium',
+  executablePath: process.env['HOLDFAST_CHROMIUM'] ?? '/usr/bin/chromium-headless-shell',
   args: [
     '--no-sandbox',
     '--disable-gpu',

@@ -4,12 +4,13 @@ import { readEnvironment } from './support/environment';
 
 const { chromium, out } = readEnvironment();
 
-/** One browser, one journey at a time, no second chance: a journey that fails now and then is a fault. */
+/** Two journeys run at a time, and none is retried: a journey that fails now and then is a fault. */
 export default defineConfig({
   testDir: './journeys',
   testMatch: '*.journey.ts',
   outputDir: join(out, 'failures'),
-  workers: 1,
+  workers: 2,
+  fullyParallel: true,
   retries: 0,
   forbidOnly: true,
   timeout: 120_000,

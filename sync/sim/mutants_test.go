@@ -181,6 +181,8 @@ func TestMutants(t *testing.T) {
 				t.Context(),
 				"go",
 				"test",
+				"-vet=off",
+				"-gcflags=holdfast/...=-N -l -dwarf=false", // compiling takes longer than the few seeds that catch a mutant
 				"-overlay",
 				overlay,
 				"./sync/sim",

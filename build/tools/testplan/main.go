@@ -2,7 +2,7 @@
 //
 //	//holdfast:slow     above a test: it runs only in the stage "slow", without the race detector.
 //	//holdfast:slow     above a package clause: the same for every test of the package.
-//	//holdfast:serial   above a package clause: its tests start no goroutines, so the race detector would only slow them down.
+//	//holdfast:serial   above a package clause: the code that it tests has no goroutines or locks, so it runs without the race detector.
 //
 // The commands print one item a line:
 //
