@@ -7,6 +7,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
@@ -48,7 +49,8 @@ func New(c Config) http.Handler {
 	settings.OpenAPIPath = Base + "/openapi"
 	settings.DocsPath, settings.SchemasPath = "", ""
 	settings.CreateHooks = nil // omit the "$schema" member from responses
-	settings.Transformers = append(settings.Transformers, convertHumaError)
+	settings.Transformers = append(settings.Transformers, convertHumaError, translateResponse)
+	settings.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())
 	s := &Server{program: c.Program, log: c.Log}
 	operations := humago.New(mux, settings)
 	s.register(operations)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"errors"
+	"holdfast/backend/core/i18n"
 	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -30,6 +31,8 @@ type Failure struct {
 	Code   string          `json:"code" doc:"what happened, for programs; codes are only ever added"`
 	Op     string          `json:"op,omitempty" doc:"the operation that failed, for engineers"`
 	Errors []FailureDetail `json:"errors,omitempty"`
+
+	message i18n.Text // what Detail says, for other languages
 }
 
 // FailureDetail points at one part of the request.
@@ -77,6 +80,7 @@ func ProblemFrom(err error) error {
 	}
 	problem := &Failure{
 		Type: "about:blank", Title: http.StatusText(status), Status: status, Code: string(code), Detail: fault.SentenceOf(err),
+		message: fault.MessageOf(err),
 	}
 	var f *fault.Fault
 	if errors.As(err, &f) {

@@ -11,19 +11,21 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/service/metrics"
 )
 
 // LocaleParams holds the query parameters that select a document's language, time zone and label overrides.
 type LocaleParams struct {
-	Language string   `query:"language" enum:"en,de" default:"en" doc:"the language of dates and built-in texts"`
+	Language string   `query:"language" default:"en" doc:"the language of dates and built-in texts, such as de"`
 	Zone     string   `query:"zone" doc:"the time zone, such as Europe/Berlin; defaults to the site's"`
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 }
 
 // Localizer translates texts and formats dates and numbers for a document's reader.
 type Localizer struct {
+	Locale    i18n.Locale
 	German    bool
 	Location  *time.Location
 	Overrides map[string]string
@@ -32,7 +34,7 @@ type Localizer struct {
 // Localizer returns a Localizer for the requested language, time zone and label overrides. It fails for an unknown time zone.
 func (p *LocaleParams) Localizer(v *Services) (Localizer, error) {
 	zone, err := v.ZoneByName(p.Zone)
-	s := Localizer{German: p.Language == "de", Location: zone, Overrides: ParseOverrides(p.Words)}
+	s := Localizer{Locale: i18n.For(p.Language), German: p.Language == "de", Location: zone, Overrides: ParseOverrides(p.Words)}
 	return s, err
 }
 
@@ -46,6 +48,12 @@ func ParseOverrides(pairs []string) map[string]string {
 	}
 	return words
 }
+
+// Text returns a text in the reader's language.
+func (l Localizer) Text(text i18n.Text) string { return l.Override(l.Locale.Text(text)) }
+
+// Term returns the override or the translation of the label of a kind, field, state or choice.
+func (l Localizer) Term(label string) string { return cmp.Or(l.Overrides[label], l.Locale.Term(label)) }
 
 // Translate returns the override or translation of a built-in text, or the text itself if there is none.
 func (l Localizer) Translate(word string) string {

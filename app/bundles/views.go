@@ -106,7 +106,7 @@ func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
 			Why: []api.SyncError{},
 		}
 		for _, reason := range t.Reasons {
-			view.Why = append(view.Why, api.SyncError{Code: string(reason.Code), Sentence: reason.Sentence})
+			view.Why = append(view.Why, api.SyncError{Code: string(reason.Code), Sentence: reason.Message.String()})
 		}
 		info.Taken = append(info.Taken, view)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // NoWindow is the error code for a build or a computer that cannot open a window.
@@ -79,5 +80,5 @@ func (o Options) title() string {
 // noWindow returns a NoWindow fault that gives the reason and advises running "holdfast serve" instead.
 func noWindow(op, why string, cause error) error {
 	return &fault.Fault{Code: NoWindow, Op: op, Err: cause,
-		Sentence: why + " Run “holdfast serve” and open the address that it prints in a browser."}
+		Message: i18n.Verbatim(why + " Run “holdfast serve” and open the address that it prints in a browser.")}
 }

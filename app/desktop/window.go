@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Window is bound into the interface as window.go.desktop.Window, which calls its exported methods by name. They only take and return
@@ -112,7 +113,7 @@ func (w *Window) OpenLink(address string) error {
 		link, err := url.Parse(address)
 		if err != nil || !isExternalLink(link) {
 			return &fault.Fault{Code: fault.Invalid, Op: op, Err: err,
-				Sentence: "Only web addresses (http, https), mail addresses (mailto) and phone numbers (tel) can be opened."}
+				Message: i18n.Verbatim("Only web addresses (http, https), mail addresses (mailto) and phone numbers (tel) can be opened.")}
 		}
 		return fault.Wrap(w.shell.browse(address), fault.Unavailable, op,
 			"The link could not be opened. Choose a default browser or mail program in the system's settings.")
@@ -179,7 +180,7 @@ func recoverAsFault(op string, work func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = &fault.Fault{Code: fault.Internal, Op: op, Err: fmt.Errorf("panic: %v", cause),
-				Sentence: "The window could not do that. Nothing was lost; try again, and report it if it comes back."}
+				Message: i18n.Verbatim("The window could not do that. Nothing was lost; try again, and report it if it comes back.")}
 		}
 	}()
 	return work()

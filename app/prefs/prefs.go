@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Settings are the settings of one device. An unknown theme, language or density is preserved, and the interface falls back to its
@@ -158,8 +159,8 @@ func read(path string) (Settings, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return Defaults(), nil
 	case err != nil:
-		return Settings{}, &fault.Fault{Code: fault.Unavailable, Op: op, Err: err, Sentence: "The settings in " + path +
-			" cannot be opened, so defaults are used and nothing is saved there. Allow reading the file and start again."}
+		return Settings{}, &fault.Fault{Code: fault.Unavailable, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
+			" cannot be opened, so defaults are used and nothing is saved there. Allow reading the file and start again.")}
 	}
 	settings, err := decode(raw)
 	if err != nil {
@@ -173,11 +174,11 @@ func decodeFault(path string, err error) error {
 	const op = "prefs.read"
 	var newer *newerFormatError
 	if errors.As(err, &newer) {
-		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Sentence: "The settings in " + path +
-			" were written by a newer Holdfast, so defaults are used and the file is left alone. Update Holdfast on this device."}
+		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
+			" were written by a newer Holdfast, so defaults are used and the file is left alone. Update Holdfast on this device.")}
 	}
-	return &fault.Fault{Code: fault.Corrupt, Op: op, Err: err, Sentence: "The settings in " + path +
-		" are damaged, so defaults are used and the file is left alone. Mend it, or move it away to start with new ones."}
+	return &fault.Fault{Code: fault.Corrupt, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
+		" are damaged, so defaults are used and the file is left alone. Mend it, or move it away to start with new ones.")}
 }
 
 // write replaces the settings file atomically, creating its folder and keeping fields that this version does not know.

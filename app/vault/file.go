@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 const (
@@ -73,8 +74,8 @@ func decode(raw []byte, path string) (*vaultFile, error) {
 			Code: fault.Corrupt,
 			Op:   op,
 			Err:  err,
-			Sentence: "The file " + path +
-				", which holds the folder's sealed key, is damaged. Put it back from a copy; it was not changed.",
+			Message: i18n.Verbatim("The file " + path +
+				", which holds the folder's sealed key, is damaged. Put it back from a copy; it was not changed."),
 		}
 	}
 	var version struct {

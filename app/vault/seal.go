@@ -15,6 +15,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // PassphraseRunesMin is the minimum length of a passphrase, in characters.
@@ -63,8 +64,8 @@ func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Options) error {
 			Code: KeyringMissing,
 			Op:   "vault.Create",
 			Err:  err,
-			Sentence: "This computer has no keyring that Holdfast can use to encrypt the data folder: " +
-				"set a passphrase in HOLDFAST_PASSPHRASE or start without encryption. Nothing was changed.",
+			Message: i18n.Verbatim("This computer has no keyring that Holdfast can use to encrypt the data folder: " +
+				"set a passphrase in HOLDFAST_PASSPHRASE or start without encryption. Nothing was changed."),
 		}
 	}
 	if s.keyring == nil {

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -321,5 +322,5 @@ func (r *runner) awaitBatch() error {
 // invalidFileError returns the fault.Invalid error for a file that cannot be imported. message is shown to the user, and the cause err
 // may be nil.
 func invalidFileError(message string, err error) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Sentence: message, Err: err}
+	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Message: i18n.Verbatim(message), Err: err}
 }

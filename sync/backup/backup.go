@@ -22,6 +22,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -248,10 +249,10 @@ func (s *blockStreamWriter) Write(data []byte) (int, error) {
 // damagedError returns the error for a file that is not a complete backup.
 func damagedError(err error) error {
 	return &fault.Fault{
-		Code:     fault.Corrupt,
-		Op:       "backup.Restore",
-		Err:      err,
-		Sentence: "The backup is damaged, incomplete, or not a backup of Holdfast. Use another one; nothing was changed.",
+		Code:    fault.Corrupt,
+		Op:      "backup.Restore",
+		Err:     err,
+		Message: i18n.Verbatim("The backup is damaged, incomplete, or not a backup of Holdfast. Use another one; nothing was changed."),
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
@@ -132,7 +133,7 @@ type partReader struct {
 // alteredError returns the error for a part that was modified or damaged. why is the technical cause.
 func alteredError(why string) error {
 	return &fault.Fault{Code: Altered, Op: "bundle.part", Err: errors.New(why),
-		Sentence: "This part was changed or damaged after it was written. It was refused as a whole; copy it again from where it was made."}
+		Message: i18n.Verbatim("This part was changed or damaged after it was written. It was refused as a whole; copy it again from where it was made.")}
 }
 
 func truncatedError() error {

@@ -159,7 +159,7 @@ func ParseInvite(text string) (Invite, error) {
 	}
 	invite, err := wire.invite()
 	if err != nil {
-		return Invite{}, fault.Wrap(err, InviteDamaged, op, damaged.Sentence)
+		return Invite{}, fault.Wrap(err, InviteDamaged, op, damaged.Message.String())
 	}
 	return invite, nil
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -117,10 +118,10 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 	const op = "generation.Open"
 	refused := func(err error) error {
 		return &fault.Fault{
-			Code:     Unproven,
-			Op:       op,
-			Err:      err,
-			Sentence: "A message says that the cluster was recovered, and the cluster's authority has not signed it. It was not believed.",
+			Code:    Unproven,
+			Op:      op,
+			Err:     err,
+			Message: i18n.Verbatim("A message says that the cluster was recovered, and the cluster's authority has not signed it. It was not believed."),
 		}
 	}
 	var outer signedStatement

@@ -1,6 +1,9 @@
 package session
 
-import "holdfast/backend/core/fault"
+import (
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+)
 
 // The codes that end a session. They are sent in Goodbye.
 const (
@@ -33,5 +36,5 @@ func sessionError(code fault.Code, op string) error { return fault.New(code, op,
 
 // violation returns the error for a peer that breaks the protocol. what describes the broken rule for engineers.
 func violation(op, what string) error {
-	return &fault.Fault{Code: CodeViolation, Op: op, Sentence: errorMessages[CodeViolation], Err: fault.New(fault.Invalid, op, what)}
+	return &fault.Fault{Code: CodeViolation, Op: op, Message: i18n.Verbatim(errorMessages[CodeViolation]), Err: fault.New(fault.Invalid, op, what)}
 }

@@ -5,6 +5,8 @@ package fault
 import (
 	"errors"
 	"fmt"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Code names one kind of failure. Codes are only ever appended, never renamed: the UI and scripts switch on them.
@@ -29,26 +31,33 @@ const (
 
 // Fault is an error with a code, the operation and a sentence that says what happened and what to do.
 type Fault struct {
-	Code     Code
-	Op       string // "store.Open": package and function, for engineers
-	Sentence string // the message for users: safe to show, complete and ending with a full stop
-	Err      error  // the cause, or nil
+	Code    Code
+	Op      string    // "store.Open": package and function, for engineers
+	Message i18n.Text // the message for users: safe to show, complete and ending with a full stop
+	Err     error     // the cause, or nil
 }
 
 // Error returns the operation, the message for users, the code and the cause in one line.
 func (f *Fault) Error() string {
 	if f.Err != nil {
-		return fmt.Sprintf("%s: %s (%s): %v", f.Op, f.Sentence, f.Code, f.Err)
+		return fmt.Sprintf("%s: %s (%s): %v", f.Op, f.Message, f.Code, f.Err)
 	}
-	return fmt.Sprintf("%s: %s (%s)", f.Op, f.Sentence, f.Code)
+	return fmt.Sprintf("%s: %s (%s)", f.Op, f.Message, f.Code)
 }
 
 // Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.Err }
 
-// New returns a fault without a cause. op names the failing function, such as "store.Open", and sentence is the message for users.
-func New(code Code, op, sentence string) *Fault {
-	return &Fault{Code: code, Op: op, Sentence: sentence}
+// New returns a fault without a cause. op names the failing function, such as "store.Open", and message is for users.
+func New[M string | i18n.Text](code Code, op string, message M) *Fault {
+	return &Fault{Code: code, Op: op, Message: transitional(message)}
+}
+
+func transitional(message any) i18n.Text {
+	if text, ok := message.(string); ok {
+		return i18n.Verbatim(text)
+	}
+	return message.(i18n.Text)
 }
 
 // Newf is New with a formatted message.
@@ -57,11 +66,11 @@ func Newf(code Code, op, format string, args ...any) *Fault {
 }
 
 // Wrap returns a fault with err as its cause. It returns nil for a nil err.
-func Wrap(err error, code Code, op, sentence string) error {
+func Wrap[M string | i18n.Text](err error, code Code, op string, message M) error {
 	if err == nil {
 		return nil
 	}
-	return &Fault{Code: code, Op: op, Sentence: sentence, Err: err}
+	return &Fault{Code: code, Op: op, Message: transitional(message), Err: err}
 }
 
 // CodeOf returns the code of the outermost fault in err's chain, or Internal when there is none.
@@ -73,14 +82,17 @@ func CodeOf(err error) Code {
 	return Internal
 }
 
-// SentenceOf returns the message to show to a user for err. For an error that is not a fault it returns a generic message.
-func SentenceOf(err error) string {
+// MessageOf returns the message to show to a user for err. For an error that is not a fault it returns a generic message.
+func MessageOf(err error) i18n.Text {
 	var f *Fault
 	if errors.As(err, &f) {
-		return f.Sentence
+		return f.Message
 	}
-	return "Something went wrong inside Holdfast. Nothing was lost; try again, and report it if it comes back."
+	return i18n.T("fault.internal", "An internal error occurred. No data was lost. Try again, and report the error if it happens again.")
 }
+
+// SentenceOf returns [MessageOf] in English, for logs, stored fields and other devices.
+func SentenceOf(err error) string { return MessageOf(err).String() }
 
 // Is reports whether the outermost fault in err's chain has the code.
 func Is(err error, code Code) bool {

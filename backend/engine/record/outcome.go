@@ -1,6 +1,9 @@
 package record
 
-import "holdfast/backend/core/clock"
+import (
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
+)
 
 // Result is the leader's verdict on one edit.
 type Result string
@@ -23,6 +26,21 @@ type Reason struct {
 	// KeepComments makes an edit that Rules.Permit rejects keep its comments, as other parked edits do. It is never encoded.
 	KeepComments bool `cbor:"-"`
 }
+
+// messageArg is the key in Reason.Args that holds the encoded message. Earlier releases ignore it and show Sentence.
+const messageArg = "message"
+
+// NewReason returns a reason whose message can be shown in any language. args may be nil, and is modified otherwise.
+func NewReason[Code ~string](code Code, message i18n.Text, args map[string]string) *Reason {
+	if args == nil {
+		args = map[string]string{}
+	}
+	args[messageArg] = message.Encode()
+	return &Reason{Code: string(code), Sentence: message.String(), Args: args}
+}
+
+// Message returns the reason's message. That of a reason which an earlier release gave stays in English.
+func (r *Reason) Message() i18n.Text { return i18n.Decode(r.Args[messageArg], r.Sentence) }
 
 // Outcome is the leader's decision on one edit. It contains everything that a replica must write, so applying it needs no business
 // rules.

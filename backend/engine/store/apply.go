@@ -91,7 +91,7 @@ func errInvalidEntry(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid,
 		"store.Apply",
-		"An entry of the agreed changes breaks a rule: "+fault.Newf("", "", format, args...).Sentence+". Nothing was changed.",
+		"An entry of the agreed changes breaks a rule: "+fault.Newf("", "", format, args...).Message.String()+". Nothing was changed.",
 	)
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // registryCopy is the backup of Badger's key registry, which is the only place that holds the keys of the database's tables.
@@ -64,10 +65,10 @@ func verifyKey(dir string, key []byte) (bool, error) {
 // errWrongKey returns the WrongKey fault. Its cause err may be nil.
 func errWrongKey(err error) error {
 	return &fault.Fault{
-		Code:     WrongKey,
-		Op:       "store.Open",
-		Err:      err,
-		Sentence: "The data is locked with another key. Use the recovery code; nothing was changed.",
+		Code:    WrongKey,
+		Op:      "store.Open",
+		Err:     err,
+		Message: i18n.Verbatim("The data is locked with another key. Use the recovery code; nothing was changed."),
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -117,10 +118,10 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 // errDamagedSnapshot returns the Corrupt fault for a damaged or incomplete snapshot. Its cause err may be nil.
 func errDamagedSnapshot(err error) error {
 	return &fault.Fault{
-		Code:     fault.Corrupt,
-		Op:       "store.Restore",
-		Sentence: "The snapshot is damaged or incomplete. The data is as before; take another snapshot.",
-		Err:      err,
+		Code:    fault.Corrupt,
+		Op:      "store.Restore",
+		Message: i18n.Verbatim("The snapshot is damaged or incomplete. The data is as before; take another snapshot."),
+		Err:     err,
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Size limits. A file that exceeds one is rejected.
@@ -169,7 +170,7 @@ func isBlankRow(cells []string) bool { return trimmedWidth(cells) == 0 }
 
 // invalidFileError returns a fault.Invalid with the user-facing sentence and the cause err, which may be nil.
 func invalidFileError(sentence string, err error) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Sentence: sentence, Err: err}
+	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Message: i18n.Verbatim(sentence), Err: err}
 }
 
 // tooLargeError returns the error for a file or workbook above its size limit.

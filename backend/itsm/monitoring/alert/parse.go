@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Limits of one request. Longer titles and texts are truncated.
@@ -76,7 +77,7 @@ func detectAndParse(body []byte) ([]Signal, error) {
 }
 
 func invalidPayload(err error, sentence string) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "alert.Read", Sentence: sentence, Err: err}
+	return &fault.Fault{Code: fault.Invalid, Op: "alert.Read", Message: i18n.Verbatim(sentence), Err: err}
 }
 
 // truncate shortens a text to at most limit runes, ending it with an ellipsis.
