@@ -1,14 +1,15 @@
 package loan
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/service/metrics"
 )
 
 var loansMetric = &metrics.Metric{
-	Name: "loans", Label: "Loans", Unit: metrics.Count, Event: metrics.AreaEvent,
+	Name: "loans", Label: i18n.T("loan.metric", "Loans"), Unit: metrics.Count, Event: metrics.AreaEvent,
 	Dimensions: []metrics.Dimension{metrics.Site, metrics.Status},
-	Definition: "Loans that began in the period.",
+	Definition: i18n.T("loan.metricDefinition", "Loans that began in the period."),
 }
 
 // loanFact gives loansMetric one data point for each loan.

@@ -171,7 +171,7 @@ func OfferMetrics(kinds record.Catalogue, known metrics.Catalogue) {
 
 func metricChoices(known metrics.Catalogue) (choices []record.Choice) {
 	for _, metric := range known {
-		choices = append(choices, record.Choice{Key: metric.Name, Label: metric.Label})
+		choices = append(choices, record.Choice{Key: metric.Name, Label: metric.Label.String()})
 	}
 	return choices
 }

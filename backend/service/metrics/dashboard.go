@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Dashboard is a set of metrics that are shown side by side.
@@ -29,7 +30,7 @@ const tilesMax = 24
 func (d *Dashboard) Validate(known Catalogue) error {
 	_, err := NamedPeriod(d.Period, time.Unix(0, 0).UTC())
 	if len(d.Tiles) > tilesMax {
-		return fault.New(fault.Invalid, "figure.Check", "A dashboard has at most 24 tiles.")
+		return fault.New(fault.Invalid, "figure.Check", i18n.T("metrics.tooManyTiles", "A dashboard has at most 24 tiles."))
 	}
 	for _, tile := range d.Tiles {
 		f, unknown := known.Lookup(tile.Figure)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -36,34 +37,37 @@ const (
 	Rating
 )
 
-var dimensions = [...]record.Choice{
-	Kind:        {Key: "kind", Label: "Kind"},
-	Site:        {Key: "site", Label: "Site"},
-	Service:     {Key: "service", Label: "Service"},
-	Team:        {Key: "team", Label: "Team"},
-	Assignee:    {Key: "assignee", Label: "Assignee"},
-	Requester:   {Key: "caller", Label: "Caller"},
-	Priority:    {Key: "priority", Label: "Priority"},
-	Category:    {Key: "category", Label: "Category"},
-	Subcategory: {Key: "subcategory", Label: "Subcategory"},
-	Channel:     {Key: "channel", Label: "Channel"},
-	Location:    {Key: "location", Label: "Location"},
-	Status:      {Key: "status", Label: "Status"},
-	Impact:      {Key: "impact", Label: "Impact"},
-	Urgency:     {Key: "urgency", Label: "Urgency"},
-	Outcome:     {Key: "resolution_code", Label: "Resolution code"},
-	Policy:      {Key: "policy", Label: "Service level"},
-	Customer:    {Key: "customer", Label: "Customer"},
-	Clock:       {Key: "clock", Label: "Clock"},
-	Age:         {Key: "age", Label: "Age in days"},
-	Rating:      {Key: "mark", Label: "Mark"},
+var dimensions = [...]struct {
+	Key   string
+	Label i18n.Text
+}{
+	Kind:        {Key: "kind", Label: i18n.T("metrics.byKind", "Record type")},
+	Site:        {Key: "site", Label: i18n.T("metrics.bySite", "Site")},
+	Service:     {Key: "service", Label: i18n.T("metrics.byService", "Service")},
+	Team:        {Key: "team", Label: i18n.T("metrics.byTeam", "Team")},
+	Assignee:    {Key: "assignee", Label: i18n.T("metrics.byAssignee", "Assignee")},
+	Requester:   {Key: "caller", Label: i18n.T("metrics.byRequester", "Requester")},
+	Priority:    {Key: "priority", Label: i18n.T("metrics.byPriority", "Priority")},
+	Category:    {Key: "category", Label: i18n.T("metrics.byCategory", "Category")},
+	Subcategory: {Key: "subcategory", Label: i18n.T("metrics.bySubcategory", "Subcategory")},
+	Channel:     {Key: "channel", Label: i18n.T("metrics.byChannel", "Channel")},
+	Location:    {Key: "location", Label: i18n.T("metrics.byLocation", "Location")},
+	Status:      {Key: "status", Label: i18n.T("metrics.byStatus", "Status")},
+	Impact:      {Key: "impact", Label: i18n.T("metrics.byImpact", "Impact")},
+	Urgency:     {Key: "urgency", Label: i18n.T("metrics.byUrgency", "Urgency")},
+	Outcome:     {Key: "resolution_code", Label: i18n.T("metrics.byResolutionCode", "Resolution code")},
+	Policy:      {Key: "policy", Label: i18n.T("metrics.byPolicy", "SLA policy")},
+	Customer:    {Key: "customer", Label: i18n.T("metrics.byCustomer", "Customer")},
+	Clock:       {Key: "clock", Label: i18n.T("metrics.bySLATarget", "SLA target")},
+	Age:         {Key: "age", Label: i18n.T("metrics.byAge", "Age in days")},
+	Rating:      {Key: "mark", Label: i18n.T("metrics.byRating", "Rating")},
 }
 
 // Name returns the name that scripts use. If a record field holds the dimension, this is the field's name.
 func (d Dimension) Name() string { return dimensions[d].Key }
 
 // Label returns the name that people see.
-func (d Dimension) Label() string { return dimensions[d].Label }
+func (d Dimension) Label() i18n.Text { return dimensions[d].Label }
 
 // None is the row key for records that have no value in a dimension.
 const None = "-"

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/sla"
 )
@@ -42,9 +43,8 @@ func NamedPeriod(key string, now time.Time) (Period, error) {
 	if period, known := all[key]; known {
 		return period, nil
 	}
-	return Period{}, fault.Newf(
-		fault.Invalid, "figure.PeriodCalled", "There is no period %q. There are: %s.", key,
-		strings.Join(slices.Sorted(maps.Keys(all)), ", "),
+	return Period{}, fault.New(
+		fault.Invalid, "figure.PeriodCalled", i18n.T("metrics.unknownPeriod", "There is no period called “{{.name}}”. Available periods: {{.known}}.", "name", key, "known", strings.Join(slices.Sorted(maps.Keys(all)), ", ")),
 	)
 }
 
@@ -105,7 +105,7 @@ func (p Period) Buckets(interval string) (buckets []Bucket, err error) {
 	for from := p.From; from.Before(p.To); from = buckets[len(buckets)-1].To {
 		if len(buckets) == bucketsMax {
 			return nil, fault.New(
-				fault.Invalid, "figure.Parts", "That would be more than 5,000 rows. Take a shorter period, or group by month.",
+				fault.Invalid, "figure.Parts", i18n.T("metrics.tooManyRows", "The report would have more than 5,000 rows. Choose a shorter period or group by month."),
 			)
 		}
 		next := startOfInterval(startOfInterval(from, interval).Add(time.Duration(24*days+12)*time.Hour), interval)

@@ -123,7 +123,7 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 			return nil, err
 		} else if f, err := knownMetrics(r).Lookup(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
-				localizer.Translatef("Left out: %s, to which these filters do not apply.", localizer.Translate(f.Label)))
+				localizer.Translatef("Left out: %s, to which these filters do not apply.", localizer.Text(f.Label)))
 		}
 	}
 	unapplied := func(f metrics.Filter) bool {

@@ -89,7 +89,7 @@ func (b *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
 			labels = append(labels, label)
 		}
 	}
-	return b.localizer.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), b.keyLabel(d, metrics.None))
+	return b.localizer.Text(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), b.keyLabel(d, metrics.None))
 }
 
 // keyLabel returns the display label of a dimension's key: a record's title, or the translated name of an SLA clock, a kind or a

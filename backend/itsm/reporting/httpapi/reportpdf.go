@@ -72,7 +72,7 @@ func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	p.Note(api.JoinNonEmpty(
 		" ",
 		append(
-			[]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Translate(r.query.Definition)},
+			[]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Text(r.query.Definition)},
 			r.Notes...,
 		)...,
 	))

@@ -67,7 +67,7 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 		if d == metrics.Customer && b.isPerService() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Translate(d.Label()), d == metrics.Rating
+		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Text(d.Label()), d == metrics.Rating
 		if d == metrics.Customer {
 			b.q.Customers = b.customerKeys()
 		}

@@ -116,10 +116,10 @@ func (s routes) registerReports(router huma.API) {
 // listMetrics returns the translated descriptions of all metrics, and the named periods.
 func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (list MetricList, err error) {
 	for _, f := range knownMetrics(r) {
-		view := MetricView{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Definition: localizer.Translate(f.Definition)}
+		view := MetricView{Name: f.Name, Label: localizer.Text(f.Label), Unit: f.Unit, Definition: localizer.Text(f.Definition)}
 		view.Timed, view.Periodic = f.IsDuration(), !f.IsForecast()
 		for _, d := range f.Dimensions {
-			view.Fields = append(view.Fields, api.Choice{Key: d.Name(), Label: localizer.Translate(d.Label())})
+			view.Fields = append(view.Fields, api.Choice{Key: d.Name(), Label: localizer.Text(d.Label())})
 		}
 		list.Figures = append(list.Figures, view)
 	}
@@ -158,7 +158,7 @@ func ComputeReport(
 	k := &reportBuilder{ReadContext: r, localizer: localizer, q: metrics.Query{Metric: f, Now: r.AsOf, Statistic: params.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
 	k.report = Report{
-		Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{},
+		Name: f.Name, Label: localizer.Text(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{},
 		query: &k.q,
 	}
 	k.report.Zone = localizer.Location.String()
@@ -206,7 +206,7 @@ func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 		}
 	}
 	if drillDown.Explain {
-		r.Definition = b.localizer.Translate(b.q.Definition) + " " + b.localizer.Translate(lateEditsNote)
+		r.Definition = b.localizer.Text(b.q.Definition) + " " + b.localizer.Translate(lateEditsNote)
 		traces := b.q.Details(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
 		for _, trace := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
