@@ -4,9 +4,9 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Finding is one thing that is wrong with a definition.
@@ -14,7 +14,7 @@ type Finding struct {
 	// Path locates the problem using the file's own keys, as in "transitions[2].to". It is empty for the definition as a whole.
 	Path string
 	// What describes the problem in one complete sentence for users.
-	What string
+	What i18n.Text
 	// Allowed lists the valid values, if there are only a few.
 	Allowed []string
 	// Notice marks a warning: the definition still works, and this part of it is ignored.
@@ -28,14 +28,16 @@ func Errors(findings []Finding) []Finding {
 
 // Error combines all findings except warnings into one fault, or returns nil if there are none. subject names the definition at the
 // start of the message.
-func Error(findings []Finding, op, subject string) error {
+func Error(findings []Finding, op string, subject i18n.Text) error {
 	findings = Errors(findings)
 	if len(findings) == 0 {
 		return nil
 	}
-	sentences := make([]string, len(findings))
+	sentences := make([]i18n.Text, len(findings))
 	for i, f := range findings {
 		sentences[i] = f.What
 	}
-	return fault.Newf(fault.Invalid, op, "%s is not valid: %s", subject, strings.Join(sentences, " "))
+	return fault.New(fault.Invalid, op, i18n.T(
+		"finding.invalid", "{{.subject}} is not valid: {{.problems}}", "subject", subject, "problems", i18n.Join(" ", sentences...),
+	))
 }

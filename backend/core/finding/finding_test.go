@@ -5,13 +5,14 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 func TestErrorListsAllFindings(t *testing.T) {
-	if err := finding.Error(nil, "x.New", "The thing"); err != nil {
+	if err := finding.Error(nil, "x.New", i18n.Verbatim("The thing")); err != nil {
 		t.Fatalf("an error out of nothing: %v", err)
 	}
-	err := finding.Error([]finding.Finding{{Path: "a", What: "One is wrong."}, {Path: "b", What: "Two is wrong."}}, "x.New", "The thing")
+	err := finding.Error([]finding.Finding{{Path: "a", What: "One is wrong."}, {Path: "b", What: "Two is wrong."}}, "x.New", i18n.Verbatim("The thing"))
 	if got := fault.SentenceOf(err); got != "The thing is not valid: One is wrong. Two is wrong." || !fault.Is(err, fault.Invalid) {
 		t.Errorf("got %v", err)
 	}

@@ -152,10 +152,10 @@ func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
 func (d *Document) addFindings(findings ...finding.Finding) {
 	for _, f := range findings {
 		if f.Notice {
-			d.AddNoticeAt(d.Locate(f.Path), f.What, f.Allowed)
+			d.AddNoticeAt(d.Locate(f.Path), f.What.String(), f.Allowed)
 			continue
 		}
-		d.AddProblem(f.Path, f.What, f.Allowed)
+		d.AddProblem(f.Path, f.What.String(), f.Allowed)
 	}
 }
 

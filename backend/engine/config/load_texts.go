@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 )
 
@@ -138,7 +139,7 @@ func (l *Loader) loadMapping(file string) {
 	layout, ok := dateLayout(m.DateFormat)
 	if !ok {
 		d.addFindings(finding.Finding{
-			Path: "date_format", What: fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat),
+			Path: "date_format", What: i18n.Verbatim(fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat)),
 		})
 	}
 	loaded.DateLayout = layout
@@ -191,10 +192,10 @@ func (l *Loader) loadRunbook(file string) {
 		d.parseDate("review", loaded.Review)
 	}
 	if loaded.Minutes < 0 {
-		d.addFindings(finding.Finding{Path: "minutes", What: "A runbook cannot take less than no time."})
+		d.addFindings(finding.Finding{Path: "minutes", What: i18n.Verbatim("A runbook cannot take less than no time.")})
 	}
 	if strings.TrimSpace(loaded.Body) == "" {
-		d.addFindings(finding.Finding{Path: "title", What: "The runbook has a head and nothing to do."})
+		d.addFindings(finding.Finding{Path: "title", What: i18n.Verbatim("The runbook has a head and nothing to do.")})
 	}
 	l.config.Runbooks = append(l.config.Runbooks, loaded)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // Role is a named set of actions.
@@ -37,17 +38,17 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 	for i, r := range roles {
 		path := fmt.Sprintf("roles[%d]", i)
 		if r.Key == "" {
-			findings = append(findings, finding.Finding{Path: path, What: "This role has no key."})
+			findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim("This role has no key.")})
 		}
 		if slices.ContainsFunc(roles[:i], func(before Role) bool { return before.Key == r.Key }) {
-			findings = append(findings, finding.Finding{Path: path + ".key", What: fmt.Sprintf("The role %q is defined twice.", r.Key)})
+			findings = append(findings, finding.Finding{Path: path + ".key", What: i18n.Verbatim(fmt.Sprintf("The role %q is defined twice.", r.Key))})
 		}
 		findings = append(findings, CheckActions(path+".may", r.May, further...)...)
 		repairable = repairable || slices.ContainsFunc(r.May, func(action string) bool { return covers(action, ConfigPublish) })
 	}
 	if !repairable {
 		findings = append(findings, finding.Finding{
-			Path: "roles", What: "No role may " + actionLabel(Actions(), ConfigPublish) + ", so nobody could ever change this again.",
+			Path: "roles", What: i18n.Verbatim("No role may " + actionLabel(Actions(), ConfigPublish) + ", so nobody could ever change this again."),
 		})
 	}
 	return findings
@@ -60,7 +61,7 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 	for i, action := range may {
 		if !matchesKnownAction(action, known) {
 			findings = append(findings, finding.Finding{
-				Path: fmt.Sprintf("%s[%d]", path, i), What: fmt.Sprintf("There is no action %q; it grants nothing.", action),
+				Path: fmt.Sprintf("%s[%d]", path, i), What: i18n.Verbatim(fmt.Sprintf("There is no action %q; it grants nothing.", action)),
 				Allowed: append(slices.Clip(known), Everything), Notice: true,
 			})
 		}
@@ -70,7 +71,7 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 
 // New returns the policy for the roles. The error lists everything that Check finds, except notices.
 func New(roles []Role, further ...Action) (*Policy, error) {
-	if err := finding.Error(Check(roles, further...), "policy.New", "The list of roles"); err != nil {
+	if err := finding.Error(Check(roles, further...), "policy.New", i18n.Verbatim("The list of roles")); err != nil {
 		return nil, err
 	}
 	p := &Policy{roles: slices.Clone(roles), labels: map[string]string{}, actions: append(Actions(), further...)}

@@ -84,7 +84,7 @@ func TestFindings(t *testing.T) {
 	for _, c := range cases {
 		spoilt := c.spoil(roles())
 		findings := policy.Check(spoilt)
-		if len(findings) != 1 || findings[0].Path != c.path || !strings.Contains(findings[0].What, c.what) {
+		if len(findings) != 1 || findings[0].Path != c.path || !strings.Contains(findings[0].What.String(), c.what) {
 			t.Errorf("%s: %+v", c.name, findings)
 		}
 		if _, err := policy.New(spoilt); err == nil {
@@ -100,7 +100,7 @@ func TestAnUnknownActionIsANotice(t *testing.T) {
 		list[0].May = []string{action}
 		findings := policy.Check(list)
 		if len(findings) != 1 || !findings[0].Notice || findings[0].Path != "roles[0].may[0]" ||
-			!strings.Contains(findings[0].What, action) {
+			!strings.Contains(findings[0].What.String(), action) {
 			t.Errorf("%s: %+v", action, findings)
 		}
 		if _, err := policy.New(list); err != nil {

@@ -74,7 +74,7 @@ func TestFindings(t *testing.T) {
 		"no scale at all": {priority.Definition{}, "impacts", "The scale of impacts is empty"},
 	} {
 		findings := priority.Check(c.d)
-		if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What, c.what) {
+		if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What.String(), c.what) {
 			t.Errorf("%s: %+v", name, findings)
 		}
 		if _, err := priority.New(c.d); err == nil {

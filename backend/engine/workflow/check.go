@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // Check returns every problem of a workflow: no or several initial states, duplicate or unknown keys, unreachable states, states from
@@ -40,7 +41,7 @@ type checker struct {
 
 // add records a problem at a path in the workflow definition. allowed lists the values that would be valid there, if that is known.
 func (c *checker) add(path string, allowed []string, format string, args ...any) {
-	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...), Allowed: allowed})
+	c.findings = append(c.findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(format, args...)), Allowed: allowed})
 }
 
 // checkStates reports missing or duplicate keys, unknown phases, and no or several initial states. It also collects the keys for

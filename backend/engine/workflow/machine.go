@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // Error codes of this package.
@@ -29,7 +30,7 @@ type Machine struct {
 
 // New returns the machine for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Machine, error) {
-	if err := finding.Error(Check(d), "workflow.New", "The life cycle of "+d.Kind); err != nil {
+	if err := finding.Error(Check(d), "workflow.New", i18n.Verbatim("The life cycle of "+d.Kind)); err != nil {
 		return nil, err
 	}
 	m := &Machine{states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}

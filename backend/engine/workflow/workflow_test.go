@@ -175,7 +175,7 @@ func TestFindings(t *testing.T) {
 			d := definition()
 			c.spoil(&d)
 			findings := workflow.Check(d)
-			if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What, c.what) ||
+			if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What.String(), c.what) ||
 				(len(findings[0].Allowed) > 0) != c.allowed {
 				t.Errorf("got %+v", findings)
 			}

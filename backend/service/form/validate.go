@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // Validate returns the defects of a form definition.
@@ -34,7 +35,7 @@ type validator struct {
 
 // add records a defect at a path in the form definition.
 func (v *validator) add(path, format string, args ...any) {
-	v.findings = append(v.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
+	v.findings = append(v.findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(format, args...))})
 }
 
 // checkQuestion reports a duplicate key, misplaced or missing choices, inverted bounds and an invalid condition. It then remembers the
