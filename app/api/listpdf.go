@@ -32,8 +32,8 @@ func (w *pdfTableWriter) Write(cells []tabular.Cell) error {
 		switch {
 		case cell.At.IsZero():
 			row[i] = cell.Text
-			if cell.Number && w.localizer.German {
-				row[i] = strings.Replace(cell.Text, ".", ",", 1)
+			if cell.Number {
+				row[i] = strings.Replace(cell.Text, ".", w.decimalSeparator(), 1)
 			}
 		case cell.At.Hour() == 0 && cell.At.Minute() == 0:
 			row[i] = w.localizer.Date(cell.At)
@@ -47,6 +47,11 @@ func (w *pdfTableWriter) Write(cells []tabular.Cell) error {
 		w.table.Rows = append(w.table.Rows, row)
 	}
 	return nil
+}
+
+// decimalSeparator returns the reader's decimal separator. Numbers get no thousands separators, because they may be years or codes.
+func (w *pdfTableWriter) decimalSeparator() string {
+	return strings.Trim(w.localizer.Number(0, 1), "0")
 }
 
 // Close does nothing, because the caller renders the table.

@@ -4,12 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
-
-	"golang.org/x/text/language"
-	"golang.org/x/text/message"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
@@ -70,10 +66,10 @@ func (l Localizer) Translate(word string) string {
 func (l Localizer) Override(word string) string { return cmp.Or(l.Overrides[word], word) }
 
 // DateTime formats an instant as a date and time in the reader's time zone and language.
-func (l Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(l.Location), l.German) }
+func (l Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(l.Location), l.Locale) }
 
 // Date formats the day on which an instant falls in the reader's time zone. Use StoredDate for date-only fields.
-func (l Localizer) Date(at time.Time) string { return pdf.FormatDate(at.In(l.Location), l.German) }
+func (l Localizer) Date(at time.Time) string { return l.Locale.Date(at.In(l.Location)) }
 
 // TimeOfDay formats a time of day. It adds the date if that differs from day, and returns a dash for no time.
 func (l Localizer) TimeOfDay(at *time.Time, day time.Time) string {
@@ -83,7 +79,7 @@ func (l Localizer) TimeOfDay(at *time.Time, day time.Time) string {
 	case l.Date(*at) != l.Date(day):
 		return l.DateTime(*at)
 	}
-	return at.In(l.Location).Format("15:04")
+	return l.Locale.Time(at.In(l.Location))
 }
 
 // Duration formats minutes, such as "1 h 30 min". It returns a dash for zero.
@@ -91,28 +87,25 @@ func (l Localizer) Duration(minutes int64) string {
 	if minutes == 0 {
 		return "–"
 	}
-	rest := strconv.FormatInt(minutes%60, 10) + " min"
-	if minutes < 60 {
-		return rest
-	}
-	return strings.TrimSuffix(strconv.FormatInt(minutes/60, 10)+" h "+rest, " 0 min")
+	return l.Minutes(int(minutes))
 }
 
 // Minutes is like Duration, but formats zero as "0 min".
 func (l Localizer) Minutes(minutes int) string {
-	if minutes == 0 {
-		return "0 min"
+	hours := i18n.T("format.hours", "{{.hours}} h", "hours", minutes/60)
+	rest := i18n.T("format.minutes", "{{.minutes}} min", "minutes", minutes%60)
+	switch {
+	case minutes < 60:
+		return l.Locale.Text(rest)
+	case minutes%60 == 0:
+		return l.Locale.Text(hours)
 	}
-	return l.Duration(int64(minutes))
+	return l.Locale.Text(i18n.Join(" ", hours, rest))
 }
 
 // Number formats a value with the given number of decimals and the language's decimal and thousands separators.
 func (l Localizer) Number(value float64, decimals int) string {
-	tag := language.English
-	if l.German {
-		tag = language.German
-	}
-	return message.NewPrinter(tag).Sprintf("%.*f", decimals, value)
+	return l.Locale.Decimal(value, decimals)
 }
 
 // Translatef translates a format string and fills in its arguments.
@@ -124,7 +117,7 @@ func (l Localizer) Translatef(format string, args ...any) string {
 func (l Localizer) Period(p metrics.Period) string {
 	last := l.Date(p.To.Add(-time.Millisecond))
 	if p.From.IsZero() {
-		return l.Translate("until") + " " + last
+		return l.Text(i18n.T("api.until", "until {{.date}}", "date", last))
 	}
 	return strings.Join(slices.Compact([]string{l.Date(p.From), last}), " – ")
 }
@@ -139,9 +132,5 @@ func (l Localizer) Percent(percentage *float64) string {
 	if percentage == nil {
 		return "–"
 	}
-	text := strconv.FormatFloat(*percentage, 'f', 3, 64) + " %"
-	if l.German {
-		return strings.Replace(text, ".", ",", 1)
-	}
-	return text
+	return l.Number(*percentage, 3) + " %"
 }

@@ -54,7 +54,7 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 // Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
 // the site, which defaults to the actor's.
 func (se *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
-	letterhead := pdf.Options{Title: title, German: localizer.German, Printed: se.Now().In(localizer.Location)}
+	letterhead := pdf.Options{Title: title, Locale: localizer.Locale, Printed: se.Now().In(localizer.Location)}
 	if letterhead.Organisation, letterhead.Address = se.Config.Published().Letterhead(); letterhead.Organisation != "" &&
 		len(letterhead.Address) > 0 {
 		return letterhead, nil

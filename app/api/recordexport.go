@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/query"
@@ -67,7 +68,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	localizer := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
+	localizer := Localizer{Locale: i18n.For(in.Language), German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
 		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
 	}

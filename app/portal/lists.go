@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -129,7 +130,7 @@ func (v *visit) ticketListPage() error {
 
 // statusPage shows the service status page in the visitor's language and time zone.
 func (v *visit) statusPage() error {
-	html, _, err := continuityapi.StatusHTML(v.services, v.Language == identity.German, v.zone())
+	html, _, err := continuityapi.StatusHTML(v.services, i18n.For(v.Language), v.zone())
 	if err != nil {
 		return err
 	}

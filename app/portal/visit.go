@@ -19,6 +19,7 @@ import (
 	"holdfast/app/connector"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -226,5 +227,5 @@ func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), ran
 // FormatTime formats an instant in the time zone of the visitor's site.
 func (v *visit) FormatTime(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
-	return pdf.FormatTime(local, v.Language == identity.German) + " " + local.Location().String()
+	return pdf.FormatTime(local, i18n.For(v.Language)) + " " + local.Location().String()
 }

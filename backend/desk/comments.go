@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -65,6 +66,15 @@ func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutatio
 	}
 	state.FillSeen(&m)
 	return m, err
+}
+
+// LocaleOf returns the locale for the language field of a record such as a person or a mailbox. It is English if the record is nil or has
+// no language.
+func LocaleOf(state *record.State) i18n.Locale {
+	if state == nil {
+		return i18n.For("en")
+	}
+	return i18n.For(state.Text(identity.FieldLanguage), "en")
 }
 
 // InLanguage returns the German or the English text, by the language field of a record such as a person or a mailbox, which may be nil.

@@ -16,6 +16,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	"holdfast/backend/core/i18n"
 )
 
 //go:embed unlock.js
@@ -94,10 +96,10 @@ func (p *Page) WriteLocked(to io.Writer, lock *Lock, pdf []byte) error {
 	if err != nil {
 		return err
 	}
-	save, open, wrong := "Save as PDF", "Open", "This is not the passphrase, or the file is damaged."
-	if p.options.German {
-		save, open, wrong = "Als PDF speichern", "Öffnen", "Das ist nicht die Passphrase, oder die Datei ist beschädigt."
-	}
+	translate := func(text i18n.Text) string { return html.EscapeString(p.options.Locale.Text(text)) }
+	save, open := translate(i18n.T("htmldoc.saveAsPDF", "Save as PDF")), translate(i18n.T("htmldoc.open", "Open"))
+	label := translate(i18n.T("htmldoc.passphrase", "Passphrase"))
+	wrong := translate(i18n.T("htmldoc.wrongPassphrase", "The passphrase is incorrect, or the file is damaged."))
 	text, hash, title := base64.StdEncoding.EncodeToString, sha256.Sum256([]byte(unlockScript)), html.EscapeString(p.options.Title)
 	sealed := fmt.Sprintf(`data-rounds="%d" data-salt="%s" data-key="%s" data-sender="%s" data-page="%s" data-pdf="%s"`,
 		lock.Rounds, text(lock.Salt), text(lock.Private), text(sender),
@@ -105,7 +107,7 @@ func (p *Page) WriteLocked(to io.Writer, lock *Lock, pdf []byte) error {
 	)
 	return writeDocument(to, &p.options, "'sha256-"+text(hash[:])+"'", `<p><a download="`+title+`.pdf" hidden>`+save+`</a></p>
 <form `+sealed+`><h1>`+title+`</h1>
-<label>Passphrase <input id="passphrase" type="password" autofocus></label> <button>`+open+`</button>
+<label>`+label+` <input id="passphrase" type="password" autofocus></label> <button>`+open+`</button>
 <p role="alert" hidden>`+wrong+`</p></form>
 <script>`+unlockScript+`</script>`)
 }

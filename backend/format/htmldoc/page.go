@@ -104,16 +104,12 @@ func (p *Page) Body() string { return p.body.String() }
 
 // writeDocument writes a complete file whose Content Security Policy forbids all fetches and allows only the given script sources.
 func writeDocument(to io.Writer, options *pdf.Options, scripts, body string) error {
-	language := "en"
-	if options.German {
-		language = "de"
-	}
 	_, err := fmt.Fprintf(to, `<!doctype html>
 <html lang="%s"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src %s">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>%s</title><style>%s</style></head>
 <body><main>%s</main></body></html>
-`, language, scripts, html.EscapeString(options.Title), style, body)
+`, options.Locale.Tag(), scripts, html.EscapeString(options.Title), style, body)
 	return err
 }

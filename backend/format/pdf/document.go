@@ -5,11 +5,12 @@ package pdf
 import (
 	"cmp"
 	"io"
-	"strconv"
 	"strings"
 	"time"
 
 	"codeberg.org/go-pdf/fpdf"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Options holds a document's letterhead, title, language and page setup.
@@ -17,7 +18,7 @@ type Options struct {
 	Organisation string
 	Address      []string // the lines below the organisation's name
 	Title        string   // for the footer and the viewer's title bar
-	German       bool     // else English
+	Locale       i18n.Locale
 	Printed      time.Time
 	Landscape    bool
 	// Large is for reading in poor light: no type below 11 points, and all of it black.
@@ -93,7 +94,7 @@ func New(options Options) *Document {
 	pdf.SetModificationDate(options.Printed)
 	pdf.SetTitle(options.Title, true)
 	pdf.SetAuthor(options.Organisation, true)
-	pdf.SetLang(map[bool]string{true: "de", false: "en"}[options.German])
+	pdf.SetLang(options.Locale.Tag())
 	pdf.AliasNbPages(pageCountAlias)
 	pdf.SetFooterFunc(p.drawFooter)
 	p.addFonts()
@@ -122,37 +123,22 @@ func (d *Document) drawLetterhead() {
 // drawFooter writes the print time, time zone and title on the left of the footer, and "Page n of m" on the right.
 func (d *Document) drawFooter() {
 	width, height := d.pdf.GetPageSize()
-	pageLabel := "Page %s of " + pageCountAlias
-	if d.options.German {
-		pageLabel = "Seite %s von " + pageCountAlias
-	}
-	pageLabel = strings.Replace(pageLabel, "%s", strconv.Itoa(d.pdf.PageNo()), 1)
+	pageLabel := d.options.Locale.Text(i18n.T("pdf.page", "Page {{.page}} of {{.pages}}", "page", d.pdf.PageNo(), "pages", pageCountAlias))
 	top, line := height-footerHeight, d.smallSize*pointMM*lineFactor
 	number := run{text: strings.Replace(pageLabel, pageCountAlias, "00", 1), size: d.smallSize, colour: muted}
 	x := width - margin - d.width(number)
 	number.text = pageLabel
 	d.draw(x, top, line, []run{number})
 	// the zone of all times on the page
-	printed := FormatTime(d.options.Printed, d.options.German) + " " + d.options.Printed.Location().String()
+	printed := FormatTime(d.options.Printed, d.options.Locale) + " " + d.options.Printed.Location().String()
 	title := run{text: printed + "  ·  " + d.options.Title, size: d.smallSize, colour: muted}
 	title.text = d.truncate(title, x-margin-10)
 	d.draw(margin, top, line, []run{title})
 }
 
 // FormatTime formats a date and time for a document, in the time's own zone.
-func FormatTime(at time.Time, german bool) string {
-	if german {
-		return at.Format("02.01.2006 15:04")
-	}
-	return at.Format("2 Jan 2006, 15:04")
-}
-
-// FormatDate formats a date for a document.
-func FormatDate(at time.Time, german bool) string {
-	if german {
-		return at.Format("02.01.2006")
-	}
-	return at.Format("2 Jan 2006")
+func FormatTime(at time.Time, locale i18n.Locale) string {
+	return locale.Text(i18n.T("pdf.dateTime", "{{.date}}, {{.time}}", "date", locale.Date(at), "time", locale.Time(at)))
 }
 
 // drawRule draws a thin horizontal line across the text width at the current position.

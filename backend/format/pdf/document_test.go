@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/pdf/pdftest"
 )
@@ -111,7 +112,7 @@ func TestADocumentWithEverythingIsWritten(t *testing.T) {
 
 func TestALongTableGoesOverManyPages(t *testing.T) {
 	at := testOptions()
-	at.Landscape, at.German = true, true
+	at.Landscape, at.Locale = true, i18n.For("de")
 	p := pdf.New(at)
 	p.Title("", "Alle offenen Tickets")
 	table := pdf.Table{Headings: []string{"Nummer", "Titel", "Status", "Bearbeiter", "Fällig"}}

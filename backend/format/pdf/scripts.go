@@ -11,6 +11,8 @@ import (
 	"github.com/go-fonts/dejavu/dejavusanscondensed"
 	"github.com/go-fonts/dejavu/dejavusansmono"
 	"golang.org/x/image/font/sfnt"
+
+	"holdfast/backend/core/i18n"
 )
 
 // builtinFonts are parsed to check which characters they cover. Regular, bold and oblique cover the same.
@@ -168,18 +170,18 @@ func visualOrder(text string) string {
 	})
 }
 
-// scripts holds the English and German names of the scripts that may be missing.
+// scripts holds the names of the scripts that may be missing.
 var scripts = []struct {
-	of              []*unicode.RangeTable
-	english, german string
+	of   []*unicode.RangeTable
+	name i18n.Text
 }{
-	{[]*unicode.RangeTable{unicode.Han}, "Chinese characters", "chinesische Zeichen"},
-	{[]*unicode.RangeTable{unicode.Hiragana, unicode.Katakana}, "Japanese", "Japanisch"},
-	{[]*unicode.RangeTable{unicode.Hangul}, "Korean", "Koreanisch"},
-	{[]*unicode.RangeTable{unicode.Arabic}, "Arabic", "Arabisch"},
-	{[]*unicode.RangeTable{unicode.Thai}, "Thai", "Thailändisch"},
-	{[]*unicode.RangeTable{unicode.Devanagari}, "Devanagari", "Devanagari"},
-	{[]*unicode.RangeTable{unicode.So, unicode.Sk}, "pictures such as emoji", "Bildzeichen wie Emojis"},
+	{[]*unicode.RangeTable{unicode.Han}, i18n.T("pdf.scriptHan", "Chinese characters")},
+	{[]*unicode.RangeTable{unicode.Hiragana, unicode.Katakana}, i18n.T("pdf.scriptJapanese", "Japanese")},
+	{[]*unicode.RangeTable{unicode.Hangul}, i18n.T("pdf.scriptKorean", "Korean")},
+	{[]*unicode.RangeTable{unicode.Arabic}, i18n.T("pdf.scriptArabic", "Arabic")},
+	{[]*unicode.RangeTable{unicode.Thai}, i18n.T("pdf.scriptThai", "Thai")},
+	{[]*unicode.RangeTable{unicode.Devanagari}, i18n.T("pdf.scriptDevanagari", "Devanagari")},
+	{[]*unicode.RangeTable{unicode.So, unicode.Sk}, i18n.T("pdf.scriptSymbols", "symbols such as emoji")},
 }
 
 // scriptOf returns the index of a character's script in scripts, or len(scripts) for any other.
@@ -197,22 +199,19 @@ func (d *Document) noteMissingScripts() {
 	if len(d.missingScripts) == 0 {
 		return
 	}
-	var names []string
+	var names []i18n.Text
 	for i := range scripts {
-		if d.missingScripts[i] && d.options.German {
-			names = append(names, scripts[i].german)
-		} else if d.missingScripts[i] {
-			names = append(names, scripts[i].english)
+		if d.missingScripts[i] {
+			names = append(names, scripts[i].name)
 		}
 	}
 	if d.missingScripts[len(scripts)] {
-		names = append(names, map[bool]string{true: "seltene Zeichen", false: "rare characters"}[d.options.German])
-	}
-	message := "%c stands for what this computer could not print: %s. Holdfast shows it whole."
-	if d.options.German {
-		message = "%c steht für das, was dieser Computer nicht drucken konnte: %s. In Holdfast ist es vollständig."
+		names = append(names, i18n.T("pdf.scriptOther", "rare characters"))
 	}
 	clear(d.missingScripts)
 	d.advance(blockGap)
-	d.Note(fmt.Sprintf(message, missingGlyph, strings.Join(names, ", ")))
+	d.Note(d.options.Locale.Text(i18n.T(
+		"pdf.missingScripts", "{{.box}} stands for characters that this computer could not print: {{.scripts}}. The full text is available in Holdfast.",
+		"box", string(missingGlyph), "scripts", i18n.Join(", ", names...),
+	)))
 }

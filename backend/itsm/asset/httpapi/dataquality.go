@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -241,7 +242,7 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 		return nil, err
 	}
 	free, fill := mergeMutations(v, duplicate, survivor)
-	localizer := api.Localizer{German: in.Language == "de"}
+	localizer := api.Localizer{Locale: i18n.For(in.Language), German: in.Language == "de"}
 	note := localizer.Translate("Merged with a second record of this device") + ": " + assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,

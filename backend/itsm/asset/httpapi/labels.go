@@ -72,7 +72,7 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := localizer.Translate("Labels")
 	p, err := pdf.Labels(
-		pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
+		pdf.Options{Title: title, Locale: localizer.Locale, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
 	)
 	if err != nil {
 		return nil, api.ProblemFrom(fault.Wrap(

@@ -66,7 +66,7 @@ func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParam
 			labels = append(labels, pdf.Label{Code: number, Name: localizer.Translate(name)})
 		}
 	}
-	letter := pdf.Options{Title: localizer.Translate("Labels"), German: localizer.German, Printed: r.AsOf.In(localizer.Location)}
+	letter := pdf.Options{Title: localizer.Translate("Labels"), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location)}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/htmldoc"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/outage"
@@ -20,10 +21,10 @@ import (
 const statusDays = 30
 
 // StatusHTML returns the status page as an HTML fragment, and the titles of the ongoing outages.
-func StatusHTML(v *api.Services, german bool, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{German: german})
+func StatusHTML(v *api.Services, locale i18n.Locale, zone *time.Location) (html string, current []string, err error) {
+	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{Locale: locale})
 	board := buildStatusBoard(r, statusDays)
-	board.render(page, api.Localizer{German: german, Location: zone}, true)
+	board.render(page, api.Localizer{Locale: locale, German: locale.Tag() == "de", Location: zone}, true)
 	for _, view := range board.Current {
 		current = append(current, view.Outage.Title)
 	}
