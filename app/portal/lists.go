@@ -101,7 +101,7 @@ func (v *visit) homePage() (err error) {
 		Lines   []listRow
 	}
 	if v.IsMember() {
-		if _, page.Outages, err = continuityapi.StatusHTML(v.services, false, time.UTC); err != nil {
+		if _, page.Outages, err = continuityapi.StatusHTML(v.services, i18n.Locale{}, time.UTC); err != nil {
 			return err
 		}
 	}
