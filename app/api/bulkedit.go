@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -57,10 +58,10 @@ type FieldEffect struct {
 
 // BulkRejection is a reason why a bulk edit skipped some records.
 type BulkRejection struct {
-	Code     string `json:"code"`
-	Sentence string `json:"sentence"`
-	Count    int    `json:"count"`
-	Records  []Ref  `json:"records" doc:"the first affected records"`
+	Code     string    `json:"code"`
+	Sentence i18n.Text `json:"sentence"`
+	Count    int       `json:"count"`
+	Records  []Ref     `json:"records" doc:"the first affected records"`
 }
 
 // RecordEditRef identifies an edit and its record.
@@ -207,7 +208,7 @@ func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 			at = len(view.Reasons)
 			indexByReason[sentence] = at
 			view.Reasons = append(view.Reasons, BulkRejection{
-				Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{},
+				Code: string(fault.CodeOf(rejected.Why)), Sentence: i18n.Verbatim(sentence), Records: []Ref{},
 			})
 		}
 		reason := &view.Reasons[at]

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/store"
 )
@@ -139,7 +140,7 @@ func newerVersionChecks(v *Services) []Check {
 		{
 			Name:     checkNewer,
 			Count:    n,
-			Sentence: "Some changes were made by a newer Holdfast and wait for it. They are kept; update Holdfast on the nodes and on this device.",
+			Sentence: i18n.Verbatim("Some changes were made by a newer Holdfast and wait for it. They are kept; update Holdfast on the nodes and on this device."),
 		},
 	}
 }
@@ -152,18 +153,18 @@ func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
-	checks := []Check{{Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: "There is a recovery key."}}
+	checks := []Check{{Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.Verbatim("There is a recovery key.")}}
 	if c.RecoveryKey == nil {
-		checks[0].Sentence = "There is no recovery key, so nothing could be begun anew if the nodes were lost. Make one and keep it on paper."
+		checks[0].Sentence = i18n.Verbatim("There is no recovery key, so nothing could be begun anew if the nodes were lost. Make one and keep it on paper.")
 	}
 	if c.Backup == nil {
-		return append(checks, Check{Name: checkBackup, Sentence: "No backup was ever made here. Make one on another disk."})
+		return append(checks, Check{Name: checkBackup, Sentence: i18n.Verbatim("No backup was ever made here. Make one on another disk.")})
 	}
 	age := Check{Name: checkBackupAge, Count: int(now.Sub(c.Backup.At).Hours() / 24)}
 	if age.OK = age.Count < maxBackupAgeDays; age.OK {
-		age.Sentence = "The last backup is less than a week old."
+		age.Sentence = i18n.Verbatim("The last backup is less than a week old.")
 	} else {
-		age.Sentence = fmt.Sprintf("The last backup is %d days old. Make a new one.", age.Count)
+		age.Sentence = i18n.Verbatim(fmt.Sprintf("The last backup is %d days old. Make a new one.", age.Count))
 	}
 	return append(checks, age)
 }
@@ -179,13 +180,13 @@ func (m *Members) checks(ownID string) []Check {
 	if leader < 0 && m.Starting {
 		return nil
 	}
-	if m.Outside != "" {
+	if !m.Outside.IsZero() {
 		return []Check{{Name: checkOutside, Sentence: m.Outside}}
 	}
 	if leader < 0 {
 		return []Check{{
 			Name: checkLeader, Count: len(m.Members),
-			Sentence: "Most of the nodes do not answer, so nothing is agreed; work goes on and is kept. Start them again; if they are gone for good, holdfast recover begins the site anew.",
+			Sentence: i18n.Verbatim("Most of the nodes do not answer, so nothing is agreed; work goes on and is kept. Start them again; if they are gone for good, holdfast recover begins the site anew."),
 		}}
 	}
 	var checks []Check
@@ -198,12 +199,12 @@ func (m *Members) checks(ownID string) []Check {
 				Check{
 					Name:     checkNode,
 					About:    member.Name,
-					Sentence: "The node " + member.Name + " does not answer. See whether it runs; if it is gone for good, remove it.",
+					Sentence: i18n.Verbatim("The node " + member.Name + " does not answer. See whether it runs; if it is gone for good, remove it."),
 				},
 			)
 		}
 	}
-	if m.Warning != "" && len(m.Members) > 1 {
+	if !m.Warning.IsZero() && len(m.Members) > 1 {
 		checks = append(checks, Check{Name: checkNodes, Count: len(m.Members), Sentence: m.Warning})
 	}
 	return checks
@@ -212,7 +213,7 @@ func (m *Members) checks(ownID string) []Check {
 // corruptionCheck is the failed check for a database that was corrupted on disk while it was open.
 var corruptionCheck = Check{
 	Name:     "damage",
-	Sentence: "A part of the stored data is damaged. Start Holdfast again: it sets that part aside and brings back what is missing from other devices.",
+	Sentence: i18n.Verbatim("A part of the stored data is damaged. Start Holdfast again: it sets that part aside and brings back what is missing from other devices."),
 }
 
 // deviceChecks checks this device's clock, data folder, disk and database, without reading all data.
@@ -224,12 +225,12 @@ func deviceChecks(health *store.Health) []Check {
 		{"rebuilt", rebuiltMessage(health.Rebuilt), "Nothing of the database is missing."},
 	} {
 		checks = append(checks, Check{
-			Name: check.name, OK: check.trouble == "", Sentence: cmp.Or(check.trouble, check.fine), About: health.Rebuilt,
+			Name: check.name, OK: check.trouble == "", Sentence: i18n.Verbatim(cmp.Or(check.trouble, check.fine)), About: health.Rebuilt,
 		})
 	}
-	disk := Check{Name: checkDisk, OK: !health.DiskFull, Sentence: "There is room on the disk."}
+	disk := Check{Name: checkDisk, OK: !health.DiskFull, Sentence: i18n.Verbatim("There is room on the disk.")}
 	if health.DiskFull {
-		disk.Sentence = "The disk is full, and changes are refused until there is room. Free some space."
+		disk.Sentence = i18n.Verbatim("The disk is full, and changes are refused until there is room. Free some space.")
 	}
 	checks = append(checks, disk)
 	if health.TablesDamaged {

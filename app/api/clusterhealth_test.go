@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 )
 
@@ -14,7 +15,7 @@ func failedChecks(checks []Check) (names []string) {
 		if !check.OK {
 			names = append(names, check.Name)
 		}
-		if check.Sentence == "" {
+		if check.Sentence.IsZero() {
 			names = append(names, check.Name+" says nothing")
 		}
 	}
@@ -38,7 +39,7 @@ func TestHealthChecksReportProblems(t *testing.T) {
 		}
 	}
 	members := Members{
-		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}}, Warning: "An even number.",
+		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}}, Warning: i18n.Verbatim("An even number."),
 	}
 	if got := failedChecks(members.checks("1")); !slices.Equal(got, []string{checkNode, checkNodes}) {
 		t.Errorf("nodes, as their leader sees them: %v", got)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -15,7 +16,7 @@ import (
 type CommitWaitResult struct {
 	Committed bool          `json:"agreed" doc:"the cluster has decided on all edits of this device"`
 	Waiting   int           `json:"waiting" doc:"the number of tentative edits of all devices"`
-	Sentence  string        `json:"sentence" doc:"the sync status as text"`
+	Sentence  i18n.Text     `json:"sentence" doc:"the sync status as text"`
 	Inactive  bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
 	Refused   []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
 }

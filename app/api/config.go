@@ -6,16 +6,18 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
 )
 
 // ConfigProblem is an error or a warning in a configuration file.
 type ConfigProblem struct {
-	File       string `json:"file"`
-	Line       int    `json:"line"`
-	Column     int    `json:"column"`
-	What       string `json:"what"`
-	Allowed    string `json:"allowed,omitempty"`
-	Suggestion string `json:"meant,omitempty" doc:"the most similar valid value"`
+	File       string    `json:"file"`
+	Line       int       `json:"line"`
+	Column     int       `json:"column"`
+	What       i18n.Text `json:"what"`
+	Allowed    string    `json:"allowed,omitempty"`
+	Suggestion string    `json:"meant,omitempty" doc:"the most similar valid value"`
 }
 
 // ConfigStatus is the published configuration and the draft on top of it.

@@ -186,7 +186,7 @@ func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
 	if parked.Outcome.Reason != nil {
-		view.Reason = ReasonView{parked.Outcome.Reason.Code, parked.Outcome.Reason.Sentence}
+		view.Reason = ReasonView{parked.Outcome.Reason.Code, parked.Outcome.Reason.Message()}
 	}
 	return view
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/prefs"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
 )
@@ -38,11 +39,11 @@ type Status struct {
 
 // Check is the result of one health check.
 type Check struct {
-	Name     string `json:"name"`
-	OK       bool   `json:"ok"`
-	Sentence string `json:"sentence"`
-	Count    int    `json:"count,omitempty" doc:"the number in the message, such as days, nodes or edits"`
-	About    string `json:"about,omitempty" doc:"the subject, such as a node's name or a folder"`
+	Name     string    `json:"name"`
+	OK       bool      `json:"ok"`
+	Sentence i18n.Text `json:"sentence"`
+	Count    int       `json:"count,omitempty" doc:"the number in the message, such as days, nodes or edits"`
+	About    string    `json:"about,omitempty" doc:"the subject, such as a node's name or a folder"`
 }
 
 // DoctorReport holds the results of a full check of this device.
@@ -134,7 +135,7 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 	findings = append(findings, lost...)
 	report := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
-		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
+		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: i18n.Verbatim(finding.What)})
 	}
 	health := v.Store.Health()
 	health.TablesDamaged = false // the findings already report it
@@ -158,10 +159,10 @@ func dataIntegrityCheck(v *Services, findings int) Check {
 		return Check{
 			Name:     "data",
 			Count:    findings,
-			Sentence: "Damaged parts of the stored data: " + strconv.Itoa(findings) + ".",
+			Sentence: i18n.Verbatim("Damaged parts of the stored data: " + strconv.Itoa(findings) + "."),
 		}
 	}
-	return Check{Name: "data", OK: true, Sentence: "All stored data was read and is whole."}
+	return Check{Name: "data", OK: true, Sentence: i18n.Verbatim("All stored data was read and is whole.")}
 }
 
 func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

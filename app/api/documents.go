@@ -9,6 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
 )
 
@@ -63,19 +64,28 @@ func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 }
 
 // NewTable returns an empty table with translated headings.
-func (l Localizer) NewTable(headings ...string) pdf.Table {
-	for i := range headings {
-		headings[i] = l.Translate(headings[i])
+func (l Localizer) NewTable(headings ...any) pdf.Table {
+	var table pdf.Table
+	for _, heading := range headings {
+		table.Headings = append(table.Headings, l.transitional(heading))
 	}
-	return pdf.Table{Headings: headings}
+	return table
+}
+
+// transitional accepts strings until every caller passes an i18n.Text.
+func (l Localizer) transitional(text any) string {
+	if word, ok := text.(string); ok {
+		return l.Translate(word)
+	}
+	return l.Text(text.(i18n.Text))
 }
 
 // Labelled returns "name: value" with the name translated, or "" if value is empty.
-func (l Localizer) Labelled(name, value string) string {
+func (l Localizer) Labelled(name any, value string) string {
 	if value == "" {
 		return ""
 	}
-	return l.Translate(name) + ": " + value
+	return l.transitional(name) + ": " + value
 }
 
 // JoinNonEmpty joins the texts that are not empty with a separator.

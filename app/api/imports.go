@@ -1,5 +1,7 @@
 package api
 
+import "holdfast/backend/core/i18n"
+
 // ImportRequest describes a file that is about to be imported.
 type ImportRequest struct {
 	As   string `json:"as" enum:"auto,servicenow-log,csv,jsonl" doc:"auto: detect the format; csv: a table, including workbooks"`
@@ -13,8 +15,8 @@ const ImportAuto = "auto"
 
 // ImportError is a row that could not be read.
 type ImportError struct {
-	Line   int    `json:"line"`
-	Reason string `json:"reason"`
+	Line   int       `json:"line"`
+	Reason i18n.Text `json:"reason"`
 }
 
 // ImportTable is the detected structure and mapping of a table, which the user can review and correct.

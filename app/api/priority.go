@@ -1,26 +1,27 @@
 package api
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
 
 // PriorityView is a priority with the reason for it.
 type PriorityView struct {
-	Key        string `json:"key"`
-	Label      string `json:"label"`
-	Reason     string `json:"reason"`
-	Overridden bool   `json:"overridden" doc:"set manually with a reason, instead of derived from impact and urgency"`
+	Key        string    `json:"key"`
+	Label      string    `json:"label"`
+	Reason     i18n.Text `json:"reason"`
+	Overridden bool      `json:"overridden" doc:"set manually with a reason, instead of derived from impact and urgency"`
 }
 
 // PriorityView returns a ticket's priority and how it was determined.
 func (se *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{
-		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText(),
+		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key), Reason: i18n.Verbatim(state.Shown(trait.FieldPriorityReason).AsText()),
 	}
-	if view.Overridden = view.Reason != ""; !view.Overridden {
-		view.Reason = priorityReason(se, state)
+	if view.Overridden = !view.Reason.IsZero(); !view.Overridden {
+		view.Reason = i18n.Verbatim(priorityReason(se, state))
 	}
 	return view
 }

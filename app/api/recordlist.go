@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -391,12 +392,14 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 const maxEnumerated = 12
 
 // Enumerate joins words with commas for a message, and shortens a long list to "… and 3 more".
-func Enumerate(words []string) string {
-	if len(words) == 0 {
-		return "none yet"
+func Enumerate(words []string) i18n.Text { return enumerate(i18n.Each(i18n.Verbatim, words)) }
+
+func enumerate(items []i18n.Text) i18n.Text {
+	if len(items) == 0 {
+		return i18n.T("api.noneYet", "none yet")
 	}
-	if len(words) > maxEnumerated {
-		return strings.Join(words[:maxEnumerated], ", ") + " and " + strconv.Itoa(len(words)-maxEnumerated) + " more"
+	if len(items) > maxEnumerated {
+		return i18n.T("api.andMore", "{{.list}} and {{.more}} more", "list", i18n.Join(", ", items[:maxEnumerated]...), "more", len(items)-maxEnumerated)
 	}
-	return strings.Join(words, ", ")
+	return i18n.Join(", ", items...)
 }

@@ -2,13 +2,13 @@ package api
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/generation"
 )
 
@@ -19,7 +19,7 @@ const upToDate = "up_to_date"
 type SyncStatus struct {
 	State       string               `json:"state" enum:"up_to_date,sharing,waiting,cut_off,paused"`
 	Since       *time.Time           `json:"since"`
-	Sentence    string               `json:"sentence"`
+	Sentence    i18n.Text            `json:"sentence"`
 	Waiting     int                  `json:"waiting" doc:"the number of tentative edits"`
 	Decisions   int                  `json:"decisions" doc:"the number of conflicts and parked edits that need a decision"`
 	Revoked     bool                 `json:"shutOut,omitempty" doc:"an administrator revoked this device, so it no longer syncs"`
@@ -74,26 +74,26 @@ type Peer struct {
 
 // SyncError is an error code with a message for users.
 type SyncError struct {
-	Code     string `json:"code"`
-	Sentence string `json:"sentence"`
+	Code     string    `json:"code"`
+	Sentence i18n.Text `json:"sentence"`
 }
 
 // ClockStatus reports whether this device's clock seems wrong.
 type ClockStatus struct {
-	Suspicious bool   `json:"suspicious"`
-	Sentence   string `json:"sentence,omitempty"`
+	Suspicious bool      `json:"suspicious"`
+	Sentence   i18n.Text `json:"sentence,omitzero"`
 }
 
 // Members lists the nodes of the Raft cluster.
 type Members struct {
-	Members []Member `json:"members"`
-	Warning string   `json:"warning,omitempty"`
+	Members []Member  `json:"members"`
+	Warning i18n.Text `json:"warning,omitzero"`
 	// Starting is true for a short time after each start.
 	Starting     bool `json:"starting,omitempty" doc:"this node has just started and does not know the leader yet"`
 	ObservedOnly bool `json:"seen,omitempty" doc:"this device is not in the Raft cluster and reports only what it has observed"`
 	// Outside is set on a node that was removed, was left behind by a recovery, or is expected at another address. The other nodes may
 	// be healthy.
-	Outside string `json:"outside,omitempty" doc:"why this node is not part of the Raft cluster, and what to do about it"`
+	Outside i18n.Text `json:"outside,omitzero" doc:"why this node is not part of the Raft cluster, and what to do about it"`
 }
 
 // Member is one node of the Raft cluster.
@@ -211,7 +211,7 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	}
 	health := v.Store.Health()
 	if health.ClockSuspicion != "" {
-		status.Clock = ClockStatus{true, health.ClockSuspicion}
+		status.Clock = ClockStatus{true, i18n.Verbatim(health.ClockSuspicion)}
 	}
 	if health.TablesDamaged {
 		status.Notices = append(status.Notices, corruptionCheck)
@@ -219,7 +219,7 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	// incomplete data is not restored automatically
 	incomplete := slices.ContainsFunc(status.Notices, func(notice Check) bool { return notice.Name == "incomplete" })
 	if health.Rebuilt != "" && !incomplete {
-		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: rebuiltMessage(health.Rebuilt), About: health.Rebuilt})
+		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: i18n.Verbatim(rebuiltMessage(health.Rebuilt)), About: health.Rebuilt})
 	}
 	status.Spaces = []SpaceStatus{}
 	for _, f := range v.Store.Frontiers() {
@@ -238,17 +238,14 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 
 // appendDecisionCount adds the number of sync conflicts and parked edits to the sync status message, unless it is zero. It replaces the
 // message of a device that is up to date, which can still have conflicts.
-func appendDecisionCount(state, sentence string, decisions int) string {
+func appendDecisionCount(state string, message i18n.Text, decisions int) i18n.Text {
 	if decisions == 0 {
-		return sentence
+		return message
 	}
 	if state == upToDate {
-		sentence = "Everything is shared."
+		message = i18n.T("api.everythingSynced", "Everything is synced.")
 	}
-	if decisions == 1 {
-		return sentence + " 1 thing needs your decision."
-	}
-	return fmt.Sprintf("%s %d things need your decision.", sentence, decisions)
+	return i18n.Join(" ", message, i18n.N("api.syncConflicts", decisions, "{{.count}} sync conflict needs your decision.", "{{.count}} sync conflicts need your decision."))
 }
 
 // countDecisions counts the conflicting fields and parked edits that the actor can review. A record with two conflicting fields counts

@@ -3,6 +3,8 @@ package api
 import (
 	"slices"
 	"testing"
+
+	"holdfast/backend/core/i18n"
 )
 
 func TestSyncMessageIncludesDecisionCount(t *testing.T) {
@@ -15,7 +17,7 @@ func TestSyncMessageIncludesDecisionCount(t *testing.T) {
 		{"up_to_date", "Up to date.", 1, "Everything is shared. 1 thing needs your decision."},
 		{"waiting", "3 changes waiting.", 2, "3 changes waiting. 2 things need your decision."},
 	} {
-		if got := appendDecisionCount(c.state, c.sentence, c.decisions); got != c.want {
+		if got := appendDecisionCount(c.state, i18n.Verbatim(c.sentence), c.decisions).String(); got != c.want {
 			t.Errorf("%s with %d: %q, want %q", c.state, c.decisions, got, c.want)
 		}
 	}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -29,7 +30,7 @@ type Transition struct {
 	Required  []FormField       `json:"required"`
 	Offered   []FormField       `json:"offered,omitempty" doc:"optional fields of the transition"`
 	Allowed   bool              `json:"allowed"`
-	Reason    string            `json:"reason,omitempty"`
+	Reason    i18n.Text         `json:"reason,omitzero"`
 	Phase     string            `json:"phase,omitempty" doc:"the phase of the state that it leads to"`
 	Through   []string          `json:"through,omitempty" doc:"the labels of the intermediate states, if it takes several transitions"`
 	Tasks     int               `json:"tasks,omitempty" doc:"the number of open tasks, if the transition ends the work; ask for confirmation first"`

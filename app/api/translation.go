@@ -20,15 +20,10 @@ func translated(body any, locale i18n.Locale) any {
 	if body == nil || locale.IsZero() {
 		return body
 	}
-	if failure, ok := body.(*Failure); ok && !failure.message.IsZero() {
-		copied := *failure
-		copied.Detail = locale.Text(failure.message)
-		return &copied
-	}
 	return translateValue(reflect.ValueOf(body), locale).Interface()
 }
 
-var textType = reflect.TypeFor[i18n.Text]()
+var textType, failureType = reflect.TypeFor[i18n.Text](), reflect.TypeFor[Failure]()
 
 func translateValue(value reflect.Value, locale i18n.Locale) reflect.Value {
 	t := value.Type()
@@ -37,6 +32,13 @@ func translateValue(value reflect.Value, locale i18n.Locale) reflect.Value {
 	}
 	if t == textType {
 		return reflect.ValueOf(i18n.Verbatim(locale.Text(value.Interface().(i18n.Text))))
+	}
+	if t == failureType {
+		failure := value.Interface().(Failure)
+		if !failure.message.IsZero() {
+			failure.Detail = locale.Text(failure.message)
+		}
+		return reflect.ValueOf(failure)
 	}
 	copied := reflect.New(t).Elem()
 	switch t.Kind() {
@@ -74,7 +76,7 @@ func translateFields(value reflect.Value, locale i18n.Locale) {
 // typesWithText caches containsText.
 var typesWithText sync.Map
 
-// containsText reports whether values of a type can hold an i18n.Text. It does not look inside interfaces.
+// containsText reports whether values of a type can hold an i18n.Text or a Failure. It does not look inside interfaces.
 func containsText(t reflect.Type) bool {
 	known, found := typesWithText.Load(t)
 	if !found {
@@ -85,8 +87,8 @@ func containsText(t reflect.Type) bool {
 }
 
 func reachesText(t reflect.Type, seen map[reflect.Type]bool) bool {
-	if t == textType || seen[t] {
-		return t == textType
+	if translatable := t == textType || t == failureType; translatable || seen[t] {
+		return translatable
 	}
 	seen[t] = true
 	switch t.Kind() {

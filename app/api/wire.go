@@ -1,6 +1,10 @@
 package api
 
-import "time"
+import (
+	"time"
+
+	"holdfast/backend/core/i18n"
+)
 
 // Ref names a record with what a person needs to recognise it.
 type Ref struct {
@@ -168,8 +172,8 @@ type DifferenceView struct {
 
 // ReasonView says why something was not applied.
 type ReasonView struct {
-	Code     string `json:"code"`
-	Sentence string `json:"sentence"`
+	Code     string    `json:"code"`
+	Sentence i18n.Text `json:"sentence"`
 }
 
 // TypedText is a text that a person typed, with the field it was for.

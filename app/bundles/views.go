@@ -20,7 +20,7 @@ func formatCommitNumber(n uint64) string {
 }
 
 func errorView(err error) *api.SyncError {
-	return &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+	return &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
 }
 
 func exportView(w *bundle.ExportResult) *api.BundleWriteResult {
@@ -106,7 +106,7 @@ func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
 			Why: []api.SyncError{},
 		}
 		for _, reason := range t.Reasons {
-			view.Why = append(view.Why, api.SyncError{Code: string(reason.Code), Sentence: reason.Message.String()})
+			view.Why = append(view.Why, api.SyncError{Code: string(reason.Code), Sentence: reason.Message})
 		}
 		info.Taken = append(info.Taken, view)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/storewatch"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -86,13 +87,13 @@ func cloneCheck(device *query.Row, mine bool) api.Check {
 		return api.Check{
 			Name:     "copied",
 			About:    device.Title,
-			Sentence: "This device's data was copied or restored while another copy of it was in use. Nothing is lost; use only one of the two.",
+			Sentence: i18n.Verbatim("This device's data was copied or restored while another copy of it was in use. Nothing is lost; use only one of the two."),
 		}
 	}
 	return api.Check{
 		Name:  "device_copied",
 		About: device.Title,
-		Sentence: "Two copies of the device " + device.Title +
-			" wrote under one name. Nothing is lost; if both are in use, let one of them join anew.",
+		Sentence: i18n.Verbatim("Two copies of the device " + device.Title +
+			" wrote under one name. Nothing is lost; if both are in use, let one of them join anew."),
 	}
 }

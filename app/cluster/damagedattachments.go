@@ -1,6 +1,9 @@
 package cluster
 
-import "holdfast/app/api"
+import (
+	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
+)
 
 // checkDamagedAttachments names the health check for damaged attachments.
 const checkDamagedAttachments = "damaged_attachments"
@@ -16,7 +19,7 @@ func (r *Replica) damagedAttachmentChecks() []api.Check {
 	}
 	return []api.Check{{
 		Name: checkDamagedAttachments,
-		Sentence: "Some attachments are damaged on this device and are left out of its backups. They are downloaded again as soon as a device " +
-			"that has them is connected. Have the disk checked.",
+		Sentence: i18n.Verbatim("Some attachments are damaged on this device and are left out of its backups. They are downloaded again as soon as a device " +
+			"that has them is connected. Have the disk checked."),
 	}}
 }

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
@@ -173,9 +174,9 @@ func (s *Service) divergenceChecks() []api.Check {
 	return []api.Check{
 		{
 			Name: checkDiverged,
-			Sentence: "This device and " + strings.Join(names, ", ") +
+			Sentence: i18n.Verbatim("This device and " + strings.Join(names, ", ") +
 				" hold different agreed changes, as after an old copy of a node's data was put " +
-				"back. Nothing is lost, but it does not mend itself. Whoever looks after the nodes goes on with \"holdfast runbook nodes-apart\".",
+				"back. Nothing is lost, but it does not mend itself. Whoever looks after the nodes goes on with \"holdfast runbook nodes-apart\"."),
 		},
 	}
 }

@@ -17,7 +17,7 @@ func (h Handover) IsDamaged() bool { return len(h.haltChecks()) > 0 }
 // Progress describes for the user how far the handover has got.
 func (h Handover) Progress() string {
 	if !h.IsFenced() {
-		return "Waiting for a node of the recovered cluster. " + h.Status().Sentence
+		return "Waiting for a node of the recovered cluster. " + h.Status().Sentence.String()
 	}
 	if waiting := h.replica.Store.PendingCount(); waiting > 0 {
 		return fmt.Sprintf("The nodes of the cluster take over what only this one has. Changes that wait for it: %d.", waiting)

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -66,12 +67,12 @@ func (a Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 // haltChecks returns a warning if this node has stopped applying commits or is rebuilding its data, and otherwise an empty list.
 func (s *Service) haltChecks() []api.Check {
 	if s.node != nil && s.node.Err() != nil {
-		return []api.Check{{Name: string(fault.CodeOf(s.node.Err())), Sentence: fault.SentenceOf(s.node.Err())}}
+		return []api.Check{{Name: string(fault.CodeOf(s.node.Err())), Sentence: fault.MessageOf(s.node.Err())}}
 	}
 	if !s.isRebuilding() {
 		return []api.Check{}
 	}
-	return []api.Check{{Name: checkRebuilding, Sentence: rebuildingMessage}}
+	return []api.Check{{Name: checkRebuilding, Sentence: i18n.Verbatim(rebuildingMessage)}}
 }
 
 // suggestBackupFile returns a new file name beside the newest backup, or else in the user's home folder.

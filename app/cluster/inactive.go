@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -62,10 +63,10 @@ func (s *Service) reportInactive(view *api.SyncStatus) {
 	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name:     string(desk.PersonInactive),
-			Sentence: "The person of this device is inactive and cannot change records. The device continues to serve the site as a sync node.",
+			Sentence: i18n.Verbatim("The person of this device is inactive and cannot change records. The device continues to serve the site as a sync node."),
 		})
 	default:
 		view.Inactive = true
-		view.Sentence = "Your account is inactive, so this device no longer syncs. Unsynced work goes to review. Ask an administrator."
+		view.Sentence = i18n.Verbatim("Your account is inactive, so this device no longer syncs. Unsynced work goes to review. Ask an administrator.")
 	}
 }

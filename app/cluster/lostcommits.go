@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
@@ -199,21 +200,21 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 	const runbook = "An administrator needs to follow \"holdfast runbook restored-node\"."
 	switch status.Alert {
 	case session.AlertUnresolved:
-		return []api.Check{{Name: checkRestoredUnresolved, Sentence: found + "Ticket numbers may be issued twice. " + runbook}}
+		return []api.Check{{Name: checkRestoredUnresolved, Sentence: i18n.Verbatim(found + "Ticket numbers may be issued twice. " + runbook)}}
 	case session.AlertStopped:
 		return []api.Check{{
-			Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook,
+			Name: checkRestoredStopped, Sentence: i18n.Verbatim(found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook),
 		}}
 	case session.AlertRecovering:
 		return []api.Check{{
 			Name:     checkRestoredRecovering,
-			Sentence: found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.",
+			Sentence: i18n.Verbatim(found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected."),
 		}}
 	case session.AlertNodesApart:
 		return []api.Check{{
 			Name: checkDiverged,
-			Sentence: "The sync nodes hold different committed changes, as after a restore from an old copy. New tickets may wait for a number. " +
-				"Your work is saved. An administrator needs to follow \"holdfast runbook nodes-apart\".",
+			Sentence: i18n.Verbatim("The sync nodes hold different committed changes, as after a restore from an old copy. New tickets may wait for a number. " +
+				"Your work is saved. An administrator needs to follow \"holdfast runbook nodes-apart\"."),
 		}}
 	default:
 		return diverged
@@ -249,7 +250,7 @@ func (s *Service) recoveredCommitChecks() []api.Check {
 	}
 	return []api.Check{{
 		Name: checkRestoredRecovered,
-		Sentence: "This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. " +
-			"A ticket that had to be renumbered is still found by its former number.",
+		Sentence: i18n.Verbatim("This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. " +
+			"A ticket that had to be renumbered is still found by its former number."),
 	}}
 }

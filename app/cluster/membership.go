@@ -12,6 +12,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/broadcast"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -187,7 +188,7 @@ const electionGracePeriod = 15 * time.Second
 func (a Admin) Members(context.Context) (api.Members, error) {
 	if a.node == nil {
 		view, err := a.nodesSeenFromOutside()
-		view.Outside = a.exclusionMessage(nil)
+		view.Outside = i18n.Verbatim(a.exclusionMessage(nil))
 		return view, err
 	}
 	members, err := a.node.Members()
@@ -204,8 +205,8 @@ func (a Admin) Members(context.Context) (api.Members, error) {
 			Unknown: isHealthUnknown(&m, leader),
 		})
 	}
-	if view.Outside = a.exclusionMessage(members); view.Outside == "" {
-		view.Warning = quorumWarning(view.Members)
+	if view.Outside = i18n.Verbatim(a.exclusionMessage(members)); view.Outside.IsZero() {
+		view.Warning = i18n.Verbatim(quorumWarning(view.Members))
 	}
 	return view, nil
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -32,8 +33,8 @@ func (r *Replica) renumberedChecks(ctx context.Context) []api.Check {
 	}
 	return []api.Check{{
 		Name: checkRenumbered, Count: count,
-		Sentence: fmt.Sprintf("Tickets or other records were renumbered after a recovery (%d in total). A former number may now belong to another "+
-			"ticket as well; search finds both. The Sync screen lists the old and new numbers.", count),
+		Sentence: i18n.Verbatim(fmt.Sprintf("Tickets or other records were renumbered after a recovery (%d in total). A former number may now belong to another "+
+			"ticket as well; search finds both. The Sync screen lists the old and new numbers.", count)),
 	}}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/core/i18n"
 )
 
 // checkFilesRepaired names the notice that small files of the data folder were damaged and repaired.
@@ -74,8 +75,8 @@ func (r *Replica) repairedFileChecks() []api.Check {
 	}
 	return []api.Check{{
 		Name: checkFilesRepaired,
-		Sentence: "Small files of this device's data folder were damaged, as by a power cut, and are whole again. Nothing is missing. " +
-			"You are told for a day; should it come back, have the disk checked.",
+		Sentence: i18n.Verbatim("Small files of this device's data folder were damaged, as by a power cut, and are whole again. Nothing is missing. " +
+			"You are told for a day; should it come back, have the disk checked."),
 	}}
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 )
 
 // checkRolledBack names the notice that this device was rolled back to an earlier copy.
@@ -21,11 +22,11 @@ func (r *Replica) rollbackChecks() []api.Check {
 	}
 	return []api.Check{{
 		Name: checkRolledBack,
-		Sentence: "This device's data was put back to how it was on " + found.RestoredTo.Time().
+		Sentence: i18n.Verbatim("This device's data was put back to how it was on " + found.RestoredTo.Time().
 			Local().
 			Format("2006-01-02, 15:04") +
 			". What you had shared since then comes back " +
 			"from other devices, each change once. What you had not shared is only in the data that was replaced: if you still have it, start Holdfast on it once with --data, " +
-			"wait until it is up to date, then go on here.",
+			"wait until it is up to date, then go on here."),
 	}}
 }

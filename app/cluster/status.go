@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/prefs"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/syncer"
@@ -108,8 +109,8 @@ func (s *Service) incompleteDataChecks() []api.Check {
 	if aside, err := s.replica.Store.Incomplete(); err != nil || aside == "" || !s.comparedAfterRebuild.Load() {
 		return nil
 	}
-	return []api.Check{{Name: checkIncomplete, Sentence: "This site's only node was damaged, and a part of what was agreed may be missing. " +
-		"If another device of the site is left, follow \"holdfast runbook rebuild-from-a-laptop\"; if none is, \"holdfast runbook restore\"."}}
+	return []api.Check{{Name: checkIncomplete, Sentence: i18n.Verbatim("This site's only node was damaged, and a part of what was agreed may be missing. " +
+		"If another device of the site is left, follow \"holdfast runbook rebuild-from-a-laptop\"; if none is, \"holdfast runbook restore\".")}}
 }
 
 // knownPeers returns the devices that a joining device should know, this one first.
@@ -136,20 +137,20 @@ func (s *Service) Status() api.SyncStatus {
 	membership := s.replica.Trust.Membership()
 	view := api.SyncStatus{
 		Device: api.DeviceSelf{NamedID: api.NamedID{ID: s.device.ID().String(), Name: s.replica.Trust.Identity().Name}},
-		State:  string(status.State), Sentence: statusMessage(&status, s.config.Zone()), Embedded: s.place.Embedded && s.node != nil,
+		State:  string(status.State), Sentence: i18n.Verbatim(statusMessage(&status, s.config.Zone())), Embedded: s.place.Embedded && s.node != nil,
 		Cluster: api.NamedID{ID: membership.Cluster.String(), Name: membership.ClusterName}, Peers: make([]api.Peer, 0, len(status.Peers)),
 	}
 	if view.Revoked = isRefusedAsRevoked(&status); view.Revoked {
-		view.Sentence = s.revokedMessage()
+		view.Sentence = i18n.Verbatim(s.revokedMessage())
 	}
 	if view.LeftBehind = s.IsFenced(); view.LeftBehind {
-		view.Sentence = s.fencedMessage(status.Waiting)
+		view.Sentence = i18n.Verbatim(s.fencedMessage(status.Waiting))
 	}
 	if behind := s.replica.clock.lag(); behind > 0 {
-		view.Clock = api.ClockStatus{Suspicious: true, Sentence: fmt.Sprintf(
+		view.Clock = api.ClockStatus{Suspicious: true, Sentence: i18n.Verbatim(fmt.Sprintf(
 			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.",
 			behind.Round(time.Minute),
-		)}
+		))}
 	}
 	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
 	// These warnings take precedence over what the sessions report.
@@ -197,7 +198,7 @@ func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 		view.LastExchange = &p.LastExchange
 	}
 	if p.LastError != nil {
-		view.Error = &api.SyncError{Code: string(p.LastError.Code), Sentence: p.LastError.Sentence}
+		view.Error = &api.SyncError{Code: string(p.LastError.Code), Sentence: i18n.Verbatim(p.LastError.Sentence)}
 	}
 	return view
 }

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
@@ -90,7 +91,7 @@ func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []api.Check {
 		if peer.Role == enrol.Node && peer.Connected && semver.Compare("v"+s.syncer.VersionOf(peer.Device), own) < 0 {
 			return []api.Check{{
 				Name: "older_node", About: peer.Name,
-				Sentence: "A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost.",
+				Sentence: i18n.Verbatim("A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost."),
 			}}
 		}
 	}

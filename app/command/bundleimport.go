@@ -89,7 +89,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 func firstReadError(read *api.BundleReadResult, inspect bool) error {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", file.Name+": "+file.Trouble.Sentence)
+			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", file.Name+": "+file.Trouble.Sentence.String())
 		}
 	}
 	for i := range read.Bundles {
@@ -192,7 +192,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)
 	if err != nil {
-		view.Trouble = &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+		view.Trouble = &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
 		return view, fault.Wrap(err, fault.CodeOf(err), "command.bundle", view.Name+": "+fault.SentenceOf(err))
 	}
 	view.Bundle, view.Number, view.Parts, view.Made = part.Bundle.String(), part.Number, part.Parts, part.Made.Format(timeFormat)

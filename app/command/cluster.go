@@ -149,14 +149,14 @@ func printMembers(w io.Writer, members api.Members) {
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 	switch {
-	case members.Outside != "":
+	case !members.Outside.IsZero():
 		fmt.Fprintln(w, members.Outside)
 	case members.ObservedOnly:
 		fmt.Fprintln(w, "This is a desktop, which is in touch with one node at a time. A node tells more.")
 	case !slices.ContainsFunc(members.Members, func(m api.Member) bool { return m.Leader }):
 		fmt.Fprintln(w, "No node leads at the moment. If it stays so for a minute, most of the nodes do not answer, and nothing is agreed.")
 	}
-	if members.Warning != "" {
+	if !members.Warning.IsZero() {
 		fmt.Fprintln(w, members.Warning)
 	}
 }

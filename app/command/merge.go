@@ -66,7 +66,7 @@ func (e *environment) merge(ctx context.Context, conn *client, words []string, i
 		}
 		if done.Refused > 0 {
 			rejection := done.Reasons[0]
-			return fault.New(fault.Code(rejection.Code), "command.merge", rejection.Records[0].Number+": "+rejection.Sentence)
+			return fault.New(fault.Code(rejection.Code), "command.merge", rejection.Records[0].Number+": "+rejection.Sentence.String())
 		}
 	}
 	conn.records = ids

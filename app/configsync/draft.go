@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record/textmerge"
@@ -28,7 +29,7 @@ func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
 		views = append(views, api.ConfigProblem{
-			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
+			File: p.File, Line: p.Line, Column: p.Column, What: i18n.Verbatim(p.What), Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
 		})
 	}
 	return views

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
@@ -212,7 +213,7 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	}
 	checks, err := se.Checks()
 	if len(checks) == 0 {
-		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: "The configuration and the draft were read and are whole."}}
+		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: i18n.Verbatim("The configuration and the draft were read and are whole.")}}
 	}
 	return checks, err
 }
@@ -221,7 +222,7 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 func (se *Service) Checks() ([]api.Check, error) {
 	var checks []api.Check
 	if refused := se.refused.Load(); refused != nil && *refused != "" {
-		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: *refused})
+		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: i18n.Verbatim(*refused)})
 	}
 	raw, err := se.env.Store.Meta(repairNoteKey)
 	if err != nil || len(raw) == 0 {
@@ -233,13 +234,13 @@ func (se *Service) Checks() ([]api.Check, error) {
 	}
 	check := api.Check{
 		Name: checkConfiguration,
-		Sentence: "Files of the configuration were damaged, as by a power cut, and are whole again. Nothing is missing. " +
-			"You are told for a day; should it come back, have the disk checked.",
+		Sentence: i18n.Verbatim("Files of the configuration were damaged, as by a power cut, and are whole again. Nothing is missing. " +
+			"You are told for a day; should it come back, have the disk checked."),
 	}
 	if note.DraftLost {
 		check = api.Check{
 			Name:     checkConfigurationLost,
-			Sentence: "Files of the configuration were damaged, as by a power cut. What is published is whole again; of the draft, the last changes may be missing. Look it through.",
+			Sentence: i18n.Verbatim("Files of the configuration were damaged, as by a power cut. What is published is whole again; of the draft, the last changes may be missing. Look it through."),
 		}
 	}
 	return append(checks, check), nil

@@ -19,6 +19,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
@@ -441,7 +442,7 @@ func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 		})
 	}
 	for _, problem := range s.Problems {
-		plan.Errors = append(plan.Errors, api.ImportError{Line: problem.Line, Reason: problem.Reason})
+		plan.Errors = append(plan.Errors, api.ImportError{Line: problem.Line, Reason: i18n.Verbatim(problem.Reason)})
 	}
 	return plan
 }

@@ -130,7 +130,7 @@ func TestImportResolvesFormerNumbersOfAnotherSite(t *testing.T) {
 		"Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n",
 	)
 	if imported.Result.Create["problem"] != 2 || imported.Result.Failed != 1 ||
-		!strings.Contains(imported.Result.Errors[0].Reason, "PRB-BER-00077") {
+		!strings.Contains(imported.Result.Errors[0].Reason.String(), "PRB-BER-00077") {
 		t.Fatalf("it did %+v", imported.Result)
 	}
 	var found api.SearchResult

@@ -28,7 +28,7 @@ func clockSkewMessage(status api.SyncStatus) string {
 	if at < 0 {
 		return ""
 	}
-	return status.Peers[at].Error.Sentence
+	return status.Peers[at].Error.Sentence.String()
 }
 
 // TestAClockThatIsTenYearsOff sets a desktop's clock ten years wrong. It still saves, and reports which clocks disagree. Once the clock

@@ -31,7 +31,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		t.Fatal(err)
 	}
 	told := func(who *Program, name string) api.Check { return checkNamed(t, who, name) }
-	if said := told(p, "device_copied"); said.Sentence != "" {
+	if said := told(p, "device_copied"); !said.Sentence.IsZero() {
 		t.Fatalf("before anything is copied it says %+v", said)
 	}
 	// Each copy works on its own, and meets the others afterwards.
@@ -68,9 +68,9 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	waittest.For(t, "both notices of the copy", func() (any, bool) {
 		onNode := told(p, "device_copied").Sentence
 		onCopy := told(b, "copied").Sentence
-		return []string{onNode, onCopy}, onNode != "" && onCopy != ""
+		return []string{onNode.String(), onCopy.String()}, !onNode.IsZero() && !onCopy.IsZero()
 	})
-	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence, "Two copies of the device") || said.About == "" {
+	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence.String(), "Two copies of the device") || said.About == "" {
 		t.Errorf("the administrator is told %+v", said)
 	}
 	settled := map[string]any{"action": "settle_copy", "changes": []api.MutationRequest{{Op: "set", Field: "copied", Value: false}}}
@@ -86,7 +86,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	waittest.For(t, "both notices to end", func() (any, bool) {
 		onNode := told(p, "device_copied").Sentence
 		onCopy := told(b, "copied").Sentence
-		return []string{onNode, onCopy}, onNode == "" && onCopy == ""
+		return []string{onNode.String(), onCopy.String()}, onNode.IsZero() && onCopy.IsZero()
 	})
 }
 

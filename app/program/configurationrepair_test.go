@@ -197,7 +197,7 @@ func TestADraftWithoutACopyIsKeptAsFarAsItCanBeRead(t *testing.T) {
 		t.Errorf("%s is in force, not %s, and the draft differs in %d files", commit, published, len(configsync.EditsBetween(draft, now)))
 	}
 	checks, err := c.Verify(t.Context())
-	if err != nil || len(checks) != 1 || checks[0].Name != "configuration_lost" || !strings.Contains(checks[0].Sentence, "draft") {
+	if err != nil || len(checks) != 1 || checks[0].Name != "configuration_lost" || !strings.Contains(checks[0].Sentence.String(), "draft") {
 		t.Errorf("it says %+v: %v", checks, err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/logfile"
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/core/i18n"
 )
 
 const (
@@ -88,7 +89,7 @@ func crashChecks(output []byte) []api.Check {
 			return []api.Check{
 				{
 					Name:     checkCrashedDiskFull,
-					Sentence: "The last time Holdfast ended by itself, because the disk was full or fails. Nothing that was saved is lost. Keep more of the disk free.",
+					Sentence: i18n.Verbatim("The last time Holdfast ended by itself, because the disk was full or fails. Nothing that was saved is lost. Keep more of the disk free."),
 				},
 			}
 		}
@@ -96,8 +97,8 @@ func crashChecks(output []byte) []api.Check {
 	return []api.Check{
 		{
 			Name: checkCrashed,
-			Sentence: "The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " +
-				lastCrashName + " of the data folder; please report it.",
+			Sentence: i18n.Verbatim("The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " +
+				lastCrashName + " of the data folder; please report it."),
 		},
 	}
 }

@@ -90,7 +90,7 @@ func endedOnAFullDisk(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	p := openWithCrashReporting(t, folder)
-	if check := checkNamed(t, p, checkCrashedDiskFull); check.OK || !strings.Contains(check.Sentence, "disk was full") {
+	if check := checkNamed(t, p, checkCrashedDiskFull); check.OK || !strings.Contains(check.Sentence.String(), "disk was full") {
 		t.Errorf("the next start says %+v", check)
 	}
 	kept, err := os.ReadFile(filepath.Join(folder, lastCrashName))

@@ -47,5 +47,5 @@ func rebuiltNotice(t *testing.T, p *Program) string {
 	if at < 0 {
 		return ""
 	}
-	return status.Notices[at].Sentence
+	return status.Notices[at].Sentence.String()
 }

@@ -43,12 +43,12 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		}
 		return found
 	}
-	if shown().Newer || waits().Sentence != "" {
+	if shown().Newer || !waits().Sentence.IsZero() {
 		t.Fatal("a newer version is needed before one has written anything")
 	}
 	write("edit", record.Mutation{Op: record.OpSet, Record: id, Field: "hull", Value: record.Text("oak")})
 	waitCommitted(t, p)
-	if !shown().Newer || waits().Sentence != "" {
+	if !shown().Newer || !waits().Sentence.IsZero() {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}
 	write("edit", record.Mutation{Op: record.OpCreate, Record: uuid.Must(uuid.NewV7()), Kind: "hovercraft"})
@@ -56,7 +56,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 	if len(waiting.Edits) != 1 || !waiting.Edits[0].Newer {
 		t.Errorf("a kind of a newer version waits as %+v", waiting)
 	}
-	if check := waits(); check.OK || check.Count != 1 || check.Sentence == "" {
+	if check := waits(); check.OK || check.Count != 1 || check.Sentence.IsZero() {
 		t.Errorf("the Sync screen says %+v", check)
 	}
 }

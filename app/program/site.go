@@ -302,7 +302,8 @@ func (s *site) startImports(context.Context) error {
 			return may[permission], err
 		},
 		Validate: func(draft record.Draft) (string, error) {
-			return s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
+			refusal, err := s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
+			return refusal.String(), err
 		},
 		Zone:       s.zone,
 		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase,

@@ -163,7 +163,7 @@ func runEachCommand(t *testing.T, folder string) map[string]int {
 	t.Helper()
 	status := statusOf(t, folder)
 	if !slices.Contains([]string{"up_to_date", "sharing"}, status.State) || !status.Embedded || len(status.Spaces) < 2 ||
-		!strings.HasSuffix(status.Sentence, ".") {
+		!strings.HasSuffix(status.Sentence.String(), ".") {
 		t.Errorf("status says %+v", status.SyncStatus)
 	}
 	for _, space := range status.Spaces {

@@ -293,7 +293,7 @@ func TestImportSkipsUnreadableRows(t *testing.T) {
 	var bad []int
 	for _, problem := range result.Errors {
 		bad = append(bad, problem.Line)
-		if !strings.HasSuffix(problem.Reason, ".") {
+		if !strings.HasSuffix(problem.Reason.String(), ".") {
 			t.Errorf("the reason for line %d is no sentence: %q", problem.Line, problem.Reason)
 		}
 	}

@@ -32,7 +32,7 @@ func TestAnInactivePersonsLaptopOnlyHandsInItsWork(t *testing.T) {
 			t.Errorf("his edit is parked as %s", code)
 		}
 	}
-	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence, "account is inactive") ||
+	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence.String(), "account is inactive") ||
 		leaver.hasRecord(later) {
 		t.Errorf("his laptop says %q, and has the later ticket: %v", status.Sentence, leaver.hasRecord(later))
 	}

@@ -241,7 +241,7 @@ func (c *cluster) checkParked(t *testing.T, d *device, review *api.ConflictRevie
 		return
 	}
 	parked := review.Parked[i]
-	if parked.Reason.Sentence == "" || parked.By == nil ||
+	if parked.Reason.Sentence.IsZero() || parked.By == nil ||
 		!slices.ContainsFunc(parked.Texts, func(text api.TypedText) bool { return text.Text == typed }) {
 		t.Errorf("%s: the parked step lacks its reason, author or text: %+v", d.name, parked)
 	}

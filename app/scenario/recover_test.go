@@ -139,7 +139,7 @@ func (c *cluster) restartLostMajority(t *testing.T, fresh *device, everyone []*d
 	for _, node := range c.nodes[:2] {
 		await(t, node.name+" stands down", syncTimeout, func() bool {
 			var status api.SyncStatus
-			return node.try(http.MethodGet, "/sync", nil, &status) == nil && strings.Contains(status.Sentence, "without this node")
+			return node.try(http.MethodGet, "/sync", nil, &status) == nil && strings.Contains(status.Sentence.String(), "without this node")
 		})
 	}
 	awaitConverged(t, append(slices.Clone(everyone), c.nodes[0], c.nodes[1])...)

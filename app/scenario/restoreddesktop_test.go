@@ -20,7 +20,7 @@ func (d *device) notice(name string) string {
 		return ""
 	}
 	if i := slices.IndexFunc(status.Notices, func(c api.Check) bool { return c.Name == name }); i >= 0 {
-		return status.Notices[i].Sentence
+		return status.Notices[i].Sentence.String()
 	}
 	return ""
 }

@@ -155,7 +155,7 @@ func (c *cluster) testClaim(t *testing.T) {
 				len(assignee.Conflicts),
 			)
 		}
-		if len(view.Parked) != 1 || view.Parked[0].Action != "take" || view.Parked[0].Reason.Sentence == "" {
+		if len(view.Parked) != 1 || view.Parked[0].Action != "take" || view.Parked[0].Reason.Sentence.IsZero() {
 			t.Errorf("%s: A's claim should be parked with its reason, but parked is %+v", d.name, view.Parked)
 		}
 		if notes := commentsOn(&view, "note"); !slices.Contains(notes, "I look into it, says A") ||

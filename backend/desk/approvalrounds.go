@@ -345,7 +345,7 @@ func (d Transitions) OfferedTransitionsAt(state *record.State, field string, per
 	for i := range steps {
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(steps[i].To)}
 		if reason := d.Approvals().approvalRefusal(state, &m, person, clock.At(now)); reason != nil && steps[i].Allowed {
-			steps[i].Allowed, steps[i].Why = false, reason.Sentence
+			steps[i].Allowed, steps[i].Why = false, reason.Message()
 		}
 	}
 	return steps, err

@@ -361,7 +361,7 @@ func (d *Desk) PrepareMutations(
 	if err := d.Transitions().checkTransitionsAllowed(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if missing := d.Transitions().TransitionProblem(state, mutations, action == ActionUndo); missing != "" {
+	if missing := d.Transitions().TransitionProblem(state, mutations, action == ActionUndo); !missing.IsZero() {
 		return nil, fault.New(workflow.FieldMissing, "desk.Change", missing)
 	}
 	mutations, err := d.derivation().withPriority(state, mutations)

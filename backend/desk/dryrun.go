@@ -4,21 +4,22 @@ import (
 	"slices"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 )
 
 // PredictRefusal evaluates a draft by the leader's rules against this replica's records, without saving it. It returns the message with
-// which the leader would refuse it, or "". For a simple new ticket it checks only the permission, because an import may have a million
+// which the leader would refuse it, or the empty text. For a simple new ticket it checks only the permission, because an import may have a million
 // of them.
-func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (string, error) {
+func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (i18n.Text, error) {
 	if existing, err := d.store.View(draft.Mutations[0].Record); err == nil && existing == nil &&
 		d.validator().isSimpleTicketCreation(draft.Mutations) {
 		reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
 		if reason == nil || err != nil {
-			return "", err
+			return i18n.Text{}, err
 		}
-		return reason.Sentence, nil
+		return reason.Message(), nil
 	}
 	edit := &record.Edit{
 		Header: record.Header{
@@ -32,9 +33,9 @@ func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clo
 	}
 	outcome, _, err := record.Evaluate(d.Views(), timedDecider{d.Decider(), at}, d.Kinds(), edit, at)
 	if err != nil || outcome.Reason == nil {
-		return "", err
+		return i18n.Text{}, err
 	}
-	return outcome.Reason.Sentence, nil
+	return outcome.Reason.Message(), nil
 }
 
 // isSimpleTicketCreation reports whether mutations, which must not be empty, only create one ticket and set its ordinary fields.

@@ -51,7 +51,7 @@ func TestPredictedRefusalsMatchTheLeaders(t *testing.T) {
 		if reason := h.LastOutcome().Reason; reason != nil {
 			came = reason.Sentence
 		}
-		if foreseen != came {
+		if foreseen.String() != came {
 			t.Errorf("%s: foreseen %q, came %q", name, foreseen, came)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -31,7 +32,7 @@ func hooksOf(modules []Module) hooks {
 		fields: FieldRules{
 			SystemOnly:   []string{trait.FieldApprovals, automation.Field},
 			StateReasons: []string{trait.FieldHoldReason, trait.FieldRejectReason},
-			SelfReported: map[string]string{},
+			SelfReported: map[string]i18n.Text{},
 		},
 	}
 	for i := range modules {

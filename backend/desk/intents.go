@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
@@ -14,7 +15,7 @@ import (
 )
 
 // EndsBeforeItBegins is the message for a period whose end lies before its start.
-const EndsBeforeItBegins = "The end lies before the start. Correct one of the two."
+var EndsBeforeItBegins = i18n.T("desk.endBeforeStart", "The end is before the start. Correct one of the two.")
 
 // completeCreation validates a creation and fills in what it leaves open: the id, defaults, derived fields and the initial state.
 func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation) error {

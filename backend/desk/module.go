@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
@@ -63,7 +64,7 @@ type KindRules struct {
 	Defaults func(to string, value FieldValues) map[string]record.Value
 	// Objection checks a transition against other records and the clock, on the author's device only. It returns the further fields that
 	// the transition needs, or the reason why it cannot be taken.
-	Objection func(d *Desk, state *record.State, to string, value FieldValues) (required []string, why string)
+	Objection func(d *Desk, state *record.State, to string, value FieldValues) (required []string, why i18n.Text)
 	// TransitionForm returns the further fields of a transition's form. Objections are then raised on submission, not in advance.
 	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
 	// PreviewTransition adds to an offered transition what it would do to other records.
@@ -129,7 +130,7 @@ type FieldRules struct {
 	// Personal are lists whose entries are statements of their author, so that nobody adds one under another name or date.
 	Personal []string
 	// SelfReported are lists that people add to without any permission, but only in their own name. The value is the refusal's message.
-	SelfReported map[string]string
+	SelfReported map[string]i18n.Text
 	// StateReasons are cleared when the record leaves the state that required them.
 	StateReasons []string
 }
@@ -180,17 +181,21 @@ type GuardContext struct {
 }
 
 // Invalid returns the refusal of an invalid edit with this message, or nil if the message is empty.
-func Invalid(message string) *record.Reason { return refusalFor(fault.Invalid, message) }
+func Invalid[M string | i18n.Text](message M) *record.Reason {
+	return refusalFor(fault.Invalid, fault.New("", "", message).Message)
+}
 
 // Forbidden returns the refusal of a forbidden edit with this message, or nil if the message is empty.
-func Forbidden(message string) *record.Reason { return refusalFor(fault.Forbidden, message) }
+func Forbidden[M string | i18n.Text](message M) *record.Reason {
+	return refusalFor(fault.Forbidden, fault.New("", "", message).Message)
+}
 
 // refusalFor returns a refusal with a code and message, or nil if the message is empty.
-func refusalFor(code fault.Code, message string) *record.Reason {
-	if message == "" {
+func refusalFor(code fault.Code, message i18n.Text) *record.Reason {
+	if message.IsZero() {
 		return nil
 	}
-	return &record.Reason{Code: string(code), Sentence: message}
+	return record.NewReason(code, message, nil)
 }
 
 // EffectStage is the point in the leader's decision at which an effect runs.

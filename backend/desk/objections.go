@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -13,16 +14,16 @@ import (
 )
 
 // objection checks a transition against open tasks and KindRules.Objection. It returns the further fields that are missing, and the
-// reason why the transition cannot be taken, or "".
+// reason why the transition cannot be taken, if any.
 func (d Transitions) objection(
 	state *record.State, to string, value func(field string) record.Value,
-) (missing []record.Definition, why string) {
-	if why := d.openTasksObjection(state, to); why != "" {
+) (missing []record.Definition, why i18n.Text) {
+	if why := d.openTasksObjection(state, to); !why.IsZero() {
 		return nil, why
 	}
 	check := d.RulesOf(state.Kind).Objection
 	if check == nil {
-		return nil, ""
+		return nil, i18n.Text{}
 	}
 	names, why := check(d.Desk, state, to, value)
 	kind, known := d.Kinds().Kind(state.Kind)
@@ -40,20 +41,20 @@ func (d Transitions) objection(
 // maxTasksNamed is how many blocking tasks a message names.
 const maxTasksNamed = 3
 
-// openTasksObjection returns a message that names the tasks which must be finished before a record enters a state, or "".
-func (d Transitions) openTasksObjection(state *record.State, to string) string {
+// openTasksObjection returns a message that names the tasks which must be finished before a record enters a state, if any.
+func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Text {
 	machine, hasWorkflow := d.Workflow(state.Kind)
 	if !hasWorkflow {
-		return ""
+		return i18n.Text{}
 	}
 	states := machine.States()
 	at := slices.IndexFunc(states, func(s workflow.State) bool { return s.Key == to })
 	if at < 0 || states[at].TasksDone == "" {
-		return ""
+		return i18n.Text{}
 	}
 	tasks, err := d.Checklists().TasksWithMerged(state.ID)
 	if err != nil {
-		return fault.SentenceOf(err)
+		return fault.MessageOf(err)
 	}
 	var titles []string
 	for _, taskState := range tasks {
@@ -63,14 +64,14 @@ func (d Transitions) openTasksObjection(state *record.State, to string) string {
 		}
 	}
 	if len(titles) == 0 {
-		return ""
+		return i18n.Text{}
 	}
 	more := ""
 	if len(titles) > maxTasksNamed {
 		more = " (+" + strconv.Itoa(len(titles)-maxTasksNamed) + ")"
 		titles = titles[:maxTasksNamed]
 	}
-	return "These tasks have to be done first, or marked as not needed: " + strings.Join(titles, "; ") + more + "."
+	return i18n.Verbatim("These tasks have to be done first, or marked as not needed: " + strings.Join(titles, "; ") + more + ".")
 }
 
 // addObjections adds the further fields and the objection, if any, to an offered transition.
@@ -86,7 +87,7 @@ func (d Transitions) addObjections(state *record.State, step *OfferedTransition)
 			step.Required = append(step.Required, definition)
 		}
 	}
-	if why != "" && step.Allowed {
+	if !why.IsZero() && step.Allowed {
 		step.Allowed, step.Why = false, why
 	}
 }

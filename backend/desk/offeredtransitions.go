@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -16,7 +17,7 @@ type OfferedTransition struct {
 	Required  []record.Definition // required fields that are still empty
 	Optional  []record.Definition // optional fields of its form
 	Allowed   bool
-	Why       string                  // why it is not allowed
+	Why       i18n.Text               // why it is not allowed
 	Through   []string                // intermediate states, if it takes more than one transition
 	OpenTasks int                     // the number of open tasks, for a transition that resolves or closes the record
 	Defaults  map[string]record.Value // values with which its form is prefilled
@@ -71,9 +72,9 @@ func (d Transitions) OfferedTransitions(state *record.State, field string, perso
 			return nil, err
 		}
 		if reason != nil {
-			step.Allowed, step.Why = false, reason.Sentence
+			step.Allowed, step.Why = false, reason.Message()
 		} else if err := machine.MayTake(last.From, last.To, roles); err != nil {
-			step.Allowed, step.Why = false, fault.SentenceOf(err)
+			step.Allowed, step.Why = false, fault.MessageOf(err)
 		}
 		d.Transitions().addObjections(state, &step)
 		steps = append(steps, step)

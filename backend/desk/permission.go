@@ -42,7 +42,7 @@ func (d Permissions) permissionsForEdit(r record.Reader, action string, mutation
 			}
 		}
 		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) ||
-			(isPartOfVote(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || clearsMention(m) {
+			(isPartOfVote(m) || !d.Approvals().selfReportRefusal(m).IsZero()) && action != ActionImport || clearsMention(m) {
 			continue // these need no permission
 		}
 		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -134,12 +135,12 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 	return strings.Join(missing, ", ")
 }
 
-// TransitionProblem returns a message about missing fields or objections for the transitions of an edit, or "", so that its author is
+// TransitionProblem returns a message about missing fields or objections for the transitions of an edit, if any, so that its author is
 // told at once. Transitions that do not fit the current state are left to the leader, because others may have changed the state.
-func (d Transitions) TransitionProblem(state *record.State, mutations []record.Mutation, isUndo bool) string {
+func (d Transitions) TransitionProblem(state *record.State, mutations []record.Mutation, isUndo bool) i18n.Text {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {
-		return ""
+		return i18n.Text{}
 	}
 	var before []record.Pair // values that the same edit sets before the transition
 	now := map[string]string{}
@@ -157,18 +158,18 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 		m.With = slices.Concat(before, m.With)
 		before = m.With
 		if missing := d.MissingFields(machine, state, &m, current, isUndo); missing != "" {
-			return machine.Label(to) + " needs " + missing + ". Fill that in and try again."
+			return i18n.Verbatim(machine.Label(to) + " needs " + missing + ". Fill that in and try again.")
 		}
 		if isUndo {
 			continue
 		}
 		missingFields, why := d.objection(state, to, ValuesAfter(state, m.With))
-		if why != "" {
+		if !why.IsZero() {
 			return why
 		}
 		if len(missingFields) > 0 {
-			return machine.Label(to) + " needs " + lower(missingFields[0].Label) + ". Fill that in and try again."
+			return i18n.Verbatim(machine.Label(to) + " needs " + lower(missingFields[0].Label) + ". Fill that in and try again.")
 		}
 	}
-	return ""
+	return i18n.Text{}
 }

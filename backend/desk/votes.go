@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -257,8 +258,8 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 		if clearsMention(m) && m.Value.AsRef() != author {
 			return &record.Reason{Code: "not_author", Sentence: "Who was mentioned says themselves that they have seen it."}, nil
 		}
-		if refusal := d.selfReportRefusal(m); refusal != "" && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
-			return &record.Reason{Code: "not_author", Sentence: refusal}, nil
+		if refusal := d.selfReportRefusal(m); !refusal.IsZero() && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
+			return &record.Reason{Code: "not_author", Sentence: refusal.String()}, nil
 		}
 		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
 			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
@@ -350,9 +351,9 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 
 // selfReportRefusal returns, if a mutation appends to a list that people may add to only in their own name, the message for refusing an
 // entry in another name. It returns "" for any other mutation, and does not check the author.
-func (d Approvals) selfReportRefusal(m *record.Mutation) string {
+func (d Approvals) selfReportRefusal(m *record.Mutation) i18n.Text {
 	if m.Op != record.OpAppend {
-		return ""
+		return i18n.Text{}
 	}
 	return d.hooks.fields.SelfReported[m.Field]
 }

@@ -55,7 +55,7 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	for i, want := range []string{`"HF7K2M2", as line 3 does`, `"13/2/26", which is no date`} {
-		if reason := imported.Result.Errors[i].Reason; !strings.Contains(reason, want) {
+		if reason := imported.Result.Errors[i].Reason; !strings.Contains(reason.String(), want) {
 			t.Errorf("line %d: %s", imported.Result.Errors[i].Line, reason)
 		}
 	}

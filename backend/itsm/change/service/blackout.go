@@ -100,7 +100,7 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
 	}
 	state.FillSeen(&step)
-	if d.Transitions().TransitionProblem(state, []record.Mutation{step}, false) != "" {
+	if !d.Transitions().TransitionProblem(state, []record.Mutation{step}, false).IsZero() {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
 	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."

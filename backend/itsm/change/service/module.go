@@ -4,6 +4,7 @@ package service
 import (
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/meeting"
@@ -31,7 +32,7 @@ func Module() desk.Module {
 			},
 		},
 		Fields: desk.FieldRules{
-			SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."},
+			SelfReported: map[string]i18n.Text{meeting.FieldAttendance: i18n.Verbatim("Members say themselves that they are in a meeting.")},
 		},
 		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
 		Actions: map[string]desk.SystemAction{actionUnschedule: {IsObsolete: isUnschedulingObsolete}},

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -15,7 +16,7 @@ import (
 // changeObjection checks the scheduling or the start of a change against the blackouts and the other planned changes. It returns the
 // reason fields that a conflict or a start outside the approved time requires, or why the transition is refused. It checks nothing
 // while the lists are not loaded.
-func changeObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
+func changeObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	switch {
 	case d.Tables() == nil:
 	case change.NeedsConflictCheck(to):
@@ -23,22 +24,22 @@ func changeObjection(d *desk.Desk, state *record.State, to string, value desk.Fi
 	case to == change.Implement:
 		return startObjection(d, change.ScheduleOf(state, value))
 	}
-	return nil, ""
+	return nil, i18n.Text{}
 }
 
 // scheduleObjection refuses a time within a blackout, and asks for a reason if the change has any other schedule conflict.
-func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string, why string) {
+func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string, why i18n.Text) {
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
 	schedule := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
 	for _, conflict := range schedule.Conflicts(planned) {
 		if conflict.Reason == change.InBlackout && !conflict.Overridable {
-			return nil, change.BlackoutRefusal(conflict.Label)
+			return nil, i18n.Verbatim(change.BlackoutRefusal(conflict.Label))
 		}
 		required = []string{change.FieldConflictReason}
 	}
-	return required, ""
+	return required, i18n.Text{}
 }
 
 // changeRules returns the change management settings of the configuration in force.
@@ -48,7 +49,7 @@ func changeRules(d *desk.Desk) *change.Rules { return changeconfig.Rules(d.Ruleb
 const preparationTime = time.Hour
 
 // startObjection refuses to start a change within a blackout, and asks for a reason if it starts outside the approved time.
-func startObjection(d *desk.Desk, planned *change.Planned) (required []string, why string) {
+func startObjection(d *desk.Desk, planned *change.Planned) (required []string, why i18n.Text) {
 	now := d.Now()
 	if !planned.Emergency && (now.Before(planned.Start.Add(-preparationTime)) || now.After(planned.End)) {
 		required = []string{change.FieldTimingReason}
@@ -59,9 +60,9 @@ func startObjection(d *desk.Desk, planned *change.Planned) (required []string, w
 }
 
 // releaseObjection refuses to deploy a release that contains unapproved changes.
-func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
+func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
 	if to != release.Deploy {
-		return nil, ""
+		return nil, i18n.Text{}
 	}
 	var titles []string
 	for _, id := range state.Refs(release.FieldChanges) {
@@ -71,7 +72,7 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.Field
 		}
 	}
 	if len(titles) == 0 {
-		return nil, ""
+		return nil, i18n.Text{}
 	}
-	return nil, "These changes have to be approved first, or taken out: " + strings.Join(titles, "; ") + "."
+	return nil, i18n.Verbatim("These changes have to be approved first, or taken out: " + strings.Join(titles, "; ") + ".")
 }

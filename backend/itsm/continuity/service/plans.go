@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -98,9 +99,9 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 }
 
 // planObjection refuses to put a plan into force while it has a blocking finding.
-func planObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
+func planObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
 	if to != plan.InForce {
-		return nil, ""
+		return nil, i18n.Text{}
 	}
-	return nil, activationObjection(d, state)
+	return nil, i18n.Verbatim(activationObjection(d, state))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -121,26 +122,26 @@ func guardValues(c *desk.GuardContext) (*record.Reason, error) {
 }
 
 // recordObjection adapts transitionObjection to desk.KindRules.Objection, for audits and access grants.
-func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
-	return nil, transitionObjection(d, state, to)
+func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
+	return nil, i18n.Verbatim(transitionObjection(d, state, to))
 }
 
 // riskObjection returns why a risk cannot enter a state: acceptance needs a treatment alternative and a review date that has not
 // passed, and treatment needs a chosen alternative. It never requires fields.
-func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
+func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if why := transitionObjection(d, state, to); why != "" || d.Tables() == nil {
-		return nil, why
+		return nil, i18n.Verbatim(why)
 	}
-	return nil, governance.RiskTransitionRefusal(to, value, d.Now())
+	return nil, i18n.Verbatim(governance.RiskTransitionRefusal(to, value, d.Now()))
 }
 
 // breachObjection returns why a data breach cannot enter a state now, by governance.BreachTransitionRefusal. It checks nothing while
 // the lists are not loaded, and never requires fields.
-func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
+func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if d.Tables() == nil {
-		return nil, ""
+		return nil, i18n.Text{}
 	}
-	return nil, governance.BreachTransitionRefusal(to, value, d.Now())
+	return nil, i18n.Verbatim(governance.BreachTransitionRefusal(to, value, d.Now()))
 }
 
 // participantPermission lets everybody who may create a ticket answer an access review or confirm that they have read a policy.

@@ -72,7 +72,7 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	)
 
 	third := o.Receive(t, integrationtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
-	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "Reopen") {
+	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence.String(), "Reopen") {
 		t.Errorf("an open ticket was merged into a resolved one: %+v", done)
 	}
 }

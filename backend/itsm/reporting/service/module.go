@@ -4,6 +4,7 @@ package service
 import (
 	"cmp"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -22,11 +23,11 @@ func Module() desk.Module {
 }
 
 // improvementObjection refuses to finish an improvement whose result is not a value of its metric.
-func improvementObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
+func improvementObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if to == reporting.Done && reporting.HasInvalidResult(d.Rulebook().Configuration.Metrics(), value) {
-		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
+		return nil, i18n.Verbatim("The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so.")
 	}
-	return nil, ""
+	return nil, i18n.Text{}
 }
 
 // measurementFact records a measured response time under the measurement's title.
