@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/htmldoc"
 )
 
@@ -35,7 +36,7 @@ const (
 type Order struct {
 	Site     string `json:"site,omitempty" doc:"a site's code; all when left out"`
 	Role     string `json:"role,omitempty" doc:"an emergency role's id: only the plans in which it has a step"`
-	Language string `json:"language,omitempty" enum:"en,de"`
+	Language string `json:"language,omitempty" doc:"the language of the pack, such as de"`
 	Zone     string `json:"zone,omitempty"`
 	Folder   string `json:"folder,omitempty" doc:"of this computer, in which it is written anew each week"`
 }
@@ -45,7 +46,7 @@ type State struct {
 	Order
 	Lock    *htmldoc.Lock `json:"lock,omitempty"`
 	Written time.Time     `json:"written,omitzero"`
-	Trouble string        `json:"-"` // why the last attempt failed
+	Trouble i18n.Text     `json:"-"` // why the last attempt failed
 }
 
 // Files are the files of a pack. An encrypted pack has no separate PDF, because that is embedded in its HTML page.
@@ -73,10 +74,10 @@ func (w *Writer) State() (state State, err error) {
 	}
 	if err != nil {
 		return State{}, fault.Wrap(
-			err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.",
+			err, fault.Corrupt, "pack.Kept", i18n.T("emergencyPack.unreadableSettings", "The emergency pack settings could not be read. Enter them again."),
 		)
 	}
-	state.Trouble, _ = w.lastError.Load().(string)
+	state.Trouble, _ = w.lastError.Load().(i18n.Text)
 	return state, nil
 }
 
@@ -89,14 +90,14 @@ func (w *Writer) Configure(ctx context.Context, order Order, encrypted bool, pas
 	before, _ := w.State() // an unreadable state is replaced
 	state := State{Order: order}
 	if state.Folder = strings.Trim(order.Folder, ` "`); state.Folder != "" && !filepath.IsAbs(state.Folder) {
-		return fault.New(fault.Invalid, op, "Give the whole path of the folder.")
+		return fault.New(fault.Invalid, op, i18n.T("emergencyPack.relativePath", "Enter the full path of the folder."))
 	}
 	switch {
 	case !encrypted:
 	case passphrase == "" && before.Lock != nil:
 		state.Lock = before.Lock
 	case utf8.RuneCountInString(strings.TrimSpace(passphrase)) < passphraseMin:
-		return fault.New(fault.Invalid, op, "The passphrase of a pack has at least 12 characters. Take four words.")
+		return fault.New(fault.Invalid, op, i18n.T("emergencyPack.shortPassphrase", "The emergency pack's passphrase must have at least 12 characters. Try four words."))
 	default:
 		if state.Lock, err = htmldoc.NewLock(passphrase); err != nil {
 			return err
@@ -119,7 +120,7 @@ func (w *Writer) Refresh(ctx context.Context) {
 		return // the USB drive may stay in the safe while the pack is current
 	}
 	if err := w.writeAndSave(ctx, state); err != nil {
-		w.lastError.Store(fault.SentenceOf(err))
+		w.lastError.Store(fault.MessageOf(err))
 	}
 }
 
@@ -150,7 +151,7 @@ func (w *Writer) writeAndSave(ctx context.Context, state State) error {
 func (w *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
 		return fault.New(
-			fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.",
+			fault.Invalid, "pack.write", i18n.T("emergencyPack.missingFolder", "The folder for the emergency pack was not found. Plug in the USB drive or choose another folder."),
 		)
 	}
 	files, err := w.Render(ctx, state)
@@ -175,6 +176,6 @@ func (w *Writer) writeFiles(ctx context.Context, state State) error {
 func writeFault(err error) error {
 	return fault.Wrap(
 		err, diskfile.Code(err), "pack.write",
-		"The emergency pack could not be written. Check that its folder has room and can be written.",
+		i18n.T("emergencyPack.writeFailed", "The emergency pack could not be written. Check that its folder is writable and has enough free space."),
 	)
 }

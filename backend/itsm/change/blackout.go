@@ -3,6 +3,7 @@ package change
 import (
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -36,6 +37,6 @@ func BlockingBlackout(planned *Planned, windows []Window) (label string, overlap
 }
 
 // BlackoutRefusal explains why a change cannot take place during a blackout.
-func BlackoutRefusal(label string) string {
-	return "Nothing is changed during “" + label + "”. Choose another time; only an emergency goes on then."
+func BlackoutRefusal(label string) i18n.Text {
+	return i18n.T("change.freezeRefusal", "Only emergency changes are allowed during the change freeze “{{.freeze}}”. Choose another time.", "freeze", label)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -55,41 +56,39 @@ type Notice struct {
 	Contact          string
 }
 
-// Text drafts the notice. translate returns a sentence in the reader's language.
-func (n *Notice) Text(translate func(string) string) string {
-	var lines []string
-	add := func(sentence string, values ...any) {
-		lines = append(lines, fmt.Sprintf(translate(sentence), values...))
-	}
+// Text drafts the notice.
+func (n *Notice) Text() i18n.Text {
+	var lines []i18n.Text
+	add := func(line i18n.Text) { lines = append(lines, line) }
 	over := NoticePhase(n.State) == After
 	switch {
 	case n.State == Cancelled:
-		add("“%s” does not take place.", n.Title)
+		add(i18n.T("change.noticeCancelled", "“{{.title}}” has been cancelled.", "title", n.Title))
 	case n.State == Implement:
-		add("Work on “%s” has begun. It is to end by %s.", n.Title, n.End)
+		add(i18n.T("change.noticeStarted", "Work on “{{.title}}” has started and is expected to finish by {{.end}}.", "title", n.Title, "end", n.End))
 	case !over:
-		add("“%s” is planned from %s to %s.", n.Title, n.Start, n.End)
+		add(i18n.T("change.noticePlanned", "“{{.title}}” is planned from {{.start}} to {{.end}}.", "title", n.Title, "start", n.Start, "end", n.End))
 	case n.CloseCode == Successful:
-		add("“%s” is done. Please tell us if anything does not work.", n.Title)
+		add(i18n.T("change.noticeCompleted", "“{{.title}}” has been completed. Please let us know if you notice any problems.", "title", n.Title))
 	case n.CloseCode == BackedOut:
-		add("“%s” was taken back. Everything is as it was before.", n.Title)
+		add(i18n.T("change.noticeBackedOut", "“{{.title}}” was rolled back. The previous state has been restored.", "title", n.Title))
 	default:
-		add("Work on “%s” has ended, but not everything went as planned.", n.Title)
+		add(i18n.T("change.noticeIssues", "Work on “{{.title}}” has ended, but not everything went as planned.", "title", n.Title))
 	}
 	switch affected := strings.Join(n.Affected, ", "); {
 	case affected == "":
 	case over:
-		add("This concerns: %s.", affected)
+		add(i18n.T("change.noticeAffected", "Affected: {{.affected}}.", "affected", affected))
 	case n.Outage:
-		add("Not available meanwhile: %s.", affected)
+		add(i18n.T("change.noticeUnavailable", "Unavailable during this time: {{.affected}}.", "affected", affected))
 	default:
-		add("You can go on working with: %s.", affected)
+		add(i18n.T("change.noticeAvailable", "Still available during this time: {{.affected}}.", "affected", affected))
 	}
 	if n.State == Scheduled && n.Reason != "" {
-		add("Why: %s", n.Reason)
+		add(i18n.T("change.noticeReason", "Reason: {{.reason}}", "reason", n.Reason))
 	}
 	if n.Contact != "" {
-		add("%s answers questions.", n.Contact)
+		add(i18n.T("change.noticeContact", "If you have any questions, please contact {{.contact}}.", "contact", n.Contact))
 	}
-	return strings.Join(lines, "\n\n")
+	return i18n.Join("\n\n", lines...)
 }

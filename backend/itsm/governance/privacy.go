@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -131,19 +132,19 @@ const clockSkew = 5 * time.Minute
 
 // BreachTransitionRefusal explains why a data breach cannot enter a state, or returns "". A report after 72 hours must give the reason
 // for the delay (GDPR, article 33 (1)).
-func BreachTransitionRefusal(to string, value func(field string) record.Value, now time.Time) string {
+func BreachTransitionRefusal(to string, value func(field string) record.Value, now time.Time) i18n.Text {
 	if to != reported {
-		return ""
+		return i18n.Text{}
 	}
 	notified := value(FieldAuthorityNotifiedAt).AsInstant().Time()
 	switch {
 	case notified.After(now.Add(clockSkew)):
-		return "That time is still to come. Write when the authority was told, once it has been."
+		return i18n.T("governance.notifiedInFuture", "That time is in the future. Enter the time after the supervisory authority has been notified.")
 	case notified.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) &&
 		strings.TrimSpace(value(FieldDelayReason).AsText()) == "":
-		return "That is after the 72 hours. Write the reason for the delay too."
+		return i18n.T("governance.notifiedLate", "The notification is later than the 72-hour deadline. Enter the reason for the delay.")
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // BreachTransitionFields returns the fields that a transition requires beyond those of the workflow, and those that it offers because

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -118,12 +119,12 @@ func riskKinds() []record.Kind {
 
 // RiskTransitionRefusal explains why a risk cannot enter a state, or returns "". A risk cannot be accepted with a review date in the
 // past, because the acceptance would expire at once.
-func RiskTransitionRefusal(to string, value func(field string) record.Value, now time.Time) string {
+func RiskTransitionRefusal(to string, value func(field string) record.Value, now time.Time) i18n.Text {
 	review := value(trait.FieldReviewOn)
 	if to == Accepted && len(review) > 0 && review.AsInstant().Time().AddDate(0, 0, 1).Before(now) {
-		return "The day of the review is over. Choose one that is still to come."
+		return i18n.T("governance.reviewDatePassed", "The review date has passed. Choose a future date.")
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // riskWorkflows returns the workflow of a risk. Only approverRoles may accept or close one.

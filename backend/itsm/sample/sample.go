@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -68,10 +69,10 @@ func (s *starter) addSample(language string, now time.Time) error {
 	return samples.addRecords(records)
 }
 
-// sampler returns a sampler that knows the starter pack's records by key, and the actor as "me". Any language other than German means
-// English.
+// sampler returns a sampler that knows the starter pack's records by key, and the actor as "me". A language without a starter pack
+// means English.
 func (s *starter) sampler(language string, now time.Time) *sampler {
-	if language != "de" {
+	if !hasStarterPack(language) {
 		language = "en"
 	}
 	samples := &sampler{starter: s, language: language, now: now, known: map[string]record.ID{"me": s.actor.Person}}
@@ -145,7 +146,7 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 	}
 	kind, known := s.desk.Kinds().Kind(kindName)
 	if !known {
-		return fault.New(fault.Internal, "desk.sample", "There is no kind of record called "+kindName+".")
+		return fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownKind", "The sample data refers to the unknown record type {{.kind}}.", "kind", kindName))
 	}
 	site := cmp.Or(r.Site, s.actor.Site)
 	t := recordBuilder{sampler: s, kind: kind, id: id}
@@ -188,7 +189,7 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 func (s *sampler) lookupID(key string) (record.ID, error) {
 	id, known := s.known[strings.TrimPrefix(key, "@")]
 	if !known {
-		return id, fault.New(fault.Internal, "desk.sample", "The sample organisation has nothing called "+key+".")
+		return id, fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownRecord", "The sample data refers to the unknown record {{.key}}.", "key", key))
 	}
 	return id, nil
 }
@@ -196,7 +197,10 @@ func (s *sampler) lookupID(key string) (record.ID, error) {
 // localise returns the text in the sample's language if the value has several, and otherwise the value itself.
 func (s *sampler) localise(value any) any {
 	if words, several := value.(map[string]any); several {
-		return words[s.language]
+		if text, translated := words[s.language]; translated {
+			return text
+		}
+		return words["en"]
 	}
 	return value
 }
@@ -270,7 +274,7 @@ func (b *recordBuilder) setFields(fields yaml.MapSlice) error {
 	for _, item := range fields {
 		field, known := b.kind.Field(fmt.Sprint(item.Key))
 		if !known {
-			return fault.New(fault.Internal, "desk.sample", b.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
+			return fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownField", "The record type “{{.kind}}” has no field {{.field}}.", "kind", i18n.Term(b.kind.Label), "field", fmt.Sprint(item.Key)))
 		}
 		value := b.localise(item.Value)
 		switch field.Rule {

@@ -5,15 +5,15 @@ import (
 	"cmp"
 	"context"
 	"embed"
-	"fmt"
+	"io/fs"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -27,8 +27,11 @@ import (
 //go:embed starter/*.yaml starter/articles/*.md starter/de/*.yaml starter/de/articles/*.md
 var starterFiles embed.FS
 
-// starterLanguages are those with a folder, besides English.
-var starterLanguages = []string{"de"}
+// hasStarterPack reports whether a language has a folder with a translation of the starter pack, which is English itself.
+func hasStarterPack(language string) bool {
+	_, err := fs.Stat(starterFiles, "starter/"+language+"/services.yaml")
+	return err == nil
+}
 
 // starterTexts are the translated texts of a team or a service.
 type starterTexts struct {
@@ -66,7 +69,7 @@ type starter struct {
 	drafts   []record.Draft
 }
 
-// AddStarterPack creates the teams, services and articles of the starter pack in a language ("de", or else English). With sample, it
+// AddStarterPack creates the teams, services and articles of the starter pack in a language (English if it has no translation). With sample, it
 // adds a small organisation whose activity ends at now. It returns the ids of the edits.
 func AddStarterPack(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time,
@@ -209,7 +212,7 @@ func textValues(words []string) []record.Value {
 
 // starterFolder returns the embedded folder with the starter pack's translation for a language, or the English folder if there is none.
 func starterFolder(language string) string {
-	if slices.Contains(starterLanguages, language) {
+	if hasStarterPack(language) {
 		return "starter/" + language
 	}
 	return "starter"
@@ -247,7 +250,7 @@ func readArticle(name string) (starterArticle, error) {
 	parts := bytes.SplitN(raw, []byte("---\n"), 3)
 	if len(parts) != 3 {
 		return starterArticle{}, fault.New(
-			fault.Internal, "desk.readArticle", fmt.Sprintf("The article %s of the starter pack has no head.", name),
+			fault.Internal, "desk.readArticle", i18n.T("sample.noFrontMatter", "The starter pack's article {{.name}} has no front matter.", "name", name),
 		)
 	}
 	var article starterArticle

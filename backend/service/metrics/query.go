@@ -37,7 +37,10 @@ type Row struct {
 	Result
 }
 
-var ageBands = []string{"0-7", "8-30", "31-90", "over 90"}
+// OldestAgeBand is the row key of tickets that are more than 90 days old.
+const OldestAgeBand = "over 90"
+
+var ageBands = []string{"0-7", "8-30", "31-90", OldestAgeBand}
 
 // scanner iterates over the points that match a query.
 type scanner struct {

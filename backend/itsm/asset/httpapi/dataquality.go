@@ -42,7 +42,7 @@ type DataQualityIssues struct {
 
 type mergeAssetInput struct {
 	api.ByID
-	Language string `query:"language" enum:"en,de" default:"en" doc:"the language of the merge note"`
+	Language string `query:"language" default:"en" doc:"the language of the merge note, such as de"`
 	Body     struct {
 		Into string `json:"into" format:"uuid" doc:"the asset that is kept"`
 	}
@@ -54,7 +54,7 @@ func (s routes) registerDataQuality(router huma.API) {
 		http.MethodGet,
 		"/assets/untidy",
 		"untidy-assets",
-		"Devices that are written down twice, were seen though retired, or belong to people who left",
+		"List assets that are duplicates, were seen after retirement, or belong to people who have left",
 		s.listDataQualityIssues,
 	)
 	api.Handle(
@@ -62,7 +62,7 @@ func (s routes) registerDataQuality(router huma.API) {
 		http.MethodPost,
 		"/assets/{id}/merge",
 		"merge-asset",
-		"Make one of two records of the same device: the one that stays gets what it lacks, the other one is archived with a link to it",
+		"Merge two records of the same asset: fill the empty fields of the one that is kept, and archive the other with a link to it",
 		s.mergeAsset,
 	)
 }
@@ -235,7 +235,7 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	}
 	if duplicate.Kind != asset.Asset || survivor.Kind != asset.Asset || duplicate.ID == survivor.ID || duplicate.Archived ||
 		survivor.Archived {
-		return nil, fault.New(fault.Invalid, op, "Choose two devices that are both there.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("asset.mergeNeedsTwo", "Choose two existing assets to merge."))
 	}
 	links, err := v.Desk.Links(duplicate)
 	if err != nil {
@@ -243,7 +243,7 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	}
 	free, fill := mergeMutations(v, duplicate, survivor)
 	localizer := api.Localizer{Locale: i18n.For(in.Language), German: in.Language == "de"}
-	note := localizer.Translate("Merged with a second record of this device") + ": " + assetIdentifiers(v, duplicate)
+	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " + assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{

@@ -97,13 +97,13 @@ type depreciationInput struct {
 
 func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums",
+		router, http.MethodGet, "/assets/values", "list-values", "List the book values of all assets at the end of a fiscal year, with totals",
 		s.listBookValues,
 	)
 	api.HandleDownload(
-		router, "/assets/values/export", "export-values", "The same as a table, with all assets", "text/csv", s.exportBookValues,
+		router, "/assets/values/export", "export-values", "Export the book values of all assets as a table", "text/csv", s.exportBookValues,
 	)
-	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.getDepreciationSchedule)
+	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "Get an asset's depreciation schedule", s.getDepreciationSchedule)
 }
 
 func depreciationYearView(entry depreciation.Entry) DepreciationYear {
@@ -191,7 +191,7 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 		{}, {Text: cmp.Or(overrides["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening),
 		api.MoneyCell(sum.Depreciation), api.MoneyCell(sum.Closing),
 	})
-	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
+	headings := []string{"Number", "Name", "Class", "Purchase date", "Price", "Opening book value", "Depreciation", "Closing book value"}
 	return in.Download("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
 }
 

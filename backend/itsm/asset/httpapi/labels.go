@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/asset"
@@ -29,7 +30,7 @@ type labelsInput struct {
 
 func (s routes) registerLabels(router huma.API) {
 	api.HandleDownload(
-		router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF,
+		router, "/assets/labels", "asset-labels", "Print asset labels with a QR code and a barcode on label sheets", api.MediaPDF,
 		s.printAssetLabels,
 	)
 }
@@ -48,7 +49,7 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	sheet := api.LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
-		return nil, api.ProblemFrom(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
+		return nil, api.ProblemFrom(fault.New(fault.Invalid, op, i18n.T("asset.invalidFirstLabel", "This sheet has {{.labels}} labels. Choose a starting position from 1 to {{.labels}}.", "labels", places)))
 	}
 	var list *api.BulkSelection
 	if len(in.Record) == 0 {
@@ -60,8 +61,8 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	if len(ids) == 0 || len(ids) > maxLabels {
 		return nil, api.ProblemFrom(
-			fault.Newf(
-				fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", maxLabels, len(ids),
+			fault.New(
+				fault.Invalid, op, i18n.T("asset.labelCount", "Labels can be printed for 1 to {{.max}} assets at a time, but the selection has {{.selected}}. Change the selection.", "max", maxLabels, "selected", len(ids)),
 			),
 		)
 	}
@@ -70,13 +71,13 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 		labels = append(labels, assetLabel(v, id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
-	title := localizer.Translate("Labels")
+	title := localizer.Text(i18n.T("asset.labels", "Labels"))
 	p, err := pdf.Labels(
 		pdf.Options{Title: title, Locale: localizer.Locale, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
 	)
 	if err != nil {
 		return nil, api.ProblemFrom(fault.Wrap(
-			err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it.",
+			err, fault.Invalid, op, i18n.T("asset.tagTooLong", "One of these assets has an asset tag that does not fit in a barcode. Shorten the asset tag."),
 		))
 	}
 	return api.DownloadPDF(title, p)

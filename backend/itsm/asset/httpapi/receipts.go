@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
@@ -38,14 +39,14 @@ func (s routes) registerReceipts(router huma.API) {
 		http.MethodPost,
 		"/assets/hand-over",
 		"hand-over",
-		"Hand devices out to a person, for good or as a loan, or take them back. Gives the receipt, which a signature can be attached to",
+		"Check assets out to a person, permanently or on loan, or check them in. Returns the receipt, to which a signature can be attached",
 		s.handOver,
 	)
 	api.HandleDownload(
 		router,
 		"/records/{id}/receipt",
 		"receipt-paper",
-		"A receipt as a document: who got which devices, or gave them back, and the signature",
+		"Download a check-out or check-in receipt with the person, the assets and the signature",
 		api.MediaPDF,
 		s.receiptPDF,
 	)
@@ -82,7 +83,7 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 		row, here := v.Tables.Row(id)
 		if !here || row.Kind != asset.Asset {
 			return nil, fault.New(
-				fault.NotFound, op, "One of these devices is not here. It may belong to a site that this one does not share.",
+				fault.NotFound, op, i18n.T("asset.someNotFound", "One of these assets was not found. It may belong to a site that this device does not sync."),
 			)
 		}
 		names = append(names, row.Title)
@@ -135,20 +136,20 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		return nil, api.ProblemFrom(err)
 	}
 	if state.Kind != supply.Receipt {
-		return nil, api.ProblemFrom(fault.New(fault.Invalid, "api.receiptPaper", "This record is no receipt."))
+		return nil, api.ProblemFrom(fault.New(fault.Invalid, "api.receiptPaper", i18n.T("asset.notAReceipt", "This record is not a receipt.")))
 	}
-	what, confirmed := "Handed out", "I have received these devices."
+	what, confirmed := i18n.T("asset.checkOutReceipt", "Check-out receipt"), i18n.T("asset.confirmCheckOut", "I have received these devices.")
 	if state.Shown(supply.FieldDirection).AsText() == supply.Returned {
-		what, confirmed = "Given back", "I have given back these devices."
+		what, confirmed = i18n.T("asset.checkInReceipt", "Check-in receipt"), i18n.T("asset.confirmCheckIn", "I have returned these devices.")
 	}
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
-	p.Title(localizer.Translate(what), person)
+	p.Title(localizer.Text(what), person)
 	facts := []pdf.Field{
-		{Name: localizer.Translate("Date"), Value: localizer.Date(state.Created.When().Time())},
-		{Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
+		{Name: localizer.Text(i18n.T("asset.date", "Date")), Value: localizer.Date(state.Created.When().Time())},
+		{Name: localizer.Text(i18n.T("asset.issuedBy", "Issued by")), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldReturnBy).AsInstant(); until != 0 {
-		facts = append(facts, pdf.Field{Name: localizer.Translate("Back on"), Value: localizer.StoredDate(until.Time())})
+		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("asset.returnBy", "Return by")), Value: localizer.StoredDate(until.Time())})
 	}
 	p.Fields(facts)
 	table, err := receiptTable(v, state, localizer)
@@ -156,7 +157,7 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		return nil, api.ProblemFrom(err)
 	}
 	p.Table(table)
-	p.Markdown(localizer.Translate(confirmed), false)
+	p.Markdown(localizer.Text(confirmed), false)
 	signed := slices.DeleteFunc(attachment.Of(state), func(f attachment.File) bool { return f.Signer == "" })
 	for _, file := range signed {
 		p.Signature(v.Picture(&file, file.Signer+", "+localizer.DateTime(file.Origin.When().Time()), localizer))
@@ -164,14 +165,14 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	if len(signed) == 0 {
 		p.SignHere(person)
 	}
-	return api.DownloadPDF(localizer.Translate(what)+" "+person, p)
+	return api.DownloadPDF(localizer.Text(what)+" "+person, p)
 }
 
 // receiptTable returns a table of the assets on a receipt.
 func receiptTable(v *api.Services, receipt *record.State, localizer api.Localizer) (pdf.Table, error) {
 	table := pdf.Table{}
-	for _, heading := range []string{"Name", "Model", "Asset tag", "Serial number"} {
-		table.Headings = append(table.Headings, localizer.Translate(heading))
+	for _, heading := range []i18n.Text{i18n.T("asset.name", "Name"), i18n.T("asset.model", "Model"), i18n.T("asset.tag", "Asset tag"), i18n.T("asset.serialNumber", "Serial number")} {
+		table.Headings = append(table.Headings, localizer.Text(heading))
 	}
 	for _, element := range receipt.Fields[supply.FieldDevices].Elements {
 		device, err := v.Store.View(element.Value.AsRef())

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -89,7 +90,7 @@ func (s routes) registerStocktake(router huma.API) {
 		http.MethodGet,
 		"/records/{id}/stocktake",
 		"see-stocktake",
-		"What a stock-take found, with the rounds of others at the same place",
+		"Get the results of a stocktake, including other people's rounds at the same location",
 		s.getStocktake,
 	)
 	api.Handle(
@@ -97,14 +98,14 @@ func (s routes) registerStocktake(router huma.API) {
 		http.MethodPost,
 		"/records/{id}/scans",
 		"scan-asset",
-		"Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own",
+		"Record an asset as seen in a stocktake. A scan in someone else's round is saved in your own round",
 		s.scanAsset,
 	)
 	api.Handle(
-		router, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes,
+		router, http.MethodGet, "/stocktakes", "list-stocktakes", "List the stocktakes, each once regardless of the number of participants", s.listStocktakes,
 	)
 	api.HandleDownload(
-		router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv",
+		router, "/records/{id}/stocktake/export", "export-stocktake", "Export the results of a stocktake as a table", "text/csv",
 		s.exportStocktake,
 	)
 }
@@ -126,7 +127,7 @@ type stocktakeTally struct {
 // with fault.Invalid for any other kind of record.
 func loadTally(v *api.Services, round *record.State) (*stocktakeTally, error) {
 	if round.Kind != stocktake.Round {
-		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
+		return nil, fault.New(fault.Invalid, "api.stocktake", i18n.T("asset.notAStocktake", "This record is not a stocktake."))
 	}
 	c := &stocktakeTally{
 		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
@@ -353,8 +354,8 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 	}
 	code := stocktake.CleanCode(in.Body.Code)
 	if len([]rune(code)) > stocktake.MaxCodeLength || (code == "") == (in.Body.Asset == "") {
-		return nil, fault.Newf(
-			fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.MaxCodeLength,
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength),
 		)
 	}
 	c, err := loadTally(v, state)
@@ -384,7 +385,7 @@ func (t *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 	}
 	if !isRoundOpen(t.Services, opened) {
 		return record.ID{}, fault.New(
-			fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.",
+			fault.Invalid, "api.scanAsset", i18n.T("asset.stocktakeFinished", "This stocktake is finished. Resume it or start a new one."),
 		)
 	}
 	begun, err := t.Desk.Create(ctx, t.Actor, desk.Creation{
@@ -414,7 +415,7 @@ func (t *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 		}
 		if state == nil || state.Kind != asset.Asset {
 			return scanned, fault.New(
-				fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.",
+				fault.NotFound, "api.scanAsset", i18n.T("asset.notFound", "This asset was not found. It may belong to a site that this device does not sync."),
 			)
 		}
 		by, was := t.seenAssets()[seen]

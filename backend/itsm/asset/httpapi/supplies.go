@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -44,14 +45,14 @@ type bookInput struct {
 
 func (s routes) registerSupplies(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies,
+		router, http.MethodGet, "/supplies", "list-supplies", "List the consumables and their stock levels", s.listSupplies,
 	)
 	api.Handle(
 		router,
 		http.MethodPost,
 		"/supplies/{id}/book",
 		"book-supply",
-		"Take pieces out of a store or put some in. What two people book without a network adds up",
+		"Record a stock receipt or withdrawal. Quantities that several people record offline add up",
 		s.bookSupply,
 	)
 }
@@ -105,7 +106,7 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 		return nil, err
 	}
 	if state.Kind != supply.Supply || in.Body.Amount == 0 {
-		return nil, fault.New(fault.Invalid, op, "Say of which supply how many pieces come in or go out.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw."))
 	}
 	intents := []desk.Intent{{
 		Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}},
@@ -136,7 +137,7 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 	if usedFor.Kind != visit.Visit {
 		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
 			return intent, fault.New(
-				fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.",
+				fault.Invalid, "api.bookSupply", i18n.T("asset.invalidPartsRecord", "Parts can only be used for a field visit, a ticket or another record that has notes."),
 			)
 		}
 		text := fmt.Sprintf("%+d × %s", amount, name)

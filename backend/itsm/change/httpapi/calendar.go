@@ -55,7 +55,7 @@ type periodTimesInput struct {
 
 func (s routes) registerChangeCalendar(router huma.API) {
 	api.HandleDownload(
-		router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar",
+		router, ChangeCalendarPath, "change-calendar", "Download changes, maintenance windows and change freezes as iCalendar", "text/calendar",
 		s.changeCalendar,
 	)
 	api.Handle(

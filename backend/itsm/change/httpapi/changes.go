@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -27,7 +28,7 @@ type ScheduleConflict struct {
 	Kind    string             `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: the same person implements both; window: the change is outside the maintenance window"`
 	Other   *api.RecordSummary `json:"other" doc:"the other change; null for a maintenance window or a blackout"`
 	Minutes int                `json:"minutes" doc:"the duration, rounded up"`
-	Reason  string             `json:"reason" doc:"a description in one sentence"`
+	Reason  i18n.Text          `json:"reason" doc:"a description in one sentence"`
 	Asset   *api.Ref           `json:"asset" doc:"the asset of this change"`
 	Touches *api.Ref           `json:"touches" doc:"the asset of the other change, if it differs"`
 	Label   string             `json:"label,omitempty" doc:"the name of the maintenance window or blackout"`
@@ -58,15 +59,15 @@ type RiskView struct {
 	Score     *int           `json:"score" doc:"0 to 100; null while a question is open"`
 	Sum       int            `json:"sum" doc:"the sum of the answers' points"`
 	MaxSum    int            `json:"most" doc:"the highest possible sum"`
-	Condition string         `json:"condition" doc:"the condition that raises the risk above its score; empty if there is none"`
+	Condition i18n.Text      `json:"condition" doc:"the condition that raises the risk above its score; empty if there is none"`
 }
 
 // RiskQuestion is a question about a change, with the answer to it.
 type RiskQuestion struct {
 	Key     string       `json:"key"`
-	Label   string       `json:"label"`
+	Label   i18n.Text    `json:"label"`
 	Weight  int          `json:"weight"`
-	Answers []string     `json:"answers" doc:"from lowest to highest risk"`
+	Answers []i18n.Text  `json:"answers" doc:"from lowest to highest risk"`
 	Answer  *int         `json:"answer" doc:"the zero-based index of the chosen answer; null if unanswered"`
 	Past    *RiskHistory `json:"past,omitempty" doc:"the track record of earlier changes"`
 }
@@ -93,21 +94,21 @@ type riskInput struct {
 
 func (s routes) registerChanges(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something",
+		router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "List your planned changes that have schedule conflicts",
 		s.listConflictingChanges,
 	)
 	api.Handle(router, http.MethodGet, "/changes/schedule", "change-schedule",
-		"Changes of a span of time, by what they are about, with the times for maintenance and the blackouts", s.getSchedule)
-	api.Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.listConflicts)
-	api.Handle(router, http.MethodGet, "/changes/{id}/risk", "get-risk", "How risky a change is, and why", s.getRisk)
-	api.Handle(router, http.MethodPost, "/changes/{id}/risk", "answer-risk", "Answer questions about the risk of a change", s.answerRisk)
+		"List the changes in a period by affected record, with maintenance windows and change freezes", s.getSchedule)
+	api.Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "List a change's schedule conflicts", s.listConflicts)
+	api.Handle(router, http.MethodGet, "/changes/{id}/risk", "get-risk", "Get a change's risk assessment", s.getRisk)
+	api.Handle(router, http.MethodPost, "/changes/{id}/risk", "answer-risk", "Answer questions of a change's risk assessment", s.answerRisk)
 }
 
 // loadChange loads a record and fails with fault.NotFound unless it is a change.
 func (s routes) loadChange(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != change.Change {
-		err = fault.New(fault.NotFound, op, "This is no change.")
+		err = fault.New(fault.NotFound, op, i18n.T("change.notAChange", "This record is not a change."))
 	}
 	return v, state, err
 }
@@ -159,32 +160,28 @@ func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 		view.Touches = v.Ref(c.OtherAsset)
 	}
 	view.Blocks = c.Reason == change.InBlackout && !c.Overridable
-	title := func(ref *api.Ref) string {
+	title := func(ref *api.Ref) i18n.Text {
 		if ref == nil {
-			return "something"
+			return i18n.T("change.unknownAsset", "an unknown asset")
 		}
-		return ref.Title
+		return i18n.Verbatim(ref.Title)
 	}
-	during := strconv.Itoa(view.Minutes) + " minutes"
-	if view.Minutes == 1 {
-		during = "1 minute"
-	}
+	during := i18n.N("change.minutes", view.Minutes, "{{.count}} minute", "{{.count}} minutes")
 	other := ""
 	if view.Other != nil {
 		other = cmp.Or(view.Other.Number, view.Other.Provisional)
 	}
 	switch c.Reason {
 	case change.SameAsset:
-		view.Reason = other + " changes " + title(view.Asset) + " at the same time, for " + during + "."
+		view.Reason = i18n.T("change.conflictSameAsset", "{{.other}} affects {{.asset}} at the same time. The overlap is {{.overlap}}.", "other", other, "asset", title(view.Asset), "overlap", during)
 	case change.RelatedAsset:
-		view.Reason = other + " changes " + title(view.Touches) + ", which hangs together with " + title(view.Asset) +
-			", at the same time, for " + during + "."
+		view.Reason = i18n.T("change.conflictRelatedAsset", "{{.other}} affects {{.related}}, which is related to {{.asset}}, at the same time. The overlap is {{.overlap}}.", "other", other, "related", title(view.Touches), "asset", title(view.Asset), "overlap", during)
 	case change.SamePerson:
-		view.Reason = "The same person carries out " + other + " at that time, for " + during + "."
+		view.Reason = i18n.T("change.conflictSamePerson", "The same person implements {{.other}} at the same time. The overlap is {{.overlap}}.", "other", other, "overlap", during)
 	case change.OutsideWindow:
-		view.Reason = "It is " + during + " outside of “" + c.Label + "”, the time for maintenance."
+		view.Reason = i18n.T("change.conflictOutsideWindow", "The change runs for {{.overlap}} outside the maintenance window “{{.window}}”.", "overlap", during, "window", c.Label)
 	case change.InBlackout:
-		view.Reason = "Nothing is changed during “" + c.Label + "”, which it is in for " + during + "."
+		view.Reason = i18n.T("change.conflictFreeze", "The change overlaps the change freeze “{{.freeze}}” by {{.overlap}}.", "freeze", c.Label, "overlap", during)
 	}
 	return view
 }
@@ -233,13 +230,15 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	found := model.Assess(answers, facts)
 	view := RiskView{
 		Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum,
-		Condition: found.Condition,
+		Condition: i18n.Term(found.Condition),
 	}
 	if found.Score >= 0 {
 		view.Score = &found.Score
 	}
 	for _, question := range model.Questions {
-		entry := RiskQuestion{Key: question.Key, Label: question.Label, Weight: question.Weight, Answers: question.Answers}
+		entry := RiskQuestion{
+			Key: question.Key, Label: i18n.Term(question.Label), Weight: question.Weight, Answers: i18n.Each(i18n.Term, question.Answers),
+		}
 		if answerIndex, given := answers[question.Key]; given {
 			entry.Answer = &answerIndex
 		}
@@ -269,7 +268,7 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 	}
 	for key, answerIndex := range in.Body.Answers {
 		if answerIndex < 0 || answerIndex >= change.AnswersPerQuestion {
-			return nil, fault.Newf(fault.Invalid, op, "An answer is a number from 0 to %d.", change.AnswersPerQuestion-1)
+			return nil, fault.New(fault.Invalid, op, i18n.T("change.invalidAnswer", "An answer must be a number from 0 to {{.max}}.", "max", change.AnswersPerQuestion-1))
 		}
 		all[key] = record.Text(strconv.Itoa(answerIndex))
 	}

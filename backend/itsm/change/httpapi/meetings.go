@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -55,11 +56,11 @@ type attendInput struct {
 
 func (s routes) registerMeetings(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.getAgenda,
+		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "Get the agenda of a CAB meeting", s.getAgenda,
 	)
-	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
+	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Add to the minutes on a change in a CAB meeting", s.addMinute)
 	api.Handle(
-		router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it",
+		router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Join a CAB meeting, so that the chair can record your votes, or leave it",
 		s.attend,
 	)
 }
@@ -68,7 +69,7 @@ func (s routes) registerMeetings(router huma.API) {
 func (s routes) loadMeeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != meeting.Meeting {
-		err = fault.New(fault.NotFound, op, "This is no meeting.")
+		err = fault.New(fault.NotFound, op, i18n.T("change.notAMeeting", "This record is not a CAB meeting."))
 	}
 	return v, state, err
 }

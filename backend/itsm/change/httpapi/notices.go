@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -42,11 +43,11 @@ type sendNoticeInput struct {
 
 func (s routes) registerNotices(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved",
+		router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "Draft a notice to the users affected by a change. Nothing is saved",
 		s.draftNotice,
 	)
 	api.Handle(
-		router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work",
+		router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Send a notice to the users affected by a change. It appears in My work",
 		s.sendNotice,
 	)
 }
@@ -72,7 +73,7 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
-	view.Text = buildNotice(v, state, localizer).Text(localizer.Translate)
+	view.Text = localizer.Text(buildNotice(v, state, localizer).Text())
 	return api.Respond(view, err)
 }
 
@@ -150,7 +151,7 @@ func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[
 		return nil, err
 	}
 	if len(affected) >= limit.MutationsMax {
-		return nil, fault.New(fault.Invalid, op, "Too many people are affected to tell each of them here. Copy the text into a mail.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("change.tooManyRecipients", "Too many users are affected to notify each of them here. Copy the text into an email instead."))
 	}
 	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.NoticeReply(state, in.Body.Text)}}
 	for _, person := range affected {

@@ -65,10 +65,10 @@ func (s routes) registerOutcomes(router huma.API) {
 		s.listRecentChanges,
 	)
 	api.Handle(
-		router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review",
+		router, http.MethodGet, "/changes/reviews", "list-due-reviews", "List your emergency changes that await their post-implementation review",
 		s.listDueReviews,
 	)
-	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.getSuccessRate)
+	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "Get the change success rate", s.getSuccessRate)
 }
 
 // implementationPeriod returns when the implementation of a change began and ended, according to its history. For a change that was

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/release"
@@ -20,13 +21,13 @@ type ReleaseNotesDraft struct {
 
 type notesInput struct {
 	api.ByID
-	Language string `query:"language" enum:"en,de" default:"en"`
+	Language string `query:"language" default:"en" doc:"the language of the headings, such as de"`
 }
 
 func (s routes) registerReleases(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes",
-		"Notes written from what a release contains. Nothing is saved", s.draftNotes,
+		"Draft release notes from a release's contents. Nothing is saved", s.draftNotes,
 	)
 }
 
@@ -37,11 +38,13 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Relea
 		return nil, err
 	}
 	if state.Kind != release.Release {
-		return nil, fault.New(fault.NotFound, "api.draftNotes", "This is no release.")
+		return nil, fault.New(fault.NotFound, "api.draftNotes", i18n.T("change.notARelease", "This record is not a release."))
 	}
-	headings := release.Headings{New: "What is new", Solved: "What is solved", Outage: "What you may notice meanwhile"}
-	if in.Language == "de" {
-		headings = release.Headings{New: "Was neu ist", Solved: "Was behoben ist", Outage: "Was Sie zwischendurch merken können"}
+	locale := i18n.For(in.Language)
+	headings := release.Headings{
+		New:    locale.Text(i18n.T("change.releaseNotesNew", "What's new")),
+		Solved: locale.Text(i18n.T("change.releaseNotesFixed", "Fixed issues")),
+		Outage: locale.Text(i18n.T("change.releaseNotesOutage", "Expected service interruptions")),
 	}
 	changes, err := referencedRecords(v, state, release.FieldChanges)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -73,7 +74,7 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 		return nil, err
 	}
 	if length := in.To.Sub(in.From); length <= 0 || length > maxScheduleLength {
-		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("change.invalidSchedulePeriod", "The period must end after it begins and cover at most 100 days."))
 	}
 	rules := changeconfig.Rules(v.Config.Published().Configuration())
 	schedule := Schedule{

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -38,7 +38,9 @@ func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) 
 		}
 		own := slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Record != id })
 		if label, blocked := movedIntoBlackout(d, state, own); blocked {
-			return &record.Reason{Code: string(fault.Invalid), Sentence: change.BlackoutRefusal(label), KeepComments: true}, nil
+			reason := desk.Invalid(change.BlackoutRefusal(label))
+			reason.KeepComments = true
+			return reason, nil
 		}
 	}
 	return nil, nil
@@ -103,11 +105,12 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	if !d.Transitions().TransitionProblem(state, []record.Mutation{step}, false).IsZero() {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
-	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."
+	text := i18n.T("change.unscheduled", "This change was removed from the schedule because it falls within the change freeze “{{.freeze}}”. Reschedule it.", "freeze", label)
+	locale := desk.LocaleOf(d.Records().Get(state.Ref(trait.FieldOwner)))
 	note := record.Mutation{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldNotes,
 		Item:  uuid.NewSHA1(state.ID, []byte(actionUnschedule+state.Changed.Edit.String())),
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(locale.Text(text))}),
 	}
 	return record.Draft{Space: state.Space, Action: actionUnschedule, Mutations: []record.Mutation{step, note}}, true
 }

@@ -36,7 +36,7 @@ type ObjectiveConflict struct {
 
 func (s routes) registerAnalyses(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it",
+		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "Get the dependencies and inconsistencies of a business impact analysis",
 		api.WithReadContext(s.Server, getImpactAnalysis),
 	)
 }

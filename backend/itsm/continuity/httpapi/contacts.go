@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -51,11 +52,11 @@ type confirmInput struct {
 
 func (s routes) registerContacts(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency",
+		router, http.MethodGet, "/continuity/contacts", "call-tree", "Get the call tree",
 		api.WithReadContext(s.Server, getCallTree),
 	)
 	api.Handle(
-		router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached",
+		router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Confirm your emergency contact details",
 		api.WithReadContext(s.Server, confirmContact),
 	)
 }
@@ -109,7 +110,7 @@ func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
 func confirmContact(ctx context.Context, r *api.ReadContext, in *confirmInput) (api.RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return api.RecordView{}, fault.New(
-			fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.",
+			fault.Invalid, "api.confirmContact", i18n.T("continuity.phoneRequired", "Enter a phone number at which you can be reached outside the office."),
 		)
 	}
 	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())

@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -23,7 +24,7 @@ type Emergencies struct {
 	Majors    []OpenMajor       `json:"majors"`
 	Exercises []DueExercise     `json:"exercises" doc:"exercises of your plans that are due within 30 days"`
 	Confirm   *EmergencyContact `json:"confirm,omitempty" doc:"you hold a role, and have to confirm your number"`
-	Pack      string            `json:"pack,omitempty" doc:"why the emergency pack of this device is not current"`
+	Pack      i18n.Text         `json:"pack,omitzero" doc:"why the emergency pack of this device is not current"`
 }
 
 // RunningEvent is a continuity event that has not ended.
@@ -45,7 +46,7 @@ const exerciseReminderLead = 30 * 24 * time.Hour
 
 func (s routes) registerEmergencies(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them",
+		router, http.MethodGet, "/continuity/now", "emergencies", "List the ongoing continuity events and major incidents, and your part in them",
 		api.WithReadContext(s.Server, listEmergencies),
 	)
 }

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,16 +10,17 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
 )
 
 // eventLabels maps timeline entries and step statuses to their labels in a report.
-var eventLabels = map[string]string{
-	"started": "Started the plan", "attached": "Attached", "ended": "End",
-	plan.Begun: "Begun", plan.Done: "Done", plan.Skipped: "Not needed", plan.Reopened: "Opened again",
-	plan.Noted: "Note", string(plan.LeftOut): "Not needed", string(plan.Ready): "Not ticked", string(plan.Waiting): "Not ticked",
+var eventLabels = map[string]i18n.Text{
+	"started": i18n.T("continuity.planActivated", "Plan activated"), "attached": i18n.T("continuity.attached", "Attached"), "ended": i18n.T("continuity.end", "End"),
+	plan.Begun: i18n.T("continuity.started", "Started"), plan.Done: i18n.T("continuity.done", "Done"), plan.Skipped: i18n.T("continuity.skipped", "Skipped"), plan.Reopened: i18n.T("continuity.reopened", "Reopened"),
+	plan.Noted: i18n.T("continuity.note", "Note"), string(plan.LeftOut): i18n.T("continuity.notNeeded", "Not needed"), string(plan.Ready): i18n.T("continuity.notCompleted", "Not completed"), string(plan.Waiting): i18n.T("continuity.notCompleted", "Not completed"),
 }
 
 // eventPDF returns eventReport as the PDF export of a continuity event, instead of the generic list of a record's fields.
@@ -37,23 +37,23 @@ func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID,
 	}
 	view, first := eventView(r, event), event.Records[0]
 	view.Timeline = eventTimeline(r, event)
-	title, occasion := first.Shown(trait.FieldTitle).AsText(), "Report of an exercise"
+	title, occasion := first.Shown(trait.FieldTitle).AsText(), i18n.T("continuity.exerciseReport", "Exercise report")
 	if view.Real {
-		occasion = "Report of an emergency"
+		occasion = i18n.T("continuity.emergencyReport", "Emergency report")
 	}
 	letter, err := r.Letterhead(r.NumberOf(first)+" "+title, "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	p := pdf.New(letter)
-	p.Title(localizer.Translate(occasion)+" "+r.NumberOf(first), title)
+	p.Title(localizer.Text(occasion)+" "+r.NumberOf(first), title)
 	printOutcome(p, event, &view, localizer)
 	printDelays(p, &view, localizer)
 	var results []string
 	for _, state := range event.Records {
 		if result := state.Shown(plan.FieldResult).AsText(); result != "" && !slices.Contains(results, result) {
 			results = append(results, result)
-			p.Heading(localizer.Translate("Result and lessons"))
+			p.Heading(localizer.Text(i18n.T("continuity.lessons", "Outcome and lessons learned")))
 			p.Markdown(result, true)
 		}
 	}
@@ -61,14 +61,14 @@ func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID,
 		return nil, err
 	}
 	printSteps(p, &view, localizer)
-	p.Heading(localizer.Translate("Timeline"))
+	p.Heading(localizer.Text(i18n.T("continuity.timeline", "Timeline")))
 	for _, line := range view.Timeline {
 		step := ""
 		if line.Step > 0 {
 			step = view.Steps[line.Step-1].numberedTitle()
 		}
-		what, entered := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[line.What]), step),
-			localizer.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
+		what, entered := api.JoinNonEmpty(": ", localizer.Text(eventLabels[line.What]), step),
+			localizer.Labelled(i18n.T("continuity.enteredBy", "Entered by"), line.EnteredBy.TitleOrEmpty())
 		p.Text(api.JoinNonEmpty(
 			" · ", localizer.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered,
 		))
@@ -83,9 +83,9 @@ func (step *RecoveryStep) numberedTitle() string {
 // compareWithObjective describes whether a duration met its objective. Both are in minutes.
 func compareWithObjective(localizer api.Localizer, actual, objective int) string {
 	if actual > objective {
-		return fmt.Sprintf(localizer.Translate("%s, missed by %s"), localizer.Minutes(objective), localizer.Minutes(actual-objective))
+		return localizer.Text(i18n.T("continuity.objectiveMissed", "{{.objective}}, missed by {{.excess}}", "objective", localizer.Minutes(objective), "excess", localizer.Minutes(actual-objective)))
 	}
-	return fmt.Sprintf(localizer.Translate("%s, reached"), localizer.Minutes(objective))
+	return localizer.Text(i18n.T("continuity.objectiveMet", "{{.objective}}, met", "objective", localizer.Minutes(objective)))
 }
 
 // compareWithRTO describes whether a recovery time met the RTO, both in minutes. It returns a dash if there is no RTO.
@@ -100,27 +100,27 @@ func compareWithRTO(localizer api.Localizer, actual, rto int) string {
 // it prints only the start and end.
 func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer api.Localizer) {
 	facts := []pdf.Field{
-		{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)},
-		{Name: localizer.Translate("End"), Value: localizer.TimeOfDay(&view.Ended, time.Time{})},
+		{Name: localizer.Text(i18n.T("continuity.start", "Start")), Value: localizer.DateTime(view.Start)},
+		{Name: localizer.Text(i18n.T("continuity.end", "End")), Value: localizer.TimeOfDay(&view.Ended, time.Time{})},
 	}
 	switch {
 	case view.Ended.IsZero():
-		p.Text(localizer.Translate("It still runs: what is not done yet is a forecast."))
+		p.Text(localizer.Text(i18n.T("continuity.eventOngoing", "The event is still in progress. Times of unfinished steps are forecasts.")))
 	case plan.IsCancelled(event.Records):
-		p.Text(localizer.Translate("It was called off."))
+		p.Text(localizer.Text(i18n.T("continuity.eventCancelled", "The event was cancelled.")))
 		p.Fields(facts)
 		return
 	}
 	facts = append(facts,
-		pdf.Field{Name: localizer.Translate("Back after"), Value: localizer.Minutes(view.Recovery)},
-		pdf.Field{Name: localizer.Translate("Objective"), Value: compareWithRTO(localizer, view.Recovery, view.RTO)},
+		pdf.Field{Name: localizer.Text(i18n.T("continuity.recoveryTime", "Recovery time")), Value: localizer.Minutes(view.Recovery)},
+		pdf.Field{Name: localizer.Text(i18n.T("continuity.rto", "RTO")), Value: compareWithRTO(localizer, view.Recovery, view.RTO)},
 	)
 	if view.DataLost != nil {
-		facts = append(facts, pdf.Field{Name: localizer.Translate("Data lost"), Value: localizer.Minutes(*view.DataLost)})
-		facts = append(facts, pdf.Field{Name: localizer.Translate("Last copy"), Value: localizer.DateTime(event.LastBackup)})
+		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("continuity.dataLoss", "Data loss")), Value: localizer.Minutes(*view.DataLost)})
+		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("continuity.lastBackup", "Last backup")), Value: localizer.DateTime(event.LastBackup)})
 	}
 	p.Fields(facts)
-	services := localizer.NewTable("Service", "Back after", "RTO", "RPO")
+	services := localizer.NewTable(i18n.T("continuity.service", "Service"), i18n.T("continuity.recoveryTime", "Recovery time"), i18n.T("continuity.rto", "RTO"), i18n.T("continuity.rpo", "RPO"))
 	for _, recovery := range view.Services {
 		rpo := "–"
 		if recovery.RPO != nil && view.DataLost != nil {
@@ -137,7 +137,7 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 
 // printDelays prints a table of the steps that were late, with their timeline notes. It prints nothing if none was late.
 func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
-	late := localizer.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
+	late := localizer.NewTable(i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.delay", "Delay"), i18n.T("continuity.waitingTime", "Waiting time"), i18n.T("continuity.notes", "Notes"))
 	for _, step := range view.Steps {
 		if step.Late == 0 {
 			continue
@@ -154,22 +154,22 @@ func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 		})
 	}
 	if len(late.Rows) > 0 {
-		p.Heading(localizer.Translate("What was late, and why"))
+		p.Heading(localizer.Text(i18n.T("continuity.delays", "Delays and their causes")))
 		p.Table(late)
 	}
 }
 
 // printSteps prints a table of an event's steps with their people, status, and planned and actual durations.
 func printSteps(p *pdf.Document, view *EventView, localizer api.Localizer) {
-	steps := localizer.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
+	steps := localizer.NewTable(i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.status", "Status"), i18n.T("continuity.planned", "Planned"), i18n.T("continuity.actual", "Actual"), i18n.T("continuity.completedAfter", "Completed after"))
 	for _, step := range view.Steps {
-		status := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[step.Status]), strings.Join(step.Given, " / "))
+		status := api.JoinNonEmpty(": ", localizer.Text(eventLabels[step.Status]), strings.Join(step.Given, " / "))
 		row := []string{step.numberedTitle(), api.JoinTitles(step.People), status, localizer.Minutes(step.Minutes)}
 		if step.Status == string(plan.Finished) {
 			row = append(row, localizer.Minutes(step.End-step.Begin), localizer.Minutes(step.End))
 		}
 		steps.Rows = append(steps.Rows, row)
 	}
-	p.Heading(localizer.Translate("Steps"))
+	p.Heading(localizer.Text(i18n.T("continuity.steps", "Steps")))
 	p.Table(steps)
 }

@@ -71,7 +71,7 @@ type stepUpdateInput struct {
 
 func (s routes) registerEvents(router huma.API) {
 	api.Handle(
-		router, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already",
+		router, http.MethodPost, "/plans/{id}/start", "start-event", "Activate a plan, or get the event that is already in progress",
 		api.WithReadContext(s.Server, startEvent),
 	)
 	api.Handle(
@@ -79,11 +79,11 @@ func (s routes) registerEvents(router huma.API) {
 		api.WithReadContext(s.Server, getEvent),
 	)
 	api.Handle(
-		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step",
+		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Start, complete or comment on a step",
 		api.WithReadContext(s.Server, updateStep),
 	)
 	api.HandleDownload(
-		router, "/continuity/events/{id}/report", "event-report", "How an event went", api.MediaPDF,
+		router, "/continuity/events/{id}/report", "event-report", "Download the report of an exercise or emergency", api.MediaPDF,
 		api.WithDocument(s.Server, eventReport),
 	)
 }

@@ -62,23 +62,23 @@ type majorUpdateInput struct {
 
 func (s routes) registerMajors(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major",
+		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
 		api.WithReadContext(s.Server, listMajorCandidates),
 	)
 	api.Handle(
-		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be",
+		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Get whether an incident is a major incident or a candidate",
 		api.WithReadContext(s.Server, getMajorCandidate),
 	)
 	api.Handle(
-		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one",
+		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major incident",
 		api.WithReadContext(s.Server, proposeMajor),
 	)
 	api.Handle(
-		router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates",
+		router, http.MethodGet, "/majors/{id}", "get-major", "Get a major incident's timers and updates",
 		api.WithReadContext(s.Server, getMajor),
 	)
 	api.Handle(
-		router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands",
+		router, http.MethodPost, "/majors/{id}/updates", "tell", "Send a status update on a major incident",
 		api.WithReadContext(s.Server, postMajorUpdate),
 	)
 }

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/emergencypack"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -52,11 +53,11 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
 		d.Title(
-			p.localizer.Labelled("As of", p.localizer.DateTimeWithZone(p.AsOf)),
-			api.JoinNonEmpty(" · ", p.localizer.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()),
+			p.localizer.Labelled(i18n.T("continuity.asOf", "As of"), p.localizer.DateTimeWithZone(p.AsOf)),
+			api.JoinNonEmpty(" · ", p.localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()),
 		)
-		d.Text(p.localizer.Translate("Call people, choose the plan, note the time of each step."))
-		d.Heading(p.localizer.Translate("Contents"))
+		d.Text(p.localizer.Text(i18n.T("continuity.packInstructions", "Call the people in the call tree, choose the plan, and note the time of each step.")))
+		d.Heading(p.localizer.Text(i18n.T("continuity.contents", "Contents")))
 		d.Contents(titles)
 		for _, part := range p.chapters {
 			d.Chapter(part.label, part.title)
@@ -67,9 +68,9 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 }
 
 // addTable adds a chapter that consists of a table, unless the table is empty.
-func (p *packBuilder) addTable(title string, table pdf.Table) {
+func (p *packBuilder) addTable(title i18n.Text, table pdf.Table) {
 	if len(table.Rows) > 0 {
-		p.chapters = append(p.chapters, chapter{title: p.localizer.Translate(title), write: func(d api.Document) { d.Table(table) }})
+		p.chapters = append(p.chapters, chapter{title: p.localizer.Text(title), write: func(d api.Document) { d.Table(table) }})
 	}
 }
 
@@ -90,17 +91,17 @@ func (c *RoleContact) printable() string {
 func (p *packBuilder) addContacts() {
 	cell := func(contact *EmergencyContact) string {
 		if contact != nil && contact.Stale {
-			return contact.printable("\n") + "\n" + p.localizer.Translate("(not confirmed)")
+			return contact.printable("\n") + "\n" + p.localizer.Text(i18n.T("continuity.notConfirmed", "(not confirmed)"))
 		}
 		return contact.printable("\n")
 	}
-	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
+	table := p.localizer.NewTable(i18n.T("continuity.role", "Role"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.deputy", "Deputy"), i18n.T("continuity.calledBy", "Called by"))
 	for _, entry := range callTreeContacts(p.ReadContext) {
 		table.Rows = append(table.Rows, []string{
 			entry.Role.Title, api.JoinNonEmpty("\n", cell(entry.Holder), entry.Hotline), cell(entry.Deputy), entry.CalledBy.TitleOrEmpty(),
 		})
 	}
-	p.addTable("Call tree", table)
+	p.addTable(i18n.T("continuity.callTree", "Call tree"), table)
 }
 
 // isForSelectedRole reports whether a step belongs to the role for which the pack is made.
@@ -122,7 +123,7 @@ func (p *packBuilder) addPlans() (runbooks []string) {
 		}
 		what := p.NumberOf(state)
 		if state.Shown(trait.FieldStatus).AsText() == plan.Draft {
-			what += " " + p.localizer.Translate("(draft)")
+			what += " " + p.localizer.Text(i18n.T("continuity.draft", "(draft)"))
 		}
 		p.chapters = append(p.chapters, chapter{label: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
 			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
@@ -143,8 +144,8 @@ func printPlan(ctx context.Context, r *api.ReadContext, d api.Document, state *r
 // writeSchedule writes a plan's expected recovery time and RTO, followed by its steps.
 func (p *packBuilder) writeSchedule(d api.Document, schedule RecoverySchedule) {
 	d.Text(
-		p.localizer.Labelled("Back after", p.localizer.Minutes(schedule.Recovery)) + " · " +
-			p.localizer.Labelled("Objective", p.localizer.Duration(int64(schedule.RTO))),
+		p.localizer.Labelled(i18n.T("continuity.recoveryTime", "Recovery time"), p.localizer.Minutes(schedule.Recovery)) + " · " +
+			p.localizer.Labelled(i18n.T("continuity.rto", "RTO"), p.localizer.Duration(int64(schedule.RTO))),
 	)
 	for _, step := range schedule.Steps {
 		p.writeStep(d, step)
@@ -154,36 +155,36 @@ func (p *packBuilder) writeSchedule(d api.Document, schedule RecoverySchedule) {
 // writeStep writes a step as a checklist item: its duration, prerequisites, contacts, decision options, blanks to fill in by hand, and
 // instructions.
 func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
-	translate, fact := p.localizer.Translate, p.localizer.Labelled
+	translate, fact := p.localizer.Text, p.localizer.Labelled
 	var after, marks, lines []string
 	for _, number := range step.After {
 		after = append(after, strconv.Itoa(number))
 	}
 	if p.isForSelectedRole(step) {
-		marks = append(marks, translate("YOUR STEP"))
+		marks = append(marks, translate(i18n.T("continuity.yourStep", "YOUR STEP")))
 	}
 	marks = append(
-		marks, p.localizer.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")),
-		fact("Only if", strings.Join(step.OnlyIf, ", ")),
+		marks, p.localizer.Minutes(step.Minutes), fact(i18n.T("continuity.afterStep", "After step"), strings.Join(after, ", ")),
+		fact(i18n.T("continuity.onlyIf", "Only if"), strings.Join(step.OnlyIf, ", ")),
 	)
 	if step.Slack == 0 {
-		marks = append(marks, translate("Critical path"))
+		marks = append(marks, translate(i18n.T("continuity.criticalPath", "Critical path")))
 	}
 	lines = append(lines, api.JoinNonEmpty(" · ", marks...))
 	if step.Role != nil {
-		lines = append(lines, fact("Who", step.Role.printable()), fact("Deputy", step.Role.Deputy.printable(" ")))
+		lines = append(lines, fact(i18n.T("continuity.responsible", "Responsible"), step.Role.printable()), fact(i18n.T("continuity.deputy", "Deputy"), step.Role.Deputy.printable(" ")))
 	}
 	for _, contact := range step.Contacts {
-		lines = append(lines, fact("Whom to call", contact.printable()))
+		lines = append(lines, fact(i18n.T("continuity.contact", "Contact"), contact.printable()))
 	}
 	if at := slices.IndexFunc(p.runbooks, func(book api.Runbook) bool { return book.Path == step.Runbook }); at >= 0 {
-		lines = append(lines, fact("Runbook", p.runbooks[at].Title))
+		lines = append(lines, fact(i18n.T("continuity.runbook", "Runbook"), p.runbooks[at].Title))
 	}
 	if len(step.Answers) > 0 {
-		lines = append(lines, fact("Decide", "☐ "+strings.Join(step.Answers, "   ☐ ")))
+		lines = append(lines, fact(i18n.T("continuity.decision", "Decision"), "☐ "+strings.Join(step.Answers, "   ☐ ")))
 	}
 	d.Heading("☐ " + step.numberedTitle())
-	d.Text(api.JoinNonEmpty("\n", append(lines, translate("Begun ________   Done ________   By ________________"))...))
+	d.Text(api.JoinNonEmpty("\n", append(lines, translate(i18n.T("continuity.stepBlanks", "Started ________   Done ________   By ________________")))...))
 	d.Markdown(step.Text, true)
 }
 
@@ -199,7 +200,7 @@ func (p *packBuilder) addRunbooks(named []string) {
 			_, text, _ = strings.Cut(text, "\n")
 		}
 		p.chapters = append(p.chapters, chapter{
-			label: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
+			label: p.localizer.Text(i18n.T("continuity.runbook", "Runbook")), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
 		})
 	}
 }
@@ -224,7 +225,7 @@ func (p *packBuilder) addAssets() {
 	if p.order.Site != "" {
 		wanted[query.FacetSite] = []string{p.order.Site}
 	}
-	network, systems := p.localizer.NewTable("Name", "Address", "Place", "Model"), p.localizer.NewTable("Name", "Address", "Place", "Model")
+	network, systems := p.localizer.NewTable(i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"), i18n.T("continuity.model", "Model")), p.localizer.NewTable(i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"), i18n.T("continuity.model", "Model"))
 	for _, state := range p.Cache.Find(asset.Asset, wanted) {
 		text := func(field string) string { return state.Shown(field).AsText() }
 		class, table := text(asset.FieldClass), &systems
@@ -247,6 +248,6 @@ func (p *packBuilder) addAssets() {
 	}
 	slices.SortFunc(network.Rows, slices.Compare)
 	slices.SortFunc(systems.Rows, slices.Compare)
-	p.addTable("Network", network)
-	p.addTable("Systems", systems)
+	p.addTable(i18n.T("continuity.network", "Network"), network)
+	p.addTable(i18n.T("continuity.systems", "Systems"), systems)
 }

@@ -12,6 +12,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/emergencypack"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/htmldoc"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
@@ -23,24 +24,24 @@ type PackSettings struct {
 	Encrypted  bool      `json:"encrypted,omitempty"`
 	Passphrase string    `json:"passphrase,omitempty" writeOnly:"true" doc:"at least 12 characters; unchanged if omitted. It is not stored"`
 	Written    time.Time `json:"written,omitzero" readOnly:"true" doc:"when the pack was last written to the folder"`
-	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why the pack is out of date"`
+	Trouble    i18n.Text `json:"trouble,omitzero" readOnly:"true" doc:"why the pack is out of date"`
 }
 
 func (s routes) registerPacks(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack",
+		router, http.MethodGet, "/continuity/pack", "get-pack-order", "Get the emergency pack settings",
 		api.WithReadContext(s.Server, getPackSettings),
 	)
 	api.Handle(
-		router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current",
+		router, http.MethodPut, "/continuity/pack", "order-pack", "Set the emergency pack's contents and the folder in which it is kept up to date",
 		api.WithReadContext(s.Server, putPackSettings),
 	)
 	api.HandleDownload(
-		router, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", api.MediaPDF,
+		router, "/continuity/pack/paper", "pack-paper", "Download the emergency pack as a PDF, which is never encrypted", api.MediaPDF,
 		api.WithDocument(s.Server, downloadPackPDF),
 	)
 	api.HandleDownload(
-		router, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", api.MediaHTML,
+		router, "/continuity/pack/page", "pack-page", "Download the emergency pack as a single HTML file", api.MediaHTML,
 		api.WithDocument(s.Server, downloadPackHTML),
 	)
 }
@@ -49,7 +50,7 @@ func (s routes) registerPacks(router huma.API) {
 func packStatus(v *api.Services) PackSettings {
 	settings, err := v.EmergencyPack.State()
 	if err != nil {
-		settings.Trouble = fault.SentenceOf(err)
+		settings.Trouble = fault.MessageOf(err)
 	}
 	return PackSettings{Order: settings.Order, Encrypted: settings.Lock != nil, Written: settings.Written, Trouble: settings.Trouble}
 }
@@ -71,7 +72,7 @@ func putPackSettings(ctx context.Context, r *api.ReadContext, in *api.Body[PackS
 func validatePackSettings(ctx context.Context, r *api.ReadContext, order emergencypack.Order) error {
 	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
-		return fault.Newf(fault.Invalid, "api.checkOrder", "No site has the code %q.", order.Site)
+		return fault.New(fault.Invalid, "api.checkOrder", i18n.T("continuity.unknownSite", "No site has the code “{{.code}}”.", "code", order.Site))
 	}
 	if err == nil && order.Role != "" {
 		_, err = r.Find(ctx, plan.KindRole, order.Role)
@@ -117,7 +118,7 @@ func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.
 func renderPack(
 	ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer,
 ) (emergencypack.Files, error) {
-	letter, err := r.Letterhead(localizer.Translate("Emergency pack"), settings.Site, localizer)
+	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), settings.Site, localizer)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
@@ -23,11 +24,11 @@ type PaperNumberIssuer struct {
 
 func (s routes) registerPaperNumbers(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here",
+		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Get who issues paper ticket numbers at this site",
 		api.WithReadContext(s.Server, getPaperNumberIssuer),
 	)
 	api.HandleDownload(
-		router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF,
+		router, "/continuity/numbers/labels", "paper-numbers", "Print a new sheet of paper ticket numbers", api.MediaPDF,
 		api.WithDocument(s.Server, printPaperNumbers),
 	)
 }
@@ -62,11 +63,11 @@ func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParam
 	sheet := api.LabelSheet("L7160")
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
-		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
-			labels = append(labels, pdf.Label{Code: number, Name: localizer.Translate(name)})
+		for _, name := range []i18n.Text{i18n.T("continuity.labelForRequester", "For the requester"), i18n.T("continuity.labelForForm", "For the paper form"), i18n.T("continuity.labelForDevice", "For the device")} {
+			labels = append(labels, pdf.Label{Code: number, Name: localizer.Text(name)})
 		}
 	}
-	letter := pdf.Options{Title: localizer.Translate("Labels"), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location)}
+	letter := pdf.Options{Title: localizer.Text(i18n.T("continuity.labels", "Labels")), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location)}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/markdown"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/build/docs"
@@ -59,7 +60,7 @@ func createPlanFromRunbook(ctx context.Context, r *api.ReadContext, in *fromRunb
 		}
 		at := slices.IndexFunc(all.Runbooks, func(book api.Runbook) bool { return book.Path == in.Body.Path })
 		if at < 0 {
-			return api.RecordView{}, fault.Newf(fault.NotFound, "api.planFromRunbook", "There is no published runbook at %s.", in.Body.Path)
+			return api.RecordView{}, fault.New(fault.NotFound, "api.planFromRunbook", i18n.T("continuity.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Body.Path))
 		}
 		runbook = all.Runbooks[at]
 	}

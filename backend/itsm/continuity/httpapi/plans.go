@@ -12,6 +12,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/bia"
@@ -80,22 +81,22 @@ type DirectStep struct {
 
 // PlanFinding is a defect in a plan.
 type PlanFinding struct {
-	Sentence string   `json:"sentence"`
-	Blocks   bool     `json:"blocks" doc:"it prevents the plan from being put into force"`
-	About    *api.Ref `json:"about,omitempty"`
+	Sentence i18n.Text `json:"sentence"`
+	Blocks   bool      `json:"blocks" doc:"it prevents the plan from being put into force"`
+	About    *api.Ref  `json:"about,omitempty"`
 }
 
 func (s routes) registerPlans(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults",
+		router, http.MethodGet, "/plans/{id}/course", "plan-course", "Get a plan's steps, critical path and validation findings",
 		api.WithReadContext(s.Server, getPlanSchedule),
 	)
 	api.Handle(
-		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own",
+		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "List the organisation's runbooks and the built-in ones",
 		api.WithReadContext(s.Server, listPlanRunbooks),
 	)
 	api.Handle(
-		router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook",
+		router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Create a plan from a runbook",
 		api.WithReadContext(s.Server, createPlanFromRunbook),
 	)
 }

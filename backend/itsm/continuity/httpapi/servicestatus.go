@@ -63,15 +63,15 @@ type statusInput struct {
 
 func (s routes) registerServiceStatus(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability",
+		router, http.MethodGet, "/continuity/status", "service-status", "Get the status and availability of services",
 		api.WithReadContext(s.Server, getServiceStatus),
 	)
 	api.HandleDownload(
-		router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML,
+		router, "/continuity/status/page", "status-page", "Download the status page as a single HTML file", api.MediaHTML,
 		api.WithDocument(s.Server, downloadStatusHTML),
 	)
 	api.HandleDownload(
-		router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF,
+		router, "/continuity/status/paper", "status-paper", "Download the status page as a large-print PDF for posting", api.MediaPDF,
 		api.WithDocument(s.Server, downloadStatusPDF),
 	)
 }

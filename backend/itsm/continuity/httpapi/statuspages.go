@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -32,35 +31,45 @@ func StatusHTML(v *api.Services, locale i18n.Locale, zone *time.Location) (html 
 }
 
 // extentLabels pairs each label with a symbol, since the printed page has no colours.
-var extentLabels = map[string]struct{ sign, word string }{
-	extentOperational: {"✓", "Works"}, outage.Impaired: {"△", "Works in part"}, outage.Maintenance: {"◇", "Maintenance"},
-	outage.Down: {"✗", "Does not work"},
+var extentLabels = map[string]struct {
+	sign string
+	word i18n.Text
+}{
+	extentOperational: {"✓", i18n.T("continuity.operational", "Operational")}, outage.Impaired: {"△", i18n.T("continuity.degraded", "Degraded")}, outage.Maintenance: {"◇", i18n.T("continuity.maintenance", "Maintenance")},
+	outage.Down: {"✗", i18n.T("continuity.unavailable", "Unavailable")},
 }
 
 // describe returns the extent and times of an outage as sentences.
 func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
-	timed := func(words string, at time.Time) string {
+	timed := func(at time.Time, sentence func(at string) i18n.Text) string {
 		if at.IsZero() {
 			return ""
 		}
-		return fmt.Sprintf(localizer.Translate(words), localizer.TimeOfDay(&at, now))
+		return localizer.Text(sentence(localizer.TimeOfDay(&at, now)))
 	}
-	since, until := timed("Since %s.", o.Start), timed("Expected back: %s.", o.Expected)
+	since := timed(o.Start, func(at string) i18n.Text { return i18n.T("continuity.outageSince", "Since {{.time}}.", "time", at) })
+	until := timed(o.Expected, func(at string) i18n.Text {
+		return i18n.T("continuity.outageExpectedEnd", "Expected until {{.time}}.", "time", at)
+	})
 	if !(outage.Outage{From: o.Start}).IsOngoing(now) {
-		since = timed("Planned from %s.", o.Start)
+		since = timed(o.Start, func(at string) i18n.Text {
+			return i18n.T("continuity.outagePlanned", "Planned from {{.time}}.", "time", at)
+		})
 	}
 	if o.Expected.Before(now) {
-		until = localizer.Translate("We do not know yet how long it takes.")
+		until = localizer.Text(i18n.T("continuity.durationUnknown", "We do not yet know when service will be restored."))
 	}
 	return api.JoinNonEmpty(
-		" ", api.JoinNonEmpty(": ", localizer.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until,
-		timed("Next update: %s.", o.NextUpdate),
+		" ", api.JoinNonEmpty(": ", localizer.Text(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until,
+		timed(o.NextUpdate, func(at string) i18n.Text {
+			return i18n.T("continuity.nextUpdate", "Next update: {{.time}}.", "time", at)
+		}),
 	)
 }
 
 // plainText returns the current and planned outages as text to read out or paste.
 func (b *StatusBoard) plainText(localizer api.Localizer) string {
-	paragraphs := []string{localizer.Translate("IT status") + ", " + localizer.DateTimeWithZone(b.At)}
+	paragraphs := []string{localizer.Text(i18n.T("continuity.itStatus", "IT status")) + ", " + localizer.DateTimeWithZone(b.At)}
 	for _, view := range slices.Concat(b.Current, b.Coming) {
 		paragraphs = append(
 			paragraphs,
@@ -70,53 +79,53 @@ func (b *StatusBoard) plainText(localizer api.Localizer) string {
 		)
 	}
 	if len(b.Current) == 0 {
-		paragraphs = slices.Insert(paragraphs, 1, localizer.Translate("No outage is known."))
+		paragraphs = slices.Insert(paragraphs, 1, localizer.Text(i18n.T("continuity.noOutages", "No known outages.")))
 	}
 	return strings.Join(paragraphs, "\n\n")
 }
 
 // render writes the current status. If history is true, it adds availability and past outages.
 func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bool) {
-	d.Title(localizer.Labelled("As of", localizer.DateTimeWithZone(b.At)), localizer.Translate("IT status"))
+	d.Title(localizer.Labelled(i18n.T("continuity.asOf", "As of"), localizer.DateTimeWithZone(b.At)), localizer.Text(i18n.T("continuity.itStatus", "IT status")))
 	if len(b.Current) == 0 {
-		d.Heading(extentLabels[extentOperational].sign + " " + localizer.Translate("No outage is known."))
+		d.Heading(extentLabels[extentOperational].sign + " " + localizer.Text(i18n.T("continuity.noOutages", "No known outages.")))
 	}
 	for _, view := range slices.Concat(b.Current, b.Coming) {
 		d.Heading(extentLabels[view.Extent].sign + " " + view.Outage.Title)
 		d.Text(view.describe(b.At, localizer))
 		d.Markdown(view.Message, true)
 	}
-	services := localizer.NewTable("Service", "Status")
+	services := localizer.NewTable(i18n.T("continuity.service", "Service"), i18n.T("continuity.status", "Status"))
 	if history {
-		services.Headings = append(services.Headings, fmt.Sprintf(localizer.Translate("Available in %d days"), b.Days))
+		services.Headings = append(services.Headings, localizer.Text(i18n.N("continuity.availabilityDays", b.Days, "Availability ({{.count}} day)", "Availability ({{.count}} days)")))
 	}
 	for _, status := range b.Services {
 		row := []string{
-			status.Service.Title, extentLabels[status.Extent].sign + " " + localizer.Translate(extentLabels[status.Extent].word),
+			status.Service.Title, extentLabels[status.Extent].sign + " " + localizer.Text(extentLabels[status.Extent].word),
 			localizer.Percent(status.Availability),
 		}
 		services.Rows = append(services.Rows, row[:len(services.Headings)])
 	}
 	if len(b.Services) > 0 {
-		d.Heading(localizer.Translate("Services"))
+		d.Heading(localizer.Text(i18n.T("continuity.services", "Services")))
 		d.Table(services)
 	}
 	if !history || len(b.Past) == 0 {
 		return
 	}
-	past := localizer.NewTable("Outage", "Services", "Start", "End")
+	past := localizer.NewTable(i18n.T("continuity.outage", "Outage"), i18n.T("continuity.services", "Services"), i18n.T("continuity.start", "Start"), i18n.T("continuity.end", "End"))
 	for _, view := range b.Past {
 		past.Rows = append(past.Rows, []string{
 			view.Outage.Title, api.JoinTitles(view.Services), localizer.DateTime(view.Start), localizer.TimeOfDay(&view.End, view.Start),
 		})
 	}
-	d.Heading(localizer.Translate("Past outages"))
+	d.Heading(localizer.Text(i18n.T("continuity.pastOutages", "Past outages")))
 	d.Table(past)
 }
 
 // downloadStatusHTML returns the status page as an HTML file, with the availability and the outages of the last in.Days days.
 func downloadStatusHTML(_ context.Context, r *api.ReadContext, in *statusInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
+	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +136,7 @@ func downloadStatusHTML(_ context.Context, r *api.ReadContext, in *statusInput, 
 
 // downloadStatusPDF returns the current service status as a large-print PDF, without availability or past outages.
 func downloadStatusPDF(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
-	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
+	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
 	if err != nil {
 		return nil, err
 	}

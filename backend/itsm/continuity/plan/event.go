@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -135,28 +136,28 @@ func (e *Event) progressEntries() map[string][]TimelineEntry {
 	return byStep
 }
 
-// PrepareEntry validates a new timeline entry and returns why it is refused, or "". An entry that reopens a step is made to list the
+// PrepareEntry validates a new timeline entry and returns why it is refused, or the zero Text. An entry that reopens a step is made to list the
 // entries that it undoes, so that concurrent entries by others survive.
-func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) string {
+func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {
 	case !entry.At.IsZero() && (entry.At.Before(e.Start.Truncate(time.Minute)) || entry.At.After(now)):
-		return "This time lies before the start of the event, or has not come yet. Correct it, or the start."
+		return i18n.T("continuity.entryTimeOutOfRange", "This time is before the start of the event or in the future. Correct the time or the event's start.")
 	case entry.Action == Noted && entry.Text == "":
-		return "Write down what happened."
+		return i18n.T("continuity.emptyNote", "Enter a note about what happened.")
 	case at < 0 && (entry.Step != "" || entry.Action != Noted):
-		return "This event has no such step."
+		return i18n.T("continuity.unknownStep", "This event has no such step.")
 	case entry.Action != Done || len(e.Steps[at].Answers) == 0:
 		entry.Answer = ""
 	case !slices.Contains(e.Steps[at].Answers, entry.Answer):
-		return "This step is a decision. Choose one of its answers."
+		return i18n.T("continuity.answerRequired", "This step is a decision. Choose one of its answers.")
 	}
 	if entry.Action == Reopened {
 		for _, seen := range e.progressEntries()[entry.Step] {
 			entry.Undoes = append(entry.Undoes, seen.ID)
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // IsParticipantMutation reports whether a mutation only appends to an event's timeline or attachments, which every participant may do.

@@ -1,18 +1,18 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
 
 // Finding is a defect of a plan. Its sentence also says how to fix it.
 type Finding struct {
-	Sentence string
+	Sentence i18n.Text
 	Blocking bool      // the plan cannot be put into force until this is fixed
 	About    record.ID // the step or role to edit; zero for the plan itself
 }
@@ -34,21 +34,18 @@ func Validate(records Records, plan *record.State) (*Forecast, []Finding) {
 	for i := range forecast.Steps {
 		if step := &steps[i]; len(step.Answers) == 1 {
 			findings = append(findings, Finding{
-				About: step.Record(), Sentence: fmt.Sprintf("“%s” has only one answer. Enter each by itself.", step.Title),
+				About: step.Record(), Sentence: i18n.T("continuity.singleAnswer", "“{{.step}}” has only one answer. Enter each answer separately.", "step", step.Title),
 			})
 		}
 		if step := &forecast.Steps[i]; step.BlockedBy != nil && step.Slack == 0 {
-			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf(
-				"%s has both “%s” and “%s”, which waits %d min for that. Give one of them to somebody else.",
-				titleOf(records.Get(step.Person)), step.BlockedBy.Title, step.Title, Minutes(step.Begin.Sub(step.Ready)),
-			)})
+			findings = append(findings, Finding{About: step.Record(), Sentence: i18n.T("continuity.bottleneck", "{{.person}} is responsible for both “{{.first}}” and “{{.second}}”, which delays the latter by {{.minutes}} min. Assign one of the steps to someone else.", "person", titleOf(records.Get(step.Person)), "first", step.BlockedBy.Title, "second", step.Title, "minutes", Minutes(step.Begin.Sub(step.Ready)))})
 		}
 	}
 	return forecast, findings
 }
 
 // NoStepsMessage is the finding for an empty plan.
-const NoStepsMessage = "The plan has no steps yet. Add the first one."
+var NoStepsMessage = i18n.T("continuity.noSteps", "The plan has no steps yet. Add the first one.")
 
 // staffingFindings reports steps without a role, and roles without a holder or deputy, once per role.
 func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Finding) {
@@ -59,14 +56,14 @@ func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Findin
 		switch {
 		case reported[step.Role]:
 		case !found:
-			sentence := fmt.Sprintf("Nobody does “%s”. Give the step a role, or the plan a leading role.", step.Title)
+			sentence := i18n.T("continuity.stepWithoutRole", "Nobody is responsible for “{{.step}}”. Assign a role to the step or a lead role to the plan.", "step", step.Title)
 			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: step.Record()})
 		case role.Holder == record.ID{}:
-			sentence := fmt.Sprintf("Nobody who works here holds the role “%s”. Name somebody for it.", role.Title)
+			sentence := i18n.T("continuity.roleWithoutHolder", "No active person holds the role “{{.role}}”. Assign someone to the role.", "role", role.Title)
 			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: role.ID})
 		case role.Deputy == record.ID{}:
 			findings = append(findings, Finding{
-				Sentence: fmt.Sprintf("The role “%s” has no deputy. Name a second person.", role.Title), About: role.ID,
+				Sentence: i18n.T("continuity.roleWithoutDeputy", "The role “{{.role}}” has no deputy. Assign a second person.", "role", role.Title), About: role.ID,
 			})
 		}
 		reported[step.Role] = true
@@ -80,8 +77,8 @@ func IsValidatedStepField(field string) bool {
 }
 
 // StepFieldRefusal explains why a value cannot be written to a step: it would create a cycle, or the duration is out of range. It
-// returns "" if the value is acceptable.
-func StepFieldRefusal(records Records, plan, step record.ID, field string, value record.Value) string {
+// returns the zero Text if the value is acceptable.
+func StepFieldRefusal(records Records, plan, step record.ID, field string, value record.Value) i18n.Text {
 	switch field {
 	case FieldAfter, FieldDecision:
 		if path := findPath(records, value.AsRef(), step, prerequisites, map[record.ID]bool{}); path != nil {
@@ -99,10 +96,10 @@ func StepFieldRefusal(records Records, plan, step record.ID, field string, value
 		}
 	case FieldMinutes:
 		if value.AsInteger() != int64(boundedMinutes(value)) {
-			return "A step takes between no time and a year. Give it in minutes."
+			return i18n.T("continuity.invalidStepDuration", "Enter the step's duration in minutes, from 0 up to one year.")
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // findPath returns a path between two records, including both ends, or nil if there is none.
@@ -135,32 +132,30 @@ func formatCycle(cycle []*record.State) string {
 // stepCycleFinding returns the blocking finding for steps that wait for each other. It points to the last step of the cycle.
 func stepCycleFinding(cycle []*record.State) Finding {
 	last := cycle[len(cycle)-1]
-	return Finding{Blocking: true, About: last.ID, Sentence: fmt.Sprintf(
-		"These steps wait for each other: %s. Do not let “%s” wait for “%s”.", formatCycle(cycle), titleOf(last), titleOf(cycle[0]),
-	)}
+	return Finding{Blocking: true, About: last.ID, Sentence: i18n.T("continuity.stepCycle", "These steps depend on each other: {{.cycle}}. Remove the dependency of “{{.step}}” on “{{.prerequisite}}”.", "cycle", formatCycle(cycle), "step", titleOf(last), "prerequisite", titleOf(cycle[0]))}
 }
 
 func planCycleFinding(cycle []*record.State) Finding {
 	return Finding{
 		Blocking: true,
-		Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle)),
+		Sentence: i18n.T("continuity.planCycle", "These plans include each other: {{.cycle}}. Move their shared steps into a separate plan.", "cycle", formatCycle(cycle)),
 	}
 }
 
 func missingPlanFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
-		Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step)),
+		Sentence: i18n.T("continuity.missingPlan", "“{{.step}}” includes a plan that is retired or no longer exists. Choose another plan.", "step", titleOf(step)),
 	}
 }
 
 func missingAnswerFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
-		Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step)),
+		Sentence: i18n.T("continuity.missingAnswer", "“{{.step}}” depends on an answer that cannot be given. Choose another answer.", "step", titleOf(step)),
 	}
 }
 
 func tooManyStepsFinding() Finding {
-	return Finding{Blocking: true, Sentence: fmt.Sprintf("The plan has more than %d steps; the rest is left out. Split it.", MaxSteps)}
+	return Finding{Blocking: true, Sentence: i18n.T("continuity.tooManySteps", "The plan has more than {{.max}} steps, and the rest are ignored. Split the plan.", "max", MaxSteps)}
 }

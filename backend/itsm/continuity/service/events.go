@@ -75,7 +75,7 @@ func AddTimelineEntry(
 		return nil
 	}
 	entry.Text = strings.TrimSpace(entry.Text)
-	if why := event.PrepareEntry(&entry, now); why != "" {
+	if why := event.PrepareEntry(&entry, now); !why.IsZero() {
 		return fault.New(fault.Invalid, "desk.Tick", why)
 	}
 	_, err := d.Edit(ctx, actor, desk.Intent{

@@ -29,7 +29,7 @@ func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 		if step := records.Get(m.Record); step != nil {
 			of = cmp.Or(of, step.Shown(plan.FieldPlan).AsRef())
 		}
-		if why := plan.StepFieldRefusal(records, of, m.Record, m.Field, m.Value); why != "" {
+		if why := plan.StepFieldRefusal(records, of, m.Record, m.Field, m.Value); !why.IsZero() {
 			return desk.Invalid(why), nil
 		}
 		if records.Err() != nil {
@@ -39,19 +39,19 @@ func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// activationObjection returns the first finding that keeps a plan from being put into force, or "".
-func activationObjection(d *desk.Desk, state *record.State) string {
+// activationObjection returns the first finding that keeps a plan from being put into force, or the zero Text.
+func activationObjection(d *desk.Desk, state *record.State) i18n.Text {
 	records := d.Records()
 	_, findings := plan.Validate(records, state)
 	if records.Err() != nil {
-		return fault.SentenceOf(records.Err())
+		return fault.MessageOf(records.Err())
 	}
 	for _, finding := range findings {
 		if finding.Blocking {
 			return finding.Sentence
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // defaultStepMinutes is the duration of a step taken from a runbook, until somebody estimates it.
@@ -63,8 +63,8 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	const op = "desk.PlanFromRunbook"
 	overview, steps := plan.ParseRunbook(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.MaxSteps {
-		return nil, fault.Newf(
-			fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.MaxSteps, len(steps),
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("continuity.runbookStepCount", "A plan must have 1 to {{.max}} steps, but this runbook has {{.found}}. Choose another runbook.", "max", plan.MaxSteps, "found", len(steps)),
 		)
 	}
 	draft, id, err := d.CreationDraft(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{

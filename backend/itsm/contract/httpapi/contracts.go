@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
@@ -56,7 +57,7 @@ type termsInput struct {
 
 func (s routes) registerContracts(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near",
+		router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "List your contracts whose notice deadline is near",
 		s.listReminders,
 	)
 	api.Handle(
@@ -64,13 +65,13 @@ func (s routes) registerContracts(router huma.API) {
 		http.MethodGet,
 		"/contracts/{id}/terms",
 		"get-terms",
-		"Until when a contract runs, by when notice has to be given, and what renewed it",
+		"Get a contract's term, notice deadline and renewals",
 		s.getTerms,
 	)
 	api.Handle(router, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
-		"Make the contract that takes the place of one; where there is one already, that is given", s.renewContract)
+		"Create the contract that succeeds this one, or return it if it already exists", s.renewContract)
 	api.Handle(
-		router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step",
+		router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Snooze a contract's reminder until its next stage",
 		s.snoozeReminder,
 	)
 }
@@ -79,7 +80,7 @@ func (s routes) registerContracts(router huma.API) {
 func (s routes) loadContract(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != contract.Contract {
-		err = fault.New(fault.Invalid, op, "This is no contract.")
+		err = fault.New(fault.Invalid, op, i18n.T("contract.notAContract", "This record is not a contract."))
 	}
 	return v, state, err
 }

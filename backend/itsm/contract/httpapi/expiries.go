@@ -74,10 +74,10 @@ func (s routes) registerExpiries(router huma.API) {
 		http.MethodGet,
 		"/endings",
 		"list-endings",
-		"Contracts, licences, certificates, domains and warranties that end soon, with what they cost",
+		"List the contracts, licences, certificates, domains and warranties that expire soon, with their cost",
 		s.listExpiries,
 	)
-	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportExpiries)
+	api.HandleDownload(router, "/endings/export", "export-endings", "Export the upcoming expiries as a table", "text/csv", s.exportExpiries)
 }
 
 func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[ExpiryList], error) {
@@ -116,7 +116,7 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 			api.MoneyCell(expiry.Cost),
 		}
 	}
-	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
+	return in.Download("ends-soon", []string{"Type", "Number", "Name", "Last day", "Notice deadline", "Owner", "Cost"}, rows), nil
 }
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}

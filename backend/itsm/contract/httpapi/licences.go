@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
@@ -62,11 +63,11 @@ func (s routes) registerLicences(router huma.API) {
 		http.MethodGet,
 		"/licences/positions",
 		"list-licence-positions",
-		"For each licensed program how many seats are owned, used and missing",
+		"List the seats owned, used and missing for each licensed product",
 		s.listLicencePositions,
 	)
 	api.Handle(router, http.MethodGet, "/licences/{id}/position", "get-licence-position",
-		"How the licences for a program stand against its installations and named users, with a list of who", s.getLicencePosition)
+		"Compare a product's licences with its installations and named users, and list those", s.getLicencePosition)
 }
 
 // getLicencePosition returns the licence position of a licence's pool. It fails with fault.Invalid for any other kind of record.
@@ -74,7 +75,7 @@ func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Bo
 	const op = "api.licencePosition"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != licence.Licence {
-		err = fault.New(fault.Invalid, op, "This is no licence.")
+		err = fault.New(fault.Invalid, op, i18n.T("contract.notALicence", "This record is not a licence."))
 	}
 	if err != nil {
 		return nil, err

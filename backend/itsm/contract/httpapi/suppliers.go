@@ -12,6 +12,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -59,7 +60,7 @@ func (s routes) registerSuppliers(router huma.API) {
 		http.MethodGet,
 		"/suppliers/{id}/score",
 		"get-score",
-		"What was agreed with a supplier, and how it did: from its tickets and deliveries",
+		"Get a supplier's agreed targets and performance, based on its tickets and deliveries",
 		s.getScorecard,
 	)
 }
@@ -69,7 +70,7 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sup
 	const op = "api.score"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != supplier.Supplier {
-		err = fault.New(fault.Invalid, op, "This is no supplier.")
+		err = fault.New(fault.Invalid, op, i18n.T("contract.notASupplier", "This record is not a supplier."))
 	}
 	if err != nil {
 		return nil, err

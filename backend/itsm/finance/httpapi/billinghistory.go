@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/contract"
@@ -67,7 +68,7 @@ func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedBy
 // versionText describes the values of one version of a billing input in a localised line, or says that the record was archived then.
 func versionText(r *api.ReadContext, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
 	if v.Archived() {
-		return localizer.Translate("Archived")
+		return localizer.Text(i18n.T("finance.archived", "Archived"))
 	}
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	var parts []string
@@ -80,7 +81,7 @@ func versionText(r *api.ReadContext, kind string, input finance.Input, v finance
 			amount := localizer.Number(float64(v.Integer(field))/api.MoneyScale, 2)
 			parts = append(parts, api.JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
 		case contract.FieldPeriod, finance.FieldAllocation:
-			parts = append(parts, localizer.Translate(r.Label(kind, field, v.Text(field))))
+			parts = append(parts, localizer.Term(r.Label(kind, field, v.Text(field))))
 		case finance.FieldLinkedServices, customer.FieldServices:
 			var names []string
 			for _, id := range v.Refs(field) {
@@ -88,15 +89,15 @@ func versionText(r *api.ReadContext, kind string, input finance.Input, v finance
 			}
 			parts = append(parts, api.JoinNonEmpty(", ", names...))
 		case identity.FieldMembers:
-			parts = append(parts, localizer.Labelled("Members", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, localizer.Labelled(i18n.T("finance.members", "Members"), strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldContacts:
-			parts = append(parts, localizer.Labelled("Contacts", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, localizer.Labelled(i18n.T("finance.contacts", "Contacts"), strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldGroups:
 			parts = append(parts, api.JoinNonEmpty(", ", v.Texts(field)...))
 		}
 	}
 	if end := v.Day(input.End); v.IsOneOff() && !end.IsZero() {
-		parts = append(parts, localizer.Translate("until")+" "+localizer.Date(end.Midnight(localizer.Location)))
+		parts = append(parts, localizer.Text(i18n.T("finance.until", "until {{.date}}", "date", localizer.Date(end.Midnight(localizer.Location)))))
 	}
 	return api.JoinNonEmpty(" · ", parts...)
 }

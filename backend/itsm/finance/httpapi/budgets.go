@@ -38,7 +38,7 @@ type BudgetsInput struct {
 
 func (s routes) registerBudgets(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents",
+		router, http.MethodGet, "/budgets", "list-budgets", "List budgets with actual and forecast amounts, in cents",
 		api.WithReadContext(s.Server, api.Localized(ListBudgets)),
 	)
 }

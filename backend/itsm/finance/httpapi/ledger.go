@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset/supply"
@@ -74,13 +75,13 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Record == b.Record }) {
 		notes = append(
 			notes,
-			localizer.Translatef(
-				"Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, localizer.Date(p.On.Midnight(zone)),
+			localizer.Text(
+				i18n.T("finance.missingExchangeRate", "Not included: a payment in {{.currency}} on {{.date}}, because there is no exchange rate.", "currency", p.Currency, "date", localizer.Date(p.On.Midnight(zone))),
 			),
 		)
 	}
 	if unpriced > 0 {
-		notes = append(notes, localizer.Translatef("Left out: %s of work, for which no budget names a rate.", localizer.Duration(unpriced)))
+		notes = append(notes, localizer.Text(i18n.T("finance.missingHourlyRate", "Not included: {{.duration}} of work for which no budget sets an hourly rate.", "duration", localizer.Duration(unpriced))))
 	}
 	return entries, notes
 }

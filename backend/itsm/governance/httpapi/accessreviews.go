@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
@@ -44,11 +45,11 @@ type reviewAnswerInput struct {
 
 func (s routes) registerAccessReviews(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review",
+		router, http.MethodGet, "/access-reviews/{id}", "access-review", "List the access grants in an access review",
 		api.WithReadContext(s.Server, getAccessReview),
 	)
 	api.Handle(
-		router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access",
+		router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or revoke an access grant",
 		api.WithReadContext(s.Server, answerReview),
 	)
 }
@@ -87,7 +88,7 @@ func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput
 		return api.RecordView{}, err
 	}
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
-		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
+		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", i18n.T("governance.grantNotInReview", "This access grant is not part of the access review."))
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(
 		ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note),

@@ -46,11 +46,9 @@ func downloadAuditPack(
 	b := &dossierBuilder{ReadContext: r, localizer: api.Localizer{Location: localizer.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
-		fmt.Sprintf(
-			"Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location,
-		),
-		"Check this file with: holdfast audit verify FILE. That needs no data folder and no network.",
-		"Behind these pages it holds the whole agreed history of the device that made it, also of records that are not shown.",
+		fmt.Sprintf("Created by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location),
+		"Verify this file with: holdfast audit verify FILE. No data folder or network is required.",
+		"The file also contains the complete committed history of the device that created it, including records that are not shown.",
 	}
 	b.AddChapter("Plan and scope")
 	b.addRecord(ctx, state)
@@ -62,13 +60,13 @@ func downloadAuditPack(
 		)
 		b.AddChapter("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
 		b.Add(audit.Sheet{
-			Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}},
+			Title: "Population", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}},
 		})
 		for _, summary := range sample.Records {
 			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
 		}
 	}
-	b.AddChapter("Findings and their actions")
+	b.AddChapter("Findings and corrective actions")
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
 			b.addRecord(ctx, related)
@@ -80,10 +78,10 @@ func downloadAuditPack(
 
 // addControls adds a chapter with the controls of an audit, their current test results and their evidence.
 func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.State) {
-	b.AddChapter("Controls and their evidence")
+	b.AddChapter("Controls and evidence")
 	for _, control := range linkedControls(b.ReadContext, auditRecord) {
 		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
-		facts := []audit.Fact{{Label: "Light today", Text: auditorRating(view.Light)}}
+		facts := []audit.Fact{{Label: "Current rating", Text: auditorRating(view.Light)}}
 		for _, result := range view.Proofs {
 			text := result.Text + " (" + auditorRating(result.Light) + ")"
 			for _, summary := range result.Records {
@@ -101,7 +99,7 @@ func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.St
 // auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
 func auditorRating(light governance.Light) string {
 	if light == governance.Unrated {
-		return "not enough evidence"
+		return "insufficient evidence"
 	}
 	return string(light)
 }
@@ -123,7 +121,7 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	}
 	for _, vote := range approval.VotesOn(state) {
 		sheet.AddFact(
-			map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes],
+			map[bool]string{true: "Approved by", false: "Rejected by"}[vote.Yes],
 			api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason),
 		)
 	}

@@ -35,7 +35,7 @@ func (s routes) registerAudits(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(getAudit)),
 	)
 	api.HandleDownload(
-		router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html",
+		router, "/audits/{id}/pack", "audit-pack", "Download a signed HTML file with the records, the evidence and the complete committed history", "text/html",
 		api.WithDocument(s.Server, downloadAuditPack),
 	)
 }
@@ -67,7 +67,7 @@ func drawSamples(ctx context.Context, r *api.ReadContext, auditRecord *record.St
 		ids, err := queryAllIDs(ctx, r, list, localizer, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
 		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.RecordSummary{}}, map[string]record.ID{}
 		if err != nil {
-			sample.Mistake = fault.SentenceOf(err)
+			sample.Mistake = localizer.Text(fault.MessageOf(err))
 		}
 		for _, id := range ids {
 			row, _ := r.Tables.Row(id)

@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -42,7 +43,7 @@ type controlsInput struct {
 
 func (s routes) registerControls(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/controls", "list-controls", "Which controls hold",
+		router, http.MethodGet, "/controls", "list-controls", "List the controls and their effectiveness",
 		api.WithReadContext(s.Server, api.Localized(listControls)),
 	)
 	api.Handle(
@@ -112,16 +113,16 @@ func automatedTests(ctx context.Context, r *api.ReadContext, control *record.Sta
 
 // manualTestResult describes a control's last manual test as never done, not passed, expired or still valid.
 func manualTestResult(r *api.ReadContext, test governance.Test, localizer api.Localizer) ControlResult {
-	result := ControlResult{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
+	result := ControlResult{Label: localizer.Text(i18n.T("governance.lastTest", "Last test")), Light: test.Light, Text: localizer.Text(i18n.T("governance.neverTested", "never tested"))}
 	if test.Evidence == nil {
 		return result
 	}
 	result.Records, result.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)},
-		localizer.Translatef("valid until %s", localizer.Date(test.Until))
+		localizer.Text(i18n.T("governance.testValidUntil", "valid until {{.date}}", "date", localizer.Date(test.Until)))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
-		result.Text = localizer.Translate("not passed")
+		result.Text = localizer.Text(i18n.T("governance.testFailed", "not passed"))
 	} else if test.Light == governance.Red {
-		result.Text = localizer.Translatef("expired after %s", localizer.Date(test.Until))
+		result.Text = localizer.Text(i18n.T("governance.testExpired", "expired after {{.date}}", "date", localizer.Date(test.Until)))
 	}
 	return result
 }

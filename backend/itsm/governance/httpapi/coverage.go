@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/itsm/governance/governanceconfig"
@@ -43,7 +44,7 @@ type coverageInput struct {
 
 func (s routes) registerCoverage(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework",
+		router, http.MethodGet, "/coverage/{name}", "coverage", "Get the coverage of each requirement of a framework",
 		api.WithReadContext(s.Server, api.Localized(getCoverage)),
 	)
 }
@@ -60,7 +61,7 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 	if at < 0 {
 		return view, cmp.Or[error](
 			err,
-			fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, api.Enumerate(keys)),
+			fault.New(fault.NotFound, "api.coverage", i18n.T("governance.unknownFramework", "There is no framework called “{{.name}}”. Available frameworks: {{.known}}.", "name", in.Name, "known", api.Enumerate(keys))),
 		)
 	}
 	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []RequirementCoverage{}, []api.FacetCount{}
@@ -77,15 +78,15 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 	}
 	for _, tier := range governance.Tiers() {
 		if counts[tier] > 0 {
-			view.Tiers = append(view.Tiers, api.FacetCount{Key: tier, Label: localizer.Translate(tierLabels[tier]), Count: counts[tier]})
+			view.Tiers = append(view.Tiers, api.FacetCount{Key: tier, Label: localizer.Text(tierLabels[tier]), Count: counts[tier]})
 		}
 	}
 	return view, nil
 }
 
-var tierLabels = map[string]string{
-	"core": "in full", "supporting": "supported", "linked": "linked only",
-	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
+var tierLabels = map[string]i18n.Text{
+	"core": i18n.T("governance.tierCore", "fully supported"), "supporting": i18n.T("governance.tierSupporting", "partly supported"), "linked": i18n.T("governance.tierLinked", "linked only"),
+	"data": i18n.T("governance.tierData", "evaluated from data"), "register": i18n.T("governance.tierRegister", "kept as a register"), "reference": i18n.T("governance.tierReference", "for reference"),
 }
 
 // requirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.
@@ -93,7 +94,7 @@ func requirementCoverage(
 	ctx context.Context, r *api.ReadContext, entry governance.Requirement, controls []*record.State, localizer api.Localizer,
 ) RequirementCoverage {
 	view := RequirementCoverage{
-		Number: entry.Number, Title: requirementTitle(localizer, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
+		Number: entry.Number, Title: entry.TitleIn(localizer.Locale), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
 	var lights []governance.Light
@@ -109,22 +110,14 @@ func requirementCoverage(
 	return view
 }
 
-// requirementTitle returns a requirement's German title for a German reader, if it has one, and otherwise its default title.
-func requirementTitle(localizer api.Localizer, entry governance.Requirement) string {
-	if localizer.German {
-		return cmp.Or(entry.German, entry.Title)
-	}
-	return entry.Title
-}
-
 // describeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
 func describeRequirement(frameworks []governance.Framework, reference string, localizer api.Localizer) string {
 	for _, framework := range frameworks {
 		for _, entry := range framework.Entries {
 			if framework.MatchesNumber(reference, entry.Number) {
-				return framework.Label + " " + entry.Number + ": " + requirementTitle(localizer, entry)
+				return framework.Label + " " + entry.Number + ": " + entry.TitleIn(localizer.Locale)
 			}
 		}
 	}
-	return localizer.Translatef("%s is in no framework.", reference)
+	return localizer.Text(i18n.T("governance.unknownRequirement", "{{.reference}} is not in any framework.", "reference", reference))
 }

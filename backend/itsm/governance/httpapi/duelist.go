@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -23,7 +24,7 @@ type DueList struct {
 // DueRecord is a record that needs an action by a date.
 type DueRecord struct {
 	Record api.RecordSummary `json:"record"`
-	What   string            `json:"what" doc:"the required action, as text"`
+	What   i18n.Text         `json:"what" doc:"the required action, as text"`
 	On     time.Time         `json:"on,omitzero"`
 }
 
@@ -32,7 +33,7 @@ const daysAhead = 14
 
 func (s routes) registerDue(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late",
+		router, http.MethodGet, "/due", "list-due", "List your governance tasks that are overdue or due within two weeks",
 		api.WithReadContext(s.Server, listDue),
 	)
 }
@@ -44,7 +45,7 @@ func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error
 		for _, state := range r.Cache.Referring(kind, trait.FieldOwner, r.Actor.Person) {
 			on := governance.DayOf(state, trait.FieldReviewOn, zone)
 			if !on.IsZero() && on.Before(r.AsOf.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
-				list.Due = append(list.Due, DueRecord{r.RecordSummary(state.ID), "To be reviewed", on})
+				list.Due = append(list.Due, DueRecord{r.RecordSummary(state.ID), i18n.T("governance.reviewDue", "Review due"), on})
 			}
 		}
 	}
@@ -57,7 +58,7 @@ func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error
 // and data breaches to report.
 func governanceDue(r *api.ReadContext) (due []DueRecord) {
 	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
-	add := func(condition bool, state *record.State, what string, on time.Time) {
+	add := func(condition bool, state *record.State, what i18n.Text, on time.Time) {
 		if condition && r.Desk.PhaseOf(state) != string(workflow.Closed) {
 			due = append(due, DueRecord{r.RecordSummary(state.ID), what, on})
 		}
@@ -65,21 +66,21 @@ func governanceDue(r *api.ReadContext) (due []DueRecord) {
 	for _, state := range r.Cache.Find(governance.KindPolicy, nil) {
 		add(
 			governance.CurrentPolicyVersion(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state,
-			"To be read", time.Time{},
+			i18n.T("governance.readingDue", "To be read"), time.Time{},
 		)
 	}
 	for _, state := range r.Cache.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
-		add(awaitsMyAnswer(r, state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))
+		add(awaitsMyAnswer(r, state), state, i18n.T("governance.responseDue", "Response required"), governance.DayOf(state, trait.FieldDueOn, zone))
 	}
 	for _, state := range r.Cache.Referring(governance.KindControl, trait.FieldOwner, me) {
 		test := lastTest(r, state, api.Localizer{Location: zone})
-		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
+		add(test.Light == governance.Amber || test.Light == governance.Red, state, i18n.T("governance.testDue", "Test due"), test.Until)
 	}
 	for _, state := range r.Cache.Referring(governance.KindFinding, trait.FieldOwner, me) {
-		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", governance.DayOf(state, trait.FieldDueOn, zone))
+		add(state.Time(trait.FieldDueOn).Before(soon), state, i18n.T("governance.remediationDue", "Remediation due"), governance.DayOf(state, trait.FieldDueOn, zone))
 	}
 	for _, state := range r.Cache.Referring(governance.KindBreach, trait.FieldOwner, me) {
-		add(true, state, "To be reported", state.Time(governance.FieldReportBy))
+		add(true, state, i18n.T("governance.notificationDue", "Notification due"), state.Time(governance.FieldReportBy))
 	}
 	return due
 }

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -87,10 +88,10 @@ func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, loca
 	indicator := governance.Indicators()[at]
 	result, err := computeIndicator(ctx, r, indicator, localizer)
 	if err != nil {
-		result = ControlResult{Light: governance.Red, Text: fault.SentenceOf(err)}
+		result = ControlResult{Light: governance.Red, Text: localizer.Text(fault.MessageOf(err))}
 	}
-	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unrated && result.Unknown == 0 {
-		result.Text = localizer.Translate("nothing to judge yet")
+	if result.Label = localizer.Term(indicator.Label); result.Light == governance.Unrated && result.Unknown == 0 {
+		result.Text = localizer.Text(i18n.T("governance.noData", "no data yet"))
 	}
 	evaluationCacheOf(r).indicators[key] = result
 	return result
@@ -122,7 +123,7 @@ func computeIndicator(
 	}
 	if kind, _ := governance.ParseListQuery(indicator.Population); kind == governance.KindFinding && found.all == 0 &&
 		hasCompletedAudit(r) {
-		return ControlResult{Light: governance.Green, Text: localizer.Translate("no open findings after a completed audit")}, err
+		return ControlResult{Light: governance.Green, Text: localizer.Text(i18n.T("governance.noOpenFindings", "no open findings after a completed audit"))}, err
 	}
 	return tallyResult(r, found, localizer), err
 }
@@ -162,10 +163,10 @@ func tallyResult(r *api.ReadContext, found indicatorTally, localizer api.Localiz
 	failing, unknown := len(found.failing), len(found.unknown)
 	result := ControlResult{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
-		Text: localizer.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
+		Text: localizer.Text(i18n.T("governance.passing", "{{.passing}} of {{.total}} passed", "passing", found.all-failing-unknown, "total", found.all)),
 	}
 	if unknown > 0 {
-		result.Text += ", " + localizer.Translatef("no data for %d", unknown)
+		result.Text += ", " + localizer.Text(i18n.T("governance.withoutData", "no data for {{.records}}", "records", unknown))
 	}
 	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, maxFailingShown)] {
 		result.Records = append(result.Records, r.RecordSummary(id))
@@ -182,9 +183,9 @@ func hasCompletedAudit(r *api.ReadContext) bool {
 func emptyListResult(ctx context.Context, r *api.ReadContext, list string, localizer api.Localizer) ControlResult {
 	first, count, err := queryFirstPage(ctx, r, list, localizer)
 	if err != nil {
-		return ControlResult{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
+		return ControlResult{Label: list, Light: governance.Red, Text: localizer.Text(fault.MessageOf(err))}
 	}
-	result := ControlResult{Label: list, Light: governance.Red, Text: localizer.Labelled("Count", strconv.Itoa(count)), Records: first}
+	result := ControlResult{Label: list, Light: governance.Red, Text: localizer.Labelled(i18n.T("governance.count", "Count"), strconv.Itoa(count)), Records: first}
 	if count > 0 {
 		return result
 	}
@@ -194,7 +195,7 @@ func emptyListResult(ctx context.Context, r *api.ReadContext, list string, local
 	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && hasCompletedAudit(r) {
 		result.Light = governance.Green
 	} else {
-		result.Light, result.Text = governance.Unrated, localizer.Translate("nothing to judge yet")
+		result.Light, result.Text = governance.Unrated, localizer.Text(i18n.T("governance.noData", "no data yet"))
 	}
 	return result
 }
@@ -206,7 +207,7 @@ func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	}
 	result := ControlResult{
 		Label: g.Report.Label, Light: governance.Unrated,
-		Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period),
+		Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled(i18n.T("governance.target", "Target"), cmp.Or(g.Target, "–")), g.Report.Period),
 	}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {
@@ -224,7 +225,7 @@ func backupResult(ctx context.Context, r *api.ReadContext, localizer api.Localiz
 	for _, cluster := range r.Cache.Find(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)
 		if err != nil {
-			return ControlResult{Light: governance.Red, Text: fault.SentenceOf(err)}
+			return ControlResult{Light: governance.Red, Text: localizer.Text(fault.MessageOf(err))}
 		}
 		for _, row := range rows {
 			if row.Field == clusterrecovery.FieldCovered {
@@ -234,7 +235,7 @@ func backupResult(ctx context.Context, r *api.ReadContext, localizer api.Localiz
 	}
 	switch {
 	case last == 0:
-		return ControlResult{Light: governance.Red, Text: localizer.Translate("no node has made one")}
+		return ControlResult{Light: governance.Red, Text: localizer.Text(i18n.T("governance.noBackup", "no node has made a backup"))}
 	case last.Time().Before(r.AsOf.AddDate(0, 0, -7)):
 		return ControlResult{Light: governance.Red, Text: localizer.Date(last.Time())}
 	}

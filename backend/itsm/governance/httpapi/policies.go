@@ -13,6 +13,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -56,7 +57,7 @@ func (s routes) registerPolicies(router huma.API) {
 		api.WithReadContext(s.Server, getPolicy),
 	)
 	api.Handle(
-		router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force",
+		router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Publish the draft of a policy",
 		api.WithReadContext(s.Server, publishPolicy),
 	)
 	api.Handle(
@@ -112,7 +113,7 @@ func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyVie
 func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || !governance.HasUnpublishedDraft(state) {
-		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", "The draft has nothing new to publish."))
+		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", i18n.T("governance.nothingToPublish", "The draft has nothing new to publish.")))
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(
 		ctx, r.Actor, state, governance.FieldVersions,
@@ -125,7 +126,7 @@ func acknowledgePolicy(ctx context.Context, r *api.ReadContext, in *policyReadIn
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.CurrentPolicyVersion(state).ID.String() != in.Body.Version {
 		return api.RecordView{}, cmp.Or[error](
-			err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."),
+			err, fault.New(fault.Conflict, "api.confirmPolicy", i18n.T("governance.policyVersionOutdated", "A different version of this policy is now active. Read that version before you confirm.")),
 		)
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(

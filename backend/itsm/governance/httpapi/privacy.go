@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -58,11 +59,11 @@ func (s routes) registerPrivacy(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(getPersonalData)),
 	)
 	api.HandleDownload(
-		router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html",
+		router, "/personal-data/file", "personal-data-file", "Download the subject access export, a single HTML file that includes the attachments", "text/html",
 		api.WithDocument(s.Server, exportSubjectAccess),
 	)
 	api.Handle(
-		router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused",
+		router, http.MethodPost, "/removals", "remove-places", "Erase texts and files permanently, stopping at the first that is refused",
 		api.WithReadContext(s.Server, erasePersonalData),
 	)
 }
@@ -94,7 +95,7 @@ func searchPersonalData(
 	s = &personalDataSearch{ReadContext: r, localizer: localizer, person: person.ID, names: governance.NewNameMatcher(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
-		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
+		return nil, fault.New(fault.Invalid, "api.seek", i18n.T("governance.subjectRequired", "Choose a person or enter a name of at least three letters."))
 	}
 	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalDataMatch{}}
 	defer s.files.Close()

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -43,11 +44,11 @@ const maxRecordsPerRun = 100
 
 func (s routes) registerRetention(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove",
+		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "Preview what a retention rule would erase",
 		api.WithReadContext(s.Server, api.Localized(dryRunRetention)),
 	)
 	api.Handle(
-		router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good",
+		router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Apply a retention rule and erase the data permanently",
 		api.WithReadContext(s.Server, api.Localized(runRetention)),
 	)
 }
@@ -76,7 +77,7 @@ func dryRunRetention(
 	}
 	months := rule.Integer(governance.FieldRetentionMonths)
 	if months < 1 || months > 1200 {
-		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
+		return run, fault.New(fault.Invalid, "api.dryRun", i18n.T("governance.invalidRetentionPeriod", "The retention period must be 1 to 1,200 months."))
 	}
 	run.Before, run.Records = r.AsOf.In(localizer.Location).AddDate(0, -int(months), 0), []api.RecordSummary{}
 	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRetainedKind), localizer)
@@ -137,7 +138,7 @@ func runRetention(ctx context.Context, r *api.ReadContext, in *retentionInput, l
 		return ErasureResult{}, err
 	}
 	confirmed := slices.DeleteFunc(run.targets, func(p ErasureTarget) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	reason := localizer.Translatef("Retention rule: ended before %s", localizer.Date(run.Before))
+	reason := localizer.Text(i18n.T("governance.retentionReason", "Retention rule: ended before {{.date}}", "date", localizer.Date(run.Before)))
 	done, err := eraseAll(ctx, r, confirmed, reason)
 	if done.Removed > 0 {
 		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, confirmed[:done.Removed], localizer))
@@ -160,7 +161,7 @@ func logRetentionRun(ctx context.Context, r *api.ReadContext, rule string, remov
 		}
 		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, target.Record))
 	}
-	note := localizer.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
+	note := localizer.Text(i18n.T("governance.retentionNote", "Texts and files erased permanently: {{.erased}}, from {{.records}}", "erased", len(removed), "records", strings.Join(slices.Compact(numbers), ", ")))
 	_, err = r.Desk.AppendEntry(
 		ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
 	)

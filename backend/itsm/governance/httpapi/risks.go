@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -50,15 +51,15 @@ type HeatMap struct {
 
 func (s routes) registerRisks(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls",
+		router, http.MethodGet, "/risks", "heat-map", "Get the heat map of open risks, by inherent and residual risk",
 		api.WithReadContext(s.Server, api.Localized(getHeatMap)),
 	)
 	api.Handle(
-		router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests",
+		router, http.MethodGet, "/risks/proposals", "propose-risks", "Suggest risks based on past data",
 		api.WithReadContext(s.Server, api.Localized(riskProposals)),
 	)
 	api.Handle(
-		router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared",
+		router, http.MethodGet, "/risks/{id}", "rated-risk", "Get a risk with a comparison of its treatment options",
 		api.WithReadContext(s.Server, api.Localized(getRisk)),
 	)
 }
@@ -129,7 +130,7 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text,
 				map[string]any{governance.FieldControls: []string{control.Record.ID}}
-			p.Add(control.Record.ID, p.Translatef("A control fails: %s", control.Record.Title), reason, fields)
+			p.Add(control.Record.ID, p.Text(i18n.T("governance.riskControl", "Control not effective: {{.title}}", "title", control.Record.Title)), reason, fields)
 		}
 	}
 	for _, state := range r.Cache.Find(supplier.Supplier, nil) {
@@ -138,9 +139,9 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 			return p.All, err
 		}
 		if id := state.ID.String(); missed >= minRecurrences && governance.LightOf(missed, all) == governance.Red {
-			reason := p.Translatef("It missed %d of %d targets and deliveries.", missed, all)
+			reason := p.Text(i18n.T("governance.riskSupplierReason", "The supplier missed {{.missed}} of {{.total}} targets and deliveries.", "missed", missed, "total", all))
 			p.Add(
-				id, p.Translatef("A supplier is unreliable: %s", state.Text(trait.FieldTitle)), reason,
+				id, p.Text(i18n.T("governance.riskSupplier", "Unreliable supplier: {{.title}}", "title", state.Text(trait.FieldTitle))), reason,
 				map[string]any{contract.FieldSupplier: id},
 			)
 		}
@@ -167,7 +168,7 @@ func proposeOutageRisks(p *reportingapi.Proposer) {
 				trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner)),
 			}
 			p.Add(
-				id, p.Translatef("Repeated outages: %s", service.Text(trait.FieldTitle)), p.Translatef("%d outages in 90 days.", count),
+				id, p.Text(i18n.T("governance.riskOutages", "Repeated outages: {{.service}}", "service", service.Text(trait.FieldTitle))), p.Text(i18n.N("governance.riskOutagesReason", count, "{{.count}} outage in 90 days.", "{{.count}} outages in 90 days.")),
 				fields,
 			)
 		}

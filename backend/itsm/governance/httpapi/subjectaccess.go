@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
@@ -23,7 +24,7 @@ func exportSubjectAccess(
 		return nil, err
 	}
 	b := &dossierBuilder{ReadContext: r, localizer: localizer}
-	b.Title, b.Language, b.Notes = localizer.Translate("Personal data"), in.Language, []string{localizer.DateTime(r.AsOf)}
+	b.Title, b.Language, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), in.Language, []string{localizer.DateTime(r.AsOf)}
 	b.addProcessingActivities()
 	b.AddChapter(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
@@ -42,14 +43,14 @@ func (b *dossierBuilder) addProcessingActivities() {
 	kind, _ := b.Kinds.Kind(governance.KindProcessing)
 	for i, activity := range b.Cache.Find(governance.KindProcessing, nil) {
 		if i == 0 {
-			b.AddChapter(b.localizer.Translate("What data is kept for"))
+			b.AddChapter(b.localizer.Text(i18n.T("governance.processingPurposes", "Purposes of processing")))
 		}
 		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
 		for _, name := range []string{
 			governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor,
 		} {
 			field, _ := kind.Field(name)
-			sheet.AddFact(b.localizer.Translate(field.Label), activity.Text(name))
+			sheet.AddFact(b.localizer.Term(field.Label), activity.Text(name))
 		}
 		b.Add(sheet)
 	}
@@ -58,13 +59,13 @@ func (b *dossierBuilder) addProcessingActivities() {
 // addMatches adds a sheet with the matches of one record.
 func (b *dossierBuilder) addMatches(all []PersonalDataMatch) {
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
-	sheet.AddFact(b.localizer.Translate("Created"), b.localizer.DateTime(all[0].created))
+	sheet.AddFact(b.localizer.Text(i18n.T("governance.created", "Created")), b.localizer.DateTime(all[0].created))
 	for _, place := range all {
-		switch label := b.localizer.Translate(place.Label); {
+		switch label := b.localizer.Term(place.Label); {
 		case place.How == "former":
-			sheet.AddFact(b.localizer.Translatef("%s, formerly", label), place.Text)
+			sheet.AddFact(b.localizer.Text(i18n.T("governance.formerValue", "{{.field}} (former value)", "field", label)), place.Text)
 		case place.How == "unread":
-			sheet.AddFact(b.localizer.Translate("File that could not be searched, not enclosed"), place.Text)
+			sheet.AddFact(b.localizer.Text(i18n.T("governance.unsearchedFile", "File that could not be searched (not enclosed)")), place.Text)
 		case place.file != nil:
 			sheet.Files = append(sheet.Files, b.enclose(*place.file))
 		default:

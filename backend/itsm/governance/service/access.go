@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -80,10 +81,10 @@ func accessTransition(state *record.State, to string, more ...record.Mutation) r
 // decided. They go to the right's team, or else its owner. Their ids are derived from the edits that caused them.
 func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Creation) {
 	right := grant.Right()
-	owner := s.Get(right.Ref(trait.FieldOwner))
-	add := func(cause record.EditID, verb, text string) {
+	locale := desk.LocaleOf(s.Get(right.Ref(trait.FieldOwner)))
+	add := func(cause record.EditID, title i18n.Text, text string) {
 		fields := map[string]record.Value{
-			trait.FieldTitle: record.Text(verb + ": " + grant.Text(trait.FieldTitle)), trait.FieldDescription: record.Text(text),
+			trait.FieldTitle: record.Text(locale.Text(title)), trait.FieldDescription: record.Text(text),
 			task.FieldFor: record.Ref(grant.ID), trait.FieldTeam: right.Shown(trait.FieldTeam),
 		}
 		if len(fields[trait.FieldTeam]) == 0 {
@@ -93,19 +94,17 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 			ID: uuid.NewSHA1(grant.ID, []byte(cause.String())), Kind: task.Task, Action: desk.ActionAccess, Fields: fields,
 		})
 	}
-	proof := desk.InLanguage(
-		owner, "Note the proof on the access. That finishes this task.",
-		"Vermerken Sie den Nachweis am Zugriff. Das erledigt diese Aufgabe.",
-	)
+	title := grant.Text(trait.FieldTitle)
+	proof := locale.Text(i18n.T("governance.accessTaskDescription", "Record the evidence on the access grant. This completes the task."))
 	switch step := grant.Origin(trait.FieldStatus).Edit; grant.Text(trait.FieldStatus) {
 	case governance.Approved:
-		add(step, desk.InLanguage(owner, "Grant", "Erteilen"), proof)
+		add(step, i18n.T("governance.grantTask", "Grant: {{.title}}", "title", title), proof)
 	case governance.Revoking:
-		add(step, desk.InLanguage(owner, "Take away", "Entziehen"), proof)
+		add(step, i18n.T("governance.revokeTask", "Revoke: {{.title}}", "title", title), proof)
 	}
 	for _, campaign := range grant.Refs(governance.FieldCampaigns) {
 		if answer := grant.LatestAnswer(campaign); answer.Decision == governance.Change {
-			add(answer.Edit, desk.InLanguage(owner, "Change", "Ändern"), answer.Note)
+			add(answer.Edit, i18n.T("governance.changeTask", "Change: {{.title}}", "title", title), answer.Note)
 		}
 	}
 	return tasks

@@ -16,47 +16,47 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// transitionObjection returns why a risk, an audit or an access grant cannot enter a state, or "".
-func transitionObjection(d *desk.Desk, state *record.State, to string) string {
+// transitionObjection returns why a risk, an audit or an access grant cannot enter a state, or the zero Text.
+func transitionObjection(d *desk.Desk, state *record.State, to string) i18n.Text {
 	switch records := d.Records(); {
 	case state.Kind == governance.KindRisk && to == governance.Accepted &&
 		len(records.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
-		return "A risk is accepted only beside an alternative. Add what could be done instead."
+		return i18n.T("governance.optionRequired", "A risk can only be accepted after a treatment option has been considered. Add a treatment option first.")
 	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
-		return "Choose one of the alternatives first."
+		return i18n.T("governance.chooseOption", "Choose one of the treatment options first.")
 	case state.Kind == governance.KindAudit && to == governance.Closed:
 		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(found *record.State) bool {
 			return !d.IsFinished(found)
 		}) {
-			return "Close its findings first."
+			return i18n.T("governance.openFindings", "Close the audit's findings first.")
 		}
 	case state.Kind == governance.KindGrant && to == governance.Granted:
 		if state.Text(governance.FieldEndReason) != "" {
-			return "A rule ends this access. Its reviewer can answer anew, or it is requested again."
+			return i18n.T("governance.grantEndedByRule", "A rule revokes this access. To keep it, the reviewer must change their answer, or it must be requested again.")
 		}
 		if HasConflictingRight(records, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
 			return conflictingRightsMessage
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
-const conflictingRightsMessage = "This person has, or has asked for, a right that nobody may have together with this one. End that first."
+var conflictingRightsMessage = i18n.T("governance.conflictingRights", "This person has or has requested an access right that conflicts with this one (segregation of duties). Revoke that access first.")
 
-// validateMutation returns why a person may not make a mutation of a governance record, or "". It checks annual rates, breach
+// validateMutation returns why a person may not make a mutation of a governance record, or the zero Text. It checks annual rates, breach
 // notification times and retention rules, and for access grants it checks conflicting rights, the reviewer, and that an approved grant
 // stays as requested. edited holds all values that the edit sets on that record.
-func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation, edited map[string]record.Value) string {
+func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation, edited map[string]record.Value) i18n.Text {
 	if rate := edited[governance.FieldRate].AsText(); rate != "" {
 		if _, readable := governance.ParseAnnualRate(rate); !readable {
-			return "Write the times a year as a number, such as 0.3."
+			return i18n.T("governance.invalidAnnualRate", "Enter the number of occurrences per year as a number, such as 0.3.")
 		}
 	}
 	if isReportedBeforeKnown(s, m.Record, edited) {
-		return "Nobody can have been told before the breach was known. Correct one of the two times."
+		return i18n.T("governance.notifiedBeforeDiscovery", "A notification cannot be earlier than the discovery of the data breach. Correct one of the two times.")
 	}
 	if list := edited[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
-		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
+		return i18n.T("governance.invalidRetentionKind", "Enter one record type whose records can be closed or end, such as incident, request, problem, change, person, visit or mail.")
 	}
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant &&
 		HasConflictingRight(s, edited[governance.FieldHolder].AsRef(), edited[governance.FieldRight].AsRef()) {
@@ -65,18 +65,18 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers,
 		governance.FieldCampaigns, governance.FieldEndReason, record.FieldArchived}
 	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.Get(m.Record) == nil || s.Get(m.Record).Kind != governance.KindGrant {
-		return ""
+		return i18n.Text{}
 	}
 	switch grant := GrantOf(s, s.Get(m.Record)); {
 	case m.Field == governance.FieldAnswers:
 		if !slices.Contains(grant.Reviewers(governance.CampaignOf(m.Value)), author) {
-			return "Somebody else reviews this access."
+			return i18n.T("governance.notTheReviewer", "You are not a reviewer of this access grant.")
 		}
 	case m.Field == record.FieldArchived && (grant.Archived || s.Desk().IsFinished(grant.State)), len(grant.Fields[m.Field].Values) > 1:
 	case grant.Text(trait.FieldStatus) != governance.Requested || m.Field == governance.FieldHolder || m.Field == governance.FieldRight:
-		return "An access stays as it was requested until it is taken away. Request another."
+		return i18n.T("governance.grantLocked", "An access grant cannot be changed after it has been requested, only revoked. Request new access instead.")
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // isReportedBeforeKnown reports whether an edit dates the notification of a data breach before its discovery, which would count as on
@@ -123,14 +123,14 @@ func guardValues(c *desk.GuardContext) (*record.Reason, error) {
 
 // recordObjection adapts transitionObjection to desk.KindRules.Objection, for audits and access grants.
 func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
-	return nil, i18n.Verbatim(transitionObjection(d, state, to))
+	return nil, transitionObjection(d, state, to)
 }
 
 // riskObjection returns why a risk cannot enter a state: acceptance needs a treatment alternative and a review date that has not
 // passed, and treatment needs a chosen alternative. It never requires fields.
 func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
-	if why := transitionObjection(d, state, to); why != "" || d.Tables() == nil {
-		return nil, i18n.Verbatim(why)
+	if why := transitionObjection(d, state, to); !why.IsZero() || d.Tables() == nil {
+		return nil, why
 	}
 	return nil, i18n.Verbatim(governance.RiskTransitionRefusal(to, value, d.Now()))
 }

@@ -37,11 +37,11 @@ const dashboardFolder = "dashboards/"
 
 func (s routes) registerDashboards(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles",
+		router, http.MethodGet, "/dashboards", "list-dashboards", "List the dashboards. /reports computes the metrics of their tiles",
 		api.WithReadContext(s.Server, listDashboards),
 	)
 	api.Handle(
-		router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration",
+		router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Save a dashboard in the configuration",
 		api.WithReadContext(s.Server, saveDashboard),
 	)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/trait"
@@ -47,7 +48,7 @@ const (
 
 func (s routes) registerProposals(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest",
+		router, http.MethodGet, "/improvements/proposals", "propose-improvements", "Suggest improvements based on trends",
 		api.WithReadContext(s.Server, api.Localized(improvementProposals)),
 	)
 }
@@ -106,8 +107,8 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 			fields[field] = api.IDOrEmpty(state.Ref(field))
 		}
 		p.Add(
-			g.Record.ID, p.Translatef("Reach the target: %s", g.Record.Title),
-			p.Translatef("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields,
+			g.Record.ID, p.Text(i18n.T("reporting.meetTarget", "Meet the target: {{.title}}", "title", g.Record.Title)),
+			p.Text(i18n.T("reporting.meetTargetReason", "The current value is {{.value}} and the target is {{.target}}.", "value", g.Report.Text, "target", g.Target)), fields,
 		)
 	}
 }
@@ -123,8 +124,8 @@ func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 			fields := improvementFields(&levels, row.Text, strconv.Itoa(minSLAPercent)+" %")
 			fields[trait.FieldService] = row.Key
 			p.Add(
-				row.Key, p.Translatef("Keep the service levels: %s", row.Label),
-				p.Translatef("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields,
+				row.Key, p.Text(i18n.T("reporting.improveSLA", "Improve SLA compliance: {{.service}}", "service", row.Label)),
+				p.Text(i18n.T("reporting.improveSLAReason", "In the last 90 days, {{.share}} of {{.total}} SLA targets were met.", "share", row.Text, "total", row.Count)), fields,
 			)
 		}
 	}
@@ -139,9 +140,9 @@ func (p *Proposer) addSlowCategories(ctx context.Context) error {
 	)
 	for _, row := range times.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value > *times.Total*slowFactor {
-			reason := p.Translatef("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
+			reason := p.Text(i18n.T("reporting.resolveFasterReason", "The median time to resolution is {{.median}} in this category and {{.overall}} for all tickets.", "median", row.Text, "overall", times.Text))
 			p.Add(
-				row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason,
+				row.Key, p.Text(i18n.T("reporting.resolveFaster", "Reduce time to resolution: {{.category}}", "category", row.Label)), reason,
 				improvementFields(&times, row.Text, times.Text, "category="+row.Key),
 			)
 		}
@@ -156,8 +157,8 @@ func (p *Proposer) addCommonCauses() {
 	}) {
 		if count := len(p.Cache.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
 			fields := map[string]any{reporting.FieldMetric: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
-			reason := p.Translatef("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
-			p.Add(cause.ID.String(), p.Translatef("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
+			reason := p.Text(i18n.N("reporting.fixCauseReason", count, "{{.count}} incident has the root cause {{.problem}}.", "{{.count}} incidents have the same root cause, {{.problem}}.", "problem", cause.Text(trait.FieldNumber)))
+			p.Add(cause.ID.String(), p.Text(i18n.T("reporting.fixCause", "Fix the root cause: {{.title}}", "title", cause.Text(trait.FieldTitle))), reason, fields)
 		}
 	}
 }

@@ -39,7 +39,7 @@ type reportFileInput struct {
 
 func (s routes) registerReportFiles(router huma.API) {
 	api.HandleDownload(
-		router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF,
+		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", api.MediaPDF,
 		api.WithDocument(s.Server, downloadReport),
 	)
 }
@@ -77,14 +77,14 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	}
 	title := cmp.Or(in.Title, reports[0].Label)
 	if in.Name == serviceReport {
-		title = cmp.Or(in.Title, localizer.Translate("Service report"))
+		title = cmp.Or(in.Title, localizer.Text(i18n.T("reporting.serviceReport", "Service report")))
 	}
 	file.Name = attachment.SanitiseName(
 		strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format,
 	)
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := localizer.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
+		headings := localizer.NewTable(i18n.T("reporting.metric", "Metric"), i18n.T("reporting.period", "Period"), i18n.T("reporting.group", "Group"), i18n.T("reporting.value", "Value"), i18n.T("reporting.unit", "Unit"), i18n.T("reporting.count", "Count"), i18n.T("reporting.filters", "Filters"), i18n.T("reporting.notes", "Notes"), i18n.T("reporting.timeZone", "Time zone")).Headings
 		rows := reportCells(r, reports, localizer)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range serviceReportSections(ctx, r, &reports[0], localizer) {
@@ -124,7 +124,7 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 			return nil, err
 		} else if f, err := knownMetrics(r).Lookup(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
-				localizer.Translatef("Left out: %s, to which these filters do not apply.", localizer.Text(f.Label)))
+				localizer.Text(i18n.T("reporting.metricOmitted", "Not included: {{.metric}}, because these filters do not apply to it.", "metric", f.Label)))
 		}
 	}
 	unapplied := func(f metrics.Filter) bool {
@@ -132,7 +132,7 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].query.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
-			localizer.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
+			localizer.Text(i18n.T("reporting.sectionsFiltered", "Targets, outages, changes and improvements are filtered by service and customer only.")))
 	}
 	return reports, nil
 }
@@ -142,7 +142,7 @@ func (r *Report) selectionLabels(localizer api.Localizer) []string {
 	if !r.query.IsDuration() || r.query.Statistic == "" {
 		return r.Where
 	}
-	return append(slices.Clip(r.Where), localizer.Labelled("Statistic", r.query.Statistic))
+	return append(slices.Clip(r.Where), localizer.Labelled(i18n.T("reporting.statistic", "Statistic"), r.query.Statistic))
 }
 
 // reportCells returns the rows and total of each report as spreadsheet rows. Each row repeats the filters, notes and time zone, so that
@@ -151,7 +151,7 @@ func reportCells(r *api.ReadContext, reports []Report, localizer api.Localizer) 
 	for _, report := range reports {
 		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(localizer), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
-		for _, row := range append(report.Rows, ReportRow{Label: localizer.Translate("Total"), Value: report.Total, Count: report.Count}) {
+		for _, row := range append(report.Rows, ReportRow{Label: localizer.Text(i18n.T("reporting.total", "Total")), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {
 				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}

@@ -9,12 +9,29 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 	"holdfast/backend/service/metrics"
 )
+
+// The verdicts on a target.
+var (
+	metText    = i18n.T("reporting.met", "met")
+	missedText = i18n.T("reporting.missed", "missed")
+)
+
+// costSourceLabels names the categories of the cost metric.
+var costSourceLabels = map[string]i18n.Text{
+	finance.Contracts: i18n.T("reporting.contracts", "Contracts"),
+	finance.Licences:  i18n.T("reporting.licences", "Licences"),
+	finance.Expenses:  i18n.T("reporting.expenses", "Expenses"),
+	finance.Work:      i18n.T("reporting.work", "Work"),
+	finance.Parts:     i18n.T("reporting.parts", "Parts"),
+}
 
 // formatValue formats a metric's value with its unit. It returns a dash for nil.
 func (b *reportBuilder) formatValue(value *float64, unit string) string {
@@ -43,32 +60,34 @@ func (b *reportBuilder) formatValue(value *float64, unit string) string {
 
 // describeDetail returns the context of a percentage, time or survey result: its sample size and statistics.
 func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Facts) string {
-	translate, count := b.localizer.Translate, b.localizer.Number(float64(total.Count), 0)
-	statistic := func(label, key string) string {
-		return translate(label) + " " + b.formatValue(new(total.Statistics[key]), b.q.Unit)
-	}
+	text, count := b.localizer.Text, b.localizer.Number(float64(total.Count), 0)
+	statistic := func(key string) string { return b.formatValue(new(total.Statistics[key]), b.q.Unit) }
+	mean := func(value string) string { return text(i18n.T("reporting.mean", "mean {{.value}}", "value", value)) }
+	outOf := text(i18n.T("reporting.outOf", "of {{.total}}", "total", count))
 	switch {
 	case b.q.Event == metrics.Rated || b.q.Event == metrics.Recommended:
 		asked := b.q
 		asked.Metric, asked.By, asked.Buckets = &metrics.Metric{Event: metrics.Solved, Unit: metrics.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Rating })
 		resolved, _ := asked.Run(facts)
-		parts := []string{b.localizer.Translatef("Answers: %s, tickets resolved: %s", count, b.formatValue(resolved.Value, metrics.Count))}
+		parts := []string{b.localizer.Text(i18n.T("reporting.responseCount", "Responses: {{.responses}}, tickets resolved: {{.resolved}}", "responses", count, "resolved", b.formatValue(resolved.Value, metrics.Count)))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Distribution), "[]"), " ", "/")
 			parts = append(
-				parts, translate("mean")+" "+b.localizer.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread,
+				parts, mean(b.localizer.Number(total.Statistics[metrics.Mean], 2)),
+				text(i18n.T("reporting.distribution", "worst to best {{.counts}}", "counts", spread)),
 			)
 		}
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || b.q.Event == metrics.Uptime:
 	case b.q.IsDuration():
 		return api.JoinNonEmpty(
-			" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.P90),
-			translate("of")+" "+count,
+			" · ", text(i18n.T("reporting.median", "median {{.value}}", "value", statistic(metrics.Median))), mean(statistic(metrics.Mean)),
+			text(i18n.T("reporting.p90", "90th percentile {{.value}}", "value", statistic(metrics.P90))),
+			outOf,
 		)
 	case b.q.Unit == metrics.Percent:
-		return translate("of") + " " + count
+		return outOf
 	}
 	return ""
 }
@@ -98,23 +117,27 @@ func (b *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := b.Kinds.Kind(key); {
 	case key == metrics.None && d == metrics.Customer && b.q.Event == metrics.Charged:
-		return b.localizer.Translate("Not charged")
+		return b.localizer.Text(i18n.T("reporting.notCharged", "Not charged"))
 	case key == metrics.None:
-		return b.localizer.Translate("None")
+		return b.localizer.Text(i18n.T("reporting.none", "None"))
 	case kindByDimension[d] != "":
 		return b.Ref(id).TitleOrEmpty()
 	case d == metrics.Clock:
-		return b.localizer.Translate(cmp.Or(ticketapi.ClockLabels[key], key))
+		return b.localizer.Term(cmp.Or(ticketapi.ClockLabels[key], key))
+	case d == metrics.Age && key == metrics.OldestAgeBand:
+		return b.localizer.Text(i18n.T("reporting.overNinety", "over 90"))
+	case d == metrics.Category && b.q.Event == metrics.Spent && !costSourceLabels[key].IsZero():
+		return b.localizer.Text(costSourceLabels[key])
 	case d == metrics.Kind && isKind:
-		return b.localizer.Translate(kind.Label)
+		return b.localizer.Term(kind.Label)
 	case d == metrics.Category && b.q.Event == metrics.ChangeClosed:
-		return b.localizer.Translate(b.Label(change.Change, change.FieldType, key))
+		return b.localizer.Term(b.Label(change.Change, change.FieldType, key))
 	}
 	label := b.Label(ticket.Incident, d.Name(), key)
 	if label == key {
 		label = b.Label(ticket.Request, d.Name(), key)
 	}
-	return b.localizer.Translate(label)
+	return b.localizer.Term(label)
 }
 
 // describeContribution describes what one record contributes to the metric.
@@ -130,10 +153,10 @@ func (b *reportBuilder) describeContribution(detail metrics.Detail) string {
 	case b.q.Unit == metrics.Money:
 		return b.formatValue(new(value/100), b.q.Unit)
 	case b.q.Event == metrics.Uptime:
-		return b.localizer.Labelled("Down", b.formatValue(new(float64(detail.Weight-detail.Value)/60_000), metrics.Minutes))
+		return b.localizer.Labelled(i18n.T("reporting.downtime", "Downtime"), b.formatValue(new(float64(detail.Weight-detail.Value)/60_000), metrics.Minutes))
 	case b.q.Unit != metrics.Percent || b.q.Event == metrics.Rated:
 		return b.formatValue(&value, metrics.Count)
 	default:
-		return api.JoinNonEmpty(": ", clock, b.localizer.Translate([]string{"missed", "reached"}[detail.Value]))
+		return api.JoinNonEmpty(": ", clock, b.localizer.Text([]i18n.Text{missedText, metText}[detail.Value]))
 	}
 }

@@ -5,20 +5,21 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/metrics"
 )
 
 // checkReportOptions rejects options that would have no effect, so that nobody misreads the result.
 func checkReportOptions(known metrics.Catalogue, name string, params ReportParams, drillDown DrillDown) error {
-	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
+	refuse := func(message i18n.Text) error { return fault.New(fault.Invalid, opReport, message) }
 	named, dated := params.Period != "" && params.Period != "all", params.From+params.To != ""
 	switch {
 	case named && dated:
-		return refuse("Give either a period, or from and to, but not both.")
+		return refuse(i18n.T("reporting.periodAndDates", "Specify either a period or from and to, but not both."))
 	case !drillDown.Explain && (drillDown.Row != "" || drillDown.Offset > 0 || drillDown.Limit > 0):
-		return refuse("Row, offset and limit select the records behind a report. Add explain, or leave them out.")
+		return refuse(i18n.T("reporting.needsExplain", "Row, offset and limit select the records behind a report. Add explain, or leave them out."))
 	case name == serviceReport && params.By != "":
-		return refuse("The service report has its own grouping. Leave out the grouping, or ask for a single metric.")
+		return refuse(i18n.T("reporting.serviceReportGrouping", "The service report has its own grouping. Leave out the grouping, or ask for a single metric."))
 	case name == serviceReport:
 		return nil
 	}
@@ -27,9 +28,9 @@ func checkReportOptions(known metrics.Catalogue, name string, params ReportParam
 	case err != nil:
 		return err
 	case params.Statistic != "" && !f.IsDuration():
-		return refuse("Only times have a median, mean or p90. Leave out the statistic.")
+		return refuse(i18n.T("reporting.statisticNotApplicable", "Only time metrics have a median, mean or p90. Leave out the statistic."))
 	case f.IsForecast() && (dated || params.Period != "" && params.Period != "today"):
-		return refuse("This metric always covers the rest of today. Leave out the period.")
+		return refuse(i18n.T("reporting.periodNotApplicable", "This metric always covers the rest of today. Leave out the period."))
 	}
 	return nil
 }
@@ -44,7 +45,7 @@ func (b *reportBuilder) checkRow(facts *metrics.Facts, rows []metrics.Row, key s
 			return nil
 		}
 	}
-	return fault.Newf(fault.Invalid, opReport, "This report has no row with the key %q.", key)
+	return fault.New(fault.Invalid, opReport, i18n.T("reporting.unknownRow", "This report has no row with the key “{{.key}}”.", "key", key))
 }
 
 // knownMetrics returns the standard metrics and those that areas have added.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/service/metrics"
 )
@@ -36,7 +37,7 @@ func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title s
 	for _, report := range reports {
 		report.print(p, localizer, len(reports) == 1)
 	}
-	p.Note(localizer.Translate(lateEditsNote))
+	p.Note(localizer.Text(lateEditsNote))
 	return p.Write(to)
 }
 
@@ -44,10 +45,10 @@ func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title s
 func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 	tile := pdf.Tile{Label: r.Label, Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
-		tile.Below = localizer.Labelled("Before", r.Before.Text)
+		tile.Below = localizer.Labelled(i18n.T("reporting.previousPeriod", "Previous period"), r.Before.Text)
 	}
 	if r.query.Event == metrics.Rated || r.query.Event == metrics.Recommended {
-		tile.Below = api.JoinNonEmpty(" · ", localizer.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
+		tile.Below = api.JoinNonEmpty(" · ", localizer.Labelled(i18n.T("reporting.responses", "Responses"), strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
 }
@@ -67,12 +68,12 @@ func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	}
 	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
 	if more := len(r.Rows) - len(bars); more > 0 {
-		p.Note(localizer.Labelled("Further rows", strconv.Itoa(more)))
+		p.Note(localizer.Labelled(i18n.T("reporting.moreRows", "Rows not shown"), strconv.Itoa(more)))
 	}
 	p.Note(api.JoinNonEmpty(
 		" ",
 		append(
-			[]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Text(r.query.Definition)},
+			[]string{localizer.Labelled(i18n.T("reporting.total", "Total"), api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Text(r.query.Definition)},
 			r.Notes...,
 		)...,
 	))

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -42,7 +43,7 @@ func (b *reportBuilder) applyPeriod(params ReportParams) (err error) {
 		}
 	}
 	if !b.q.From.Before(b.q.To) {
-		return fault.New(fault.Invalid, opReport, "The period ends before it begins. Its end is not included: for one day, name the next.")
+		return fault.New(fault.Invalid, opReport, i18n.T("reporting.emptyPeriod", "The period must end after it begins. The end date is not included, so for a single day enter the next day as the end."))
 	}
 	b.report.From, b.report.To, b.report.Period = b.q.From, b.q.To, b.localizer.Period(b.q.Period)
 	return nil
@@ -57,7 +58,7 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 		if b.q.From.IsZero() {
 			b.q.From = metrics.EarliestEvent(b.factsFor(&b.q, cached), b.q.Event, b.q.To)
 		}
-		b.report.By, b.report.Ordered = b.localizer.Translate("Period"), true
+		b.report.By, b.report.Ordered = b.localizer.Text(i18n.T("reporting.period", "Period")), true
 		b.q.Buckets, err = b.q.Period.Buckets(by)
 	default:
 		d, err := b.q.Dimension(by)
@@ -65,7 +66,7 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 			return err
 		}
 		if d == metrics.Customer && b.isPerService() {
-			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
+			return fault.New(fault.Invalid, opReport, i18n.T("reporting.groupByCustomer", "This metric cannot be grouped by customer, because customers share services. Filter by one customer and group by service."))
 		}
 		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Text(d.Label()), d == metrics.Rating
 		if d == metrics.Customer {
@@ -87,7 +88,7 @@ func (b *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) 
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
 		if at < 0 {
-			return fault.Newf(fault.Invalid, opReport, "%q filters nothing. Write it like priority=1.", condition)
+			return fault.New(fault.Invalid, opReport, i18n.T("reporting.invalidFilter", "“{{.filter}}” is not a valid filter. Use the form priority=1.", "filter", condition))
 		}
 		d, err := b.q.Dimension(strings.TrimSpace(condition[:at]))
 		if err != nil {
@@ -157,8 +158,8 @@ func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	}
 	if len(keys) == 0 {
 		slices.Sort(labels)
-		return nil, fault.Newf(
-			fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, api.Enumerate(slices.Compact(labels)),
+		return nil, fault.New(
+			fault.Invalid, opReport, i18n.T("reporting.unknownValue", "The field {{.field}} has no value “{{.value}}”. Available values: {{.known}}.", "field", d.Name(), "value", word, "known", api.Enumerate(slices.Compact(labels))),
 		)
 	}
 	return keys, nil

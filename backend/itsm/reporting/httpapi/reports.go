@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/metrics"
 )
@@ -104,11 +105,11 @@ type MetricView struct {
 
 func (s routes) registerReports(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions",
+		router, http.MethodGet, "/reports", "list-figures", "List the metrics and their definitions",
 		api.WithReadContext(s.Server, api.Localized(listMetrics)),
 	)
 	api.Handle(
-		router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise",
+		router, http.MethodGet, "/reports/{name}", "report", "Compute a metric. Days are in the site's time zone unless zone is set",
 		api.WithReadContext(s.Server, api.Localized(getReport)),
 	)
 }
@@ -124,7 +125,7 @@ func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, loc
 		list.Figures = append(list.Figures, view)
 	}
 	for _, period := range metrics.Periods() {
-		list.Periods = append(list.Periods, api.Choice{Key: period.Key, Label: localizer.Translate(period.Label)})
+		list.Periods = append(list.Periods, api.Choice{Key: period.Key, Label: localizer.Term(period.Label)})
 	}
 	return list, nil
 }
@@ -206,7 +207,7 @@ func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 		}
 	}
 	if drillDown.Explain {
-		r.Definition = b.localizer.Text(b.q.Definition) + " " + b.localizer.Translate(lateEditsNote)
+		r.Definition = b.localizer.Text(b.q.Definition) + " " + b.localizer.Text(lateEditsNote)
 		traces := b.q.Details(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
 		for _, trace := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
@@ -218,7 +219,7 @@ func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 	return nil
 }
 
-const lateEditsNote = "Work that was done without a network and arrives later can change past figures."
+var lateEditsNote = i18n.T("reporting.lateEdits", "Edits that were made offline and sync later can change past values.")
 
 // sortTiesByLabel sorts adjacent rows with the same displayed value by label.
 func sortTiesByLabel(rows []ReportRow) {

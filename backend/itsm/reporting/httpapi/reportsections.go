@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/pdf"
@@ -22,15 +23,15 @@ import (
 
 // reportSection is a part of the service report that lists records.
 type reportSection struct {
-	heading string
+	heading i18n.Text
 	table   pdf.Table
 }
 
 // print writes the section's heading and table, or a note if it has no rows.
 func (s reportSection) print(p *pdf.Document, localizer api.Localizer) {
-	p.Heading(localizer.Translate(s.heading))
+	p.Heading(localizer.Text(s.heading))
 	if len(s.table.Rows) == 0 {
-		p.Text(localizer.Translate("None in this period."))
+		p.Text(localizer.Text(i18n.T("reporting.noneInPeriod", "None in this period.")))
 		return
 	}
 	p.Table(s.table)
@@ -38,9 +39,9 @@ func (s reportSection) print(p *pdf.Document, localizer api.Localizer) {
 
 // cells returns the section as rows to append to another table on a sheet.
 func (s reportSection) cells(localizer api.Localizer) [][]tabular.Cell {
-	rows := [][]tabular.Cell{nil, {{Text: localizer.Translate(s.heading)}}}
+	rows := [][]tabular.Cell{nil, {{Text: localizer.Text(s.heading)}}}
 	if len(s.table.Rows) == 0 {
-		return append(rows, []tabular.Cell{{Text: localizer.Translate("None in this period.")}})
+		return append(rows, []tabular.Cell{{Text: localizer.Text(i18n.T("reporting.noneInPeriod", "None in this period."))}})
 	}
 	for _, texts := range append([][]string{s.table.Headings}, s.table.Rows...) {
 		row := make([]tabular.Cell, len(texts))
@@ -73,13 +74,13 @@ func relevanceFilter(r *api.ReadContext, q *metrics.Query) func(customer record.
 // serviceReportSections returns the targets, outages, changes and improvements of a report's period.
 func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, localizer api.Localizer) []reportSection {
 	isRelevant, period := relevanceFilter(r, of.query), of.query.Period
-	targets := localizer.NewTable("Agreed", "Target", "Value", "Result")
+	targets := localizer.NewTable(i18n.T("reporting.agreement", "Agreement"), i18n.T("reporting.target", "Target"), i18n.T("reporting.value", "Value"), i18n.T("reporting.result", "Result"))
 	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
 		if isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, localizer))
 		}
 	}
-	outages, board := localizer.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
+	outages, board := localizer.NewTable(i18n.T("reporting.outage", "Outage"), i18n.T("reporting.services", "Services"), i18n.T("reporting.start", "Start"), i18n.T("reporting.end", "End")), &continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
 	for _, view := range slices.Concat(board.Current, board.Past) {
 		affected := slices.DeleteFunc(view.Services, func(service api.Ref) bool {
@@ -91,14 +92,14 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 			})
 		}
 	}
-	changes := localizer.NewTable("Number", "Title", "Result")
+	changes := localizer.NewTable(i18n.T("reporting.number", "Number"), i18n.T("reporting.title", "Title"), i18n.T("reporting.result", "Result"))
 	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
 		if code := state.Text(change.FieldClosureCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
-			result := localizer.Translate(r.Label(state.Kind, change.FieldClosureCode, code))
+			result := localizer.Term(r.Label(state.Kind, change.FieldClosureCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
-	improved := localizer.NewTable("Title", "Before", "Target", "Result")
+	improved := localizer.NewTable(i18n.T("reporting.title", "Title"), i18n.T("reporting.baseline", "Baseline"), i18n.T("reporting.target", "Target"), i18n.T("reporting.result", "Result"))
 	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
 		if state.Text(trait.FieldStatus) == reporting.Done && isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
@@ -107,7 +108,7 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 			})
 		}
 	}
-	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
+	return []reportSection{{i18n.T("reporting.targets", "Targets"), targets}, {i18n.T("reporting.outages", "Outages"), outages}, {i18n.T("reporting.changes", "Changes"), changes}, {i18n.T("reporting.improvements", "Improvements"), improved}}
 }
 
 // targetLine evaluates a target over period and returns its table row: description, target, actual value and verdict.
@@ -116,9 +117,9 @@ func targetLine(ctx context.Context, r *api.ReadContext, target *record.State, p
 	params.From, params.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
 	g, verdict := ComputeGauge(ctx, r, target, params, localizer), "–"
 	if g.Missed() {
-		verdict = "✗ " + localizer.Translate("missed")
+		verdict = "✗ " + localizer.Text(missedText)
 	} else if g.Reached != nil {
-		verdict = "✓ " + localizer.Translate("reached")
+		verdict = "✓ " + localizer.Text(metText)
 	}
 	report := cmp.Or(g.Report, &Report{})
 	return []string{

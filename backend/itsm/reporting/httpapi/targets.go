@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/reporting"
@@ -45,15 +46,15 @@ type measureInput struct {
 
 func (s routes) registerTargets(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached",
+		router, http.MethodGet, "/targets", "list-targets", "List the agreed targets and whether they are met",
 		api.WithReadContext(s.Server, api.Localized(listTargets)),
 	)
 	api.Handle(
-		router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for",
+		router, http.MethodGet, "/records/{id}/gauge", "gauge", "Compute a record's metric and compare it with its target",
 		api.WithReadContext(s.Server, api.Localized(getGauge)),
 	)
 	api.Handle(
-		router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result",
+		router, http.MethodPost, "/improvements/{id}/measure", "measure", "Save the metric's current value as the baseline or the result",
 		api.WithReadContext(s.Server, api.Localized(measureImprovement)),
 	)
 }
@@ -70,7 +71,7 @@ func ComputeGauge(ctx context.Context, r *api.ReadContext, state *record.State, 
 	}
 	report, err := ComputeReport(ctx, r, g.Figure, params, DrillDown{}, localizer)
 	if err != nil {
-		g.Mistake = fault.SentenceOf(err)
+		g.Mistake = localizer.Text(fault.MessageOf(err))
 		return g
 	}
 	g.Report = &report
@@ -78,7 +79,7 @@ func ComputeGauge(ctx context.Context, r *api.ReadContext, state *record.State, 
 	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, localizer) {
 		g.Reached = new(report.query.MeetsTarget(*report.Total, target))
 	} else if !readable && g.Target != "" {
-		g.Mistake = localizer.Translate("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
+		g.Mistake = localizer.Text(i18n.T("reporting.invalidTarget", "Enter the target in the unit of its metric, such as 95 %, 4 h or 20."))
 	}
 	return g
 }
@@ -127,7 +128,7 @@ func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInpu
 	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer)
 	if err != nil || report.Total == nil {
 		return api.RecordView{}, cmp.Or[error](
-			err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."),
+			err, fault.New(fault.Invalid, "api.measure", i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period.")),
 		)
 	}
 	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
