@@ -142,7 +142,7 @@ func (w *Writer) writeAndSave(ctx context.Context, state State) error {
 	if err != nil {
 		return err
 	}
-	w.lastError.Store("")
+	w.lastError.Store(i18n.Text{})
 	return writeFault(diskfile.Replace(w.File, raw, 0o600))
 }
 

@@ -49,7 +49,7 @@ type Spending struct {
 	Due      int64 `json:"due" doc:"its share for the months that have begun"`
 	Actual   int64 `json:"actual"`
 	Paid     int64 `json:"paid"`
-	Forecast int64 `json:"forecast" doc:"the actual, what is agreed for the other months, and work and parts at their monthly mean"`
+	Forecast int64 `json:"forecast" doc:"the actual cost, plus committed costs for the remaining months and the monthly mean of work and parts"`
 }
 
 // SpendingOn compares the budget with the ledger as of the end of day.

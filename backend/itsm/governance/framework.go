@@ -1,9 +1,12 @@
 package governance
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -18,10 +21,35 @@ type Framework struct {
 type Requirement struct {
 	Number    string   `yaml:"number"`
 	Title     string   `yaml:"title"`
-	German    string   `yaml:"title_de"`
 	Tier      string   `yaml:"tier"` // how far Holdfast supports it; see Tiers
 	Indicator string   `yaml:"indicator"`
 	Kinds     []string `yaml:"kinds"` // the kinds of record that support it
+	// Translations holds the title by language tag, from keys such as title_de.
+	Translations map[string]string `yaml:"-"`
+}
+
+// TranslatedTitlePrefix and a language tag make up the YAML key of a requirement's title in that language.
+const TranslatedTitlePrefix = "title_"
+
+// UnmarshalYAML decodes a requirement together with its translated titles.
+func (r *Requirement) UnmarshalYAML(unmarshal func(any) error) error {
+	type plain Requirement // without this method
+	var all map[string]any
+	if err := cmp.Or(unmarshal((*plain)(r)), unmarshal(&all)); err != nil {
+		return err
+	}
+	r.Translations = map[string]string{}
+	for key, title := range all {
+		if tag, isTitle := strings.CutPrefix(key, TranslatedTitlePrefix); isTitle && title != nil {
+			r.Translations[tag] = fmt.Sprint(title)
+		}
+	}
+	return nil
+}
+
+// TitleIn returns the requirement's title in a locale's language, or else its default title, which is English in the built-in frameworks.
+func (r *Requirement) TitleIn(locale i18n.Locale) string {
+	return cmp.Or(r.Translations[locale.Tag()], r.Title)
 }
 
 // Tiers returns the keys that say how far Holdfast supports a framework's requirement. A practice is supported in full ("core"), in

@@ -12,7 +12,7 @@ import (
 type Dashboard struct {
 	Key    string   `json:"key" yaml:"-"`
 	Label  string   `json:"label" yaml:"label" minLength:"1"`
-	Roles  []string `json:"roles" yaml:"roles,omitempty" doc:"to whom it is offered; none: to everybody"`
+	Roles  []string `json:"roles" yaml:"roles,omitempty" doc:"the roles to which it is offered; empty for everybody"`
 	Period string   `json:"period" yaml:"period"`
 	Tiles  []Tile   `json:"tiles" yaml:"tiles"`
 }

@@ -242,7 +242,7 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 		return nil, err
 	}
 	free, fill := mergeMutations(v, duplicate, survivor)
-	localizer := api.Localizer{Locale: i18n.For(in.Language), German: in.Language == "de"}
+	localizer := api.Localizer{Locale: i18n.For(in.Language)}
 	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " + assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,

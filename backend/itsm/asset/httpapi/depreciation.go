@@ -81,7 +81,7 @@ type BookValueReport struct {
 // BookValuesInput is exported because the router ignores the parameters of an unexported embedded struct.
 type BookValuesInput struct {
 	api.ZoneParam
-	Year  int    `query:"year" doc:"the calendar year in which the fiscal year begins; left out: the present one" minimum:"0" maximum:"9999"`
+	Year  int    `query:"year" doc:"the calendar year in which the fiscal year begins; defaults to the current one" minimum:"0" maximum:"9999"`
 	Class string `query:"class" doc:"only assets of this class"`
 }
 

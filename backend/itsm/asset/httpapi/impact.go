@@ -44,7 +44,7 @@ type ImpactNode struct {
 	Class     string              `json:"class,omitempty" doc:"for an asset: the key of its class"`
 	Steps     int                 `json:"steps" doc:"the distance from the roots"`
 	Loose     bool                `json:"loose" doc:"it keeps working, and only loses a backup or a connection"`
-	Work      []api.RecordSummary `json:"work" doc:"open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest"`
+	Work      []api.RecordSummary `json:"work" doc:"its open tickets, problems, changes and similar records, at most five: incidents, problems, then the newest"`
 	WorkCount int                 `json:"workCount"`
 }
 

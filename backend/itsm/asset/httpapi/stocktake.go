@@ -59,10 +59,10 @@ type Stocktake struct {
 	Place     string        `json:"place"`
 	Rounds    []RoundView   `json:"rounds" doc:"the rounds at this location in this week, earliest first"`
 	Expected  int           `json:"expected" doc:"devices that should be there"`
-	Found     CountedAssets `json:"found" doc:"seen where they belong"`
-	Missing   CountedAssets `json:"missing" doc:"should be there and were not seen"`
-	Lent      CountedAssets `json:"lent" doc:"belong there, were not seen, and are on loan"`
-	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, and belong to another place or to none"`
+	Found     CountedAssets `json:"found" doc:"seen at their recorded location"`
+	Missing   CountedAssets `json:"missing" doc:"expected but not seen"`
+	Lent      CountedAssets `json:"lent" doc:"expected and not seen, but on loan"`
+	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, but recorded at another location or none"`
 	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
 	Unknown   []UnknownCode `json:"unknown"`
 }
@@ -70,7 +70,7 @@ type Stocktake struct {
 // ScanResult is the result of one scan.
 type ScanResult struct {
 	Outcome string        `json:"outcome" enum:"found,elsewhere,retired,unknown"`
-	Again   bool          `json:"again" doc:"it was already seen in this stock-take"`
+	Again   bool          `json:"again" doc:"it was already seen in this stocktake"`
 	Code    string        `json:"code"`
 	Asset   *CountedAsset `json:"asset" doc:"null where it is unknown"`
 	Round   string        `json:"round" doc:"the round in which it was recorded"`

@@ -26,12 +26,12 @@ import (
 // ScheduleConflict is a conflict between a change and another change, a maintenance window or a blackout.
 type ScheduleConflict struct {
 	Kind    string             `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: the same person implements both; window: the change is outside the maintenance window"`
-	Other   *api.RecordSummary `json:"other" doc:"the other change; null for a maintenance window or a blackout"`
+	Other   *api.RecordSummary `json:"other" doc:"the other change; null for a maintenance window or a change freeze"`
 	Minutes int                `json:"minutes" doc:"the duration, rounded up"`
 	Reason  i18n.Text          `json:"reason" doc:"a description in one sentence"`
 	Asset   *api.Ref           `json:"asset" doc:"the asset of this change"`
 	Touches *api.Ref           `json:"touches" doc:"the asset of the other change, if it differs"`
-	Label   string             `json:"label,omitempty" doc:"the name of the maintenance window or blackout"`
+	Label   string             `json:"label,omitempty" doc:"the name of the maintenance window or change freeze"`
 	Blocks  bool               `json:"blocks" doc:"only an emergency change with a reason can be scheduled at this time"`
 }
 

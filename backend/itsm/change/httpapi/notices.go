@@ -25,7 +25,7 @@ type ChangeNotice struct {
 	When      string    `json:"when" enum:",before,during,after" doc:"before, during or after; empty if there is nothing to announce yet"`
 	Text      string    `json:"text"`
 	People    []api.Ref `json:"people" doc:"the users and owners of impacted records, and the change's watchers"`
-	Addresses []string  `json:"addresses" doc:"their e-mail addresses"`
+	Addresses []string  `json:"addresses" doc:"their email addresses"`
 	Sent      bool      `json:"sent" doc:"a notice was sent since its state or times last changed"`
 }
 

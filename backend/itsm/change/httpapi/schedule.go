@@ -24,7 +24,7 @@ import (
 // Schedule is the change schedule for a period.
 type Schedule struct {
 	Rows     []ScheduleRow     `json:"rows" doc:"sorted by name; a change with several values appears in several rows"`
-	Periods  []SchedulePeriod  `json:"periods" doc:"maintenance windows and blackouts"`
+	Periods  []SchedulePeriod  `json:"periods" doc:"maintenance windows and change freezes"`
 	Holidays []ScheduleHoliday `json:"holidays" doc:"the holidays of the calendar named office"`
 }
 

@@ -35,7 +35,7 @@ func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string
 	schedule := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
 	for _, conflict := range schedule.Conflicts(planned) {
 		if conflict.Reason == change.InBlackout && !conflict.Overridable {
-			return nil, i18n.Verbatim(change.BlackoutRefusal(conflict.Label))
+			return nil, change.BlackoutRefusal(conflict.Label)
 		}
 		required = []string{change.FieldConflictReason}
 	}

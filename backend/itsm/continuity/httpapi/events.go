@@ -26,7 +26,7 @@ type EventView struct {
 	Real     bool                `json:"real" doc:"it is not an exercise"`
 	Start    time.Time           `json:"start" doc:"the start of the outage"`
 	Ended    time.Time           `json:"ended,omitzero"`
-	Open     int                 `json:"open" doc:"how many steps are neither done nor left out"`
+	Open     int                 `json:"open" doc:"the number of steps that are neither done nor skipped"`
 	DataLost *int                `json:"dataLost,omitempty" doc:"minutes from the last restorable copy to the start"`
 	Free     []api.Ref           `json:"free" doc:"role holders who have no step to work on"`
 	Timeline []TimelineLine      `json:"timeline" nullable:"true" doc:"oldest first"`

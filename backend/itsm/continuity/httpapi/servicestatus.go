@@ -22,7 +22,7 @@ import (
 type StatusBoard struct {
 	At       time.Time       `json:"at"`
 	Zone     string          `json:"zone" doc:"the time zone of the times in the text"`
-	Days     int             `json:"days" doc:"how far availability and the past go back"`
+	Days     int             `json:"days" doc:"the number of days of availability and past outages"`
 	Services []ServiceStatus `json:"services" doc:"live services and all those affected by an outage, failing ones first"`
 	Current  []OutageView    `json:"current"`
 	Coming   []OutageView    `json:"coming"`

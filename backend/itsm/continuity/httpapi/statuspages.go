@@ -23,7 +23,7 @@ const statusDays = 30
 func StatusHTML(v *api.Services, locale i18n.Locale, zone *time.Location) (html string, current []string, err error) {
 	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{Locale: locale})
 	board := buildStatusBoard(r, statusDays)
-	board.render(page, api.Localizer{Locale: locale, German: locale.Tag() == "de", Location: zone}, true)
+	board.render(page, api.Localizer{Locale: locale, Location: zone}, true)
 	for _, view := range board.Current {
 		current = append(current, view.Outage.Title)
 	}

@@ -54,7 +54,7 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	if view.Recovery != 260 || len(view.Findings) != 2 || !slices.Equal(view.Steps[3].After, []int{2, 3}) {
 		t.Fatalf("%+v", view)
 	}
-	apptest.AssertContains(t, view.Findings[1].Sentence, "has both “Network” and “Storage”, which waits 60 min")
+	apptest.AssertContains(t, view.Findings[1].Sentence.String(), "both “Network” and “Storage”, which delays the latter by 60 min")
 
 	p.Edit(t, basics, apptest.Fields{"op": "archive"})
 	if view = apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 ||
@@ -134,7 +134,7 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 
 	// The cycle that the two offline edits created is reported, but does not block the plan.
 	apptest.AssertContains(
-		t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other",
+		t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence.String(), "depend on each other",
 	)
 	ana.Clock.Advance(time.Hour)
 	if next := apptest.Get[continuityapi.EventView](

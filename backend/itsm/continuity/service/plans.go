@@ -103,5 +103,5 @@ func planObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldVal
 	if to != plan.InForce {
 		return nil, i18n.Text{}
 	}
-	return nil, i18n.Verbatim(activationObjection(d, state))
+	return nil, activationObjection(d, state)
 }

@@ -23,8 +23,8 @@ import (
 // PolicyView has the versions of a policy, and who has read the one in force.
 type PolicyView struct {
 	Versions    []PolicyVersion `json:"versions" doc:"the newest first"`
-	Unpublished bool            `json:"unpublished" doc:"the draft differs from the version in force"`
-	Read        bool            `json:"read" doc:"you have read the version in force"`
+	Unpublished bool            `json:"unpublished" doc:"the draft differs from the active version"`
+	Read        bool            `json:"read" doc:"you have read the active version"`
 	Readers     []PolicyReader  `json:"readers" doc:"those who have not read it yet come first"`
 }
 

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// attestationRefusal returns why the author may not overwrite or archive what another person has attested, or "" if they may.
-func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
+// attestationRefusal returns why the author may not overwrite or archive what another person has attested, or the zero Text if they may.
+func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, imports bool) i18n.Text {
 	switch {
 
 	case state.Kind == governance.KindEvidence && state.Created.Author != author:
@@ -44,7 +44,7 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 			}
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // guardAttestation refuses a mutation as forbidden if attestationRefusal objects to it.

@@ -132,7 +132,7 @@ func riskObjection(d *desk.Desk, state *record.State, to string, value desk.Fiel
 	if why := transitionObjection(d, state, to); !why.IsZero() || d.Tables() == nil {
 		return nil, why
 	}
-	return nil, i18n.Verbatim(governance.RiskTransitionRefusal(to, value, d.Now()))
+	return nil, governance.RiskTransitionRefusal(to, value, d.Now())
 }
 
 // breachObjection returns why a data breach cannot enter a state now, by governance.BreachTransitionRefusal. It checks nothing while
@@ -141,7 +141,7 @@ func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldV
 	if d.Tables() == nil {
 		return nil, i18n.Text{}
 	}
-	return nil, i18n.Verbatim(governance.BreachTransitionRefusal(to, value, d.Now()))
+	return nil, governance.BreachTransitionRefusal(to, value, d.Now())
 }
 
 // participantPermission lets everybody who may create a ticket answer an access review or confirm that they have read a policy.

@@ -63,11 +63,11 @@ type ReportRecord struct {
 
 // ReportParams selects the period, grouping and filters of a report.
 type ReportParams struct {
-	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; left out: all"`
+	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; defaults to all"`
 	From      string   `query:"from" doc:"the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339"`
 	To        string   `query:"to" doc:"the end of the period, exclusive"`
 	By        string   `query:"by" doc:"a field, or day, week, month, quarter, year, or time for whichever fits"`
-	Where     []string `query:"where,explode" doc:"FIELD=VALUE. Several of one field: any of them"`
+	Where     []string `query:"where,explode" doc:"FIELD=VALUE; several values for one field match any of them"`
 	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"for time metrics; defaults to median"`
 }
 
