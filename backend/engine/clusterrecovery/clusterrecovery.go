@@ -70,8 +70,8 @@ func Kinds() []record.Kind {
 		Name: Cluster, Label: "Cluster", Shared: true, Title: FieldTitle,
 		Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldAuthority, Label: "Sealed authority", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldRecipient, Label: "Recipient of backups", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldAuthority, Label: "Encrypted authority key", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldRecipient, Label: "Backup encryption key", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCovered, Label: "Covered by backups", Rule: record.RuleSet, Type: record.TypeText},
 		},
 	}}

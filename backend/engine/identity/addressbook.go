@@ -34,12 +34,12 @@ func contactFields() []record.Definition {
 			{Key: "en", Label: "English"},
 			{Key: German, Label: "Deutsch"},
 		}},
-		{Name: FieldOtherEmails, Label: "Further e-mail addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		{Name: FieldBounced, Label: "Address that bounced", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldOtherEmails, Label: "Additional email addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+		{Name: FieldBounced, Label: "Bounced email address", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDepartment, Label: "Department", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldSuperior, Label: "Reports to", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
-		{Name: FieldDirectoryID, Label: "Id in the directory", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldSignInID, Label: "Id for single sign-on", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldDirectoryID, Label: "Directory ID", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldSignInID, Label: "Single sign-on ID", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldNotificationPreferences, Label: "Notifications", Rule: record.RuleRegister, Type: record.TypeEntry},
 	}
 }

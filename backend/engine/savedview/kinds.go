@@ -46,31 +46,31 @@ func Kinds() []record.Kind {
 	text := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeText}
 	}
-	kinds := text(FieldKinds, "Records")
+	kinds := text(FieldKinds, "Record types")
 	kinds.Required, kinds.Facet = true, true
 	title := text(FieldTitle, "Name")
 	title.Required = true
 	return []record.Kind{{Name: View, Label: "Saved view", Title: FieldTitle, Fields: []record.Definition{
 		title, kinds,
 		{
-			Name: FieldFor, Label: "For", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true,
+			Name: FieldFor, Label: "Visible to", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true,
 			Choices: []record.Choice{
-				{Key: ForPerson, Label: "Me"}, {Key: ForTeam, Label: "A team"}, {Key: ForSite, Label: "The site"},
+				{Key: ForPerson, Label: "Only me"}, {Key: ForTeam, Label: "A team"}, {Key: ForSite, Label: "Whole site"},
 			},
 		},
 		{Name: FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team, Facet: true},
-		{Name: FieldDefault, Label: "Opens first", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldDefault, Label: "Default view", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldFilters, Label: "Filters", Rule: record.RuleSet, Type: record.TypeText},
 		text(FieldSearch, "Search"),
 		text(FieldScope, "View"),
 		text(FieldColumns, "Columns"),
 		text(FieldSort, "Sorted by"),
 		text(FieldGroup, "Grouped by"),
-		{Name: FieldShown, Label: "Shown as", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+		{Name: FieldShown, Label: "Layout", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 			{Key: ShownList, Label: "List"}, {Key: ShownBoard, Label: "Board"}, {Key: ShownCalendar, Label: "Calendar"},
 			{Key: ShownCards, Label: "Cards"},
 		}},
-		text(FieldBy, "Columns or days by"),
+		text(FieldBy, "Board or calendar field"),
 	}}}
 }
 

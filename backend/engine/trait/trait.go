@@ -99,12 +99,12 @@ func fieldsOf(trait record.Trait) []record.Definition {
 	case HasWorkflow:
 		return []record.Definition{
 			{Name: FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
-			{Name: FieldHoldReason, Label: "Reason for the hold", Rule: register, Type: record.TypeText},
-			{Name: FieldHeldUntil, Label: "Held until", Rule: register, Type: record.TypeInstant},
-			{Name: FieldCancelReason, Label: "Reason for cancelling", Rule: register, Type: record.TypeText},
+			{Name: FieldHoldReason, Label: "Hold reason", Rule: register, Type: record.TypeText},
+			{Name: FieldHeldUntil, Label: "On hold until", Rule: register, Type: record.TypeInstant},
+			{Name: FieldCancelReason, Label: "Cancellation reason", Rule: register, Type: record.TypeText},
 			{Name: FieldPhases, Label: "Phases", Rule: list, Type: record.TypeEntry},
-			{Name: FieldReopenCount, Label: "Times reopened", Rule: record.RuleCounter, Type: record.TypeInteger},
-			{Name: automation.Field, Label: "Done by rules", Rule: list, Type: record.TypeEntry},
+			{Name: FieldReopenCount, Label: "Reopen count", Rule: record.RuleCounter, Type: record.TypeInteger},
+			{Name: automation.Field, Label: "Automation log", Rule: list, Type: record.TypeEntry},
 			{Name: FieldResolvedAt, Label: "Resolved at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldClosedAt, Label: "Closed at", Rule: register, Type: record.TypeInstant},
 		}
@@ -113,7 +113,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 			{Name: FieldImpact, Label: "Impact", Rule: register, Type: record.TypeChoice},
 			{Name: FieldUrgency, Label: "Urgency", Rule: register, Type: record.TypeChoice},
 			{Name: FieldPriority, Label: "Priority", Rule: register, Type: record.TypeChoice, Facet: true},
-			{Name: FieldPriorityReason, Label: "Reason for the priority", Rule: register, Type: record.TypeText},
+			{Name: FieldPriorityReason, Label: "Priority override reason", Rule: register, Type: record.TypeText},
 		}
 	case Assignable:
 		return []record.Definition{
@@ -125,7 +125,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 		return []record.Definition{{Name: FieldOwner, Label: "Owner", Rule: register, Type: record.TypeRef, Target: "person", Facet: true}}
 	case HasReviewDate:
 		return []record.Definition{
-			{Name: FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+			{Name: FieldReviewOn, Label: "Review date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		}
 	case HasComments:
 		return []record.Definition{
@@ -140,7 +140,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 		return []record.Definition{
 			{Name: FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant},
-			{Name: FieldDueOn, Label: "Due on", Rule: register, Type: record.TypeInstant},
+			{Name: FieldDueOn, Label: "Due date", Rule: register, Type: record.TypeInstant},
 		}
 	case Tagged:
 		return []record.Definition{{Name: FieldTags, Label: "Tags", Rule: set, Type: record.TypeText, Facet: true, Searchable: true}}
@@ -148,16 +148,16 @@ func fieldsOf(trait record.Trait) []record.Definition {
 		return []record.Definition{Links()}
 	case Imported:
 		return []record.Definition{
-			{Name: FieldSource, Label: "Source's own facts", Rule: register, Type: record.TypeEntry},
-			{Name: FieldSourceNumber, Label: "Number in the former tool", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: FieldSource, Label: "Imported data", Rule: register, Type: record.TypeEntry},
+			{Name: FieldSourceNumber, Label: "Legacy number", Rule: register, Type: record.TypeText, Searchable: true},
 		}
 	case HasApprovals:
 		return []record.Definition{
 			{Name: FieldForm, Label: "Form", Rule: register, Type: record.TypeText, Judged: true},
-			{Name: FieldAnswers, Label: "Answers", Rule: register, Type: record.TypeEntry, Judged: true},
+			{Name: FieldAnswers, Label: "Form answers", Rule: register, Type: record.TypeEntry, Judged: true},
 			{Name: FieldApprovals, Label: "Approval rounds", Rule: list, Type: record.TypeEntry},
 			{Name: FieldVotes, Label: "Votes", Rule: list, Type: record.TypeEntry},
-			{Name: FieldDeciders, Label: "To be approved by", Rule: set, Type: record.TypeRef, Target: "person", Filter: true},
+			{Name: FieldDeciders, Label: "Pending approvers", Rule: set, Type: record.TypeRef, Target: "person", Filter: true},
 		}
 	default:
 		return nil // the area that defines the trait adds its fields

@@ -81,18 +81,18 @@ func Kinds() []record.Kind {
 		Counted:  []record.Counted{IncidentCount()},
 		Fields: []record.Definition{
 			{Name: FieldType, Label: "Type", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true, Choices: []record.Choice{
-				{Key: Normal, Label: "Normal", Hint: "assessed, then approved"},
-				{Key: Standard, Label: "Standard", Hint: "done often and approved beforehand"},
-				{Key: Emergency, Label: "Emergency", Hint: "cannot wait; it is reviewed afterwards"},
+				{Key: Normal, Label: "Normal", Hint: "Assessed, then approved"},
+				{Key: Standard, Label: "Standard", Hint: "Routine and pre-approved"},
+				{Key: Emergency, Label: "Emergency", Hint: "Urgent, reviewed after implementation"},
 			}},
 			{
-				Name: FieldProcedure, Label: "Approved procedure", Rule: register, Type: record.TypeChoice, Facet: true,
+				Name: FieldProcedure, Label: "Standard change template", Rule: register, Type: record.TypeChoice, Facet: true,
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Standard}}},
 			},
 			{
-				Name: FieldRecorded, Label: "Written down", Rule: register, Type: record.TypeChoice, Judged: true,
+				Name: FieldRecorded, Label: "Recorded", Rule: register, Type: record.TypeChoice, Judged: true,
 				Choices: []record.Choice{
-					{Key: Beforehand, Label: "Beforehand"}, {Key: Afterwards, Label: "Afterwards", Hint: "it is done already"},
+					{Key: Beforehand, Label: "In advance"}, {Key: Afterwards, Label: "Retrospectively", Hint: "Already implemented"},
 				},
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Emergency}}},
 			},
@@ -108,13 +108,13 @@ func Kinds() []record.Kind {
 			{Name: FieldImplementer, Label: "Implementer", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: FieldRisk, Label: "Risk", Rule: register, Type: record.TypeChoice, Facet: true, Choices: RiskChoices()},
-			{Name: FieldRiskAnswers, Label: "Answers about the risk", Rule: register, Type: record.TypeEntry},
+			{Name: FieldRiskAnswers, Label: "Risk assessment", Rule: register, Type: record.TypeEntry},
 			plan(FieldPlan, "Implementation plan"),
 			plan(FieldTestPlan, "Test plan"),
-			plan(FieldBackoutPlan, "Back-out plan"),
-			{Name: FieldConflictReason, Label: "Reason for planning it in spite of clashes", Rule: register, Type: record.TypeText},
-			{Name: FieldTimingReason, Label: "Reason for beginning outside of the planned time", Rule: register, Type: record.TypeText},
-			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			plan(FieldBackoutPlan, "Backout plan"),
+			{Name: FieldConflictReason, Label: "Schedule conflict justification", Rule: register, Type: record.TypeText},
+			{Name: FieldTimingReason, Label: "Reason for starting outside the planned window", Rule: register, Type: record.TypeText},
+			{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			ClosureCodeField(),
 			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
 		},
@@ -131,7 +131,7 @@ func IncidentCount() record.Counted {
 // ClosureCodeField defines the closure code field, which changes and releases share.
 func ClosureCodeField() record.Definition {
 	return record.Definition{
-		Name: FieldClosureCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+		Name: FieldClosureCode, Label: "Closure code", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
 		Choices: []record.Choice{
 			{Key: Successful, Label: "Successful"},
 			{Key: WithIssues, Label: "Successful with issues"},
@@ -176,7 +176,7 @@ func Workflows() []workflow.Definition {
 			{Key: Assess, Label: "Assessment", Phase: workflow.Open, Required: []string{FieldServices}},
 			{Key: Authorize, Label: "Approval", Phase: workflow.Open, Required: append([]string{FieldServices}, dates...)},
 			{Key: Scheduled, Label: "Scheduled", Phase: workflow.Open, Required: append([]string{FieldImplementer}, dates...)},
-			{Key: Implement, Label: "Under way", Phase: workflow.Open},
+			{Key: Implement, Label: "Implementation", Phase: workflow.Open},
 			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{FieldClosureCode}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldResult}, TasksDone: workflow.AllTasks},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
@@ -184,7 +184,7 @@ func Workflows() []workflow.Definition {
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess", When: only(Normal)},
 			{
-				From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency),
+				From: New, To: Authorize, Label: "Request approval", When: only(Emergency),
 				Required: []string{FieldImplementer, FieldBackoutPlan},
 			},
 			{
@@ -193,10 +193,10 @@ func Workflows() []workflow.Definition {
 			},
 			{From: New, To: Cancelled, Label: "Cancel"},
 			{
-				From: Assess, To: Authorize, Label: "Ask for approval",
+				From: Assess, To: Authorize, Label: "Request approval",
 				Required: []string{FieldImplementer, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan, FieldOutage},
 			},
-			{From: Assess, To: New, Label: "Back to whoever asked"},
+			{From: Assess, To: New, Label: "Return to requester"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
 			{
 				From: Authorize, To: Scheduled, Label: "Approve", Roles: approvers,
@@ -205,10 +205,10 @@ func Workflows() []workflow.Definition {
 			{From: Authorize, To: Review, Label: "Approve", Roles: approvers, When: map[string][]string{FieldRecorded: {Afterwards}}},
 			{From: Authorize, To: New, Label: "Reject", Roles: approvers},
 			{From: Authorize, To: Cancelled, Label: "Cancel"},
-			{From: Scheduled, To: Implement, Label: "Begin"},
-			{From: Scheduled, To: New, Label: "Plan anew"},
+			{From: Scheduled, To: Implement, Label: "Start implementation"},
+			{From: Scheduled, To: New, Label: "Reschedule"},
 			{From: Scheduled, To: Cancelled, Label: "Cancel"},
-			{From: Implement, To: Review, Label: "Finish"},
+			{From: Implement, To: Review, Label: "Complete"},
 			{From: Implement, To: Cancelled, Label: "Cancel"},
 			{From: Review, To: Closed, Label: "Close"},
 		},

@@ -149,28 +149,28 @@ func DefaultRiskModel() RiskModel {
 	return RiskModel{
 		Questions: []Question{
 			{
-				"criticality", "How much hangs on the services?", 4,
-				[]string{"Hardly anything", "Some people notice", "A department stands still", "The organisation stands still"},
+				"criticality", "How critical are the affected services?", 4,
+				[]string{"Not critical", "Some users are affected", "A department cannot work", "The organisation cannot work"},
 			},
-			{"reach", "How many assets does it touch?", 3, []string{"One", "A few of a kind", "Many", "Nearly all"}},
-			{"reversibility", "How does one get back?", 3, []string{"At once", "Within minutes", "Within hours", "Not at all"}},
-			{"testing", "How was it tested?", 2, []string{"On a copy of the real thing", "On something similar", "In part", "Not at all"}},
+			{"reach", "How many assets are affected?", 3, []string{"One", "A few similar assets", "Many", "Nearly all"}},
+			{"reversibility", "How quickly can the change be backed out?", 3, []string{"Immediately", "Within minutes", "Within hours", "Not at all"}},
+			{"testing", "How was the change tested?", 2, []string{"On a copy of production", "In a similar environment", "Partially", "Not at all"}},
 			{
-				"history", "How did it go before?", 2,
-				[]string{"Always well", "Mostly well", "Now and then badly", "Badly, or nobody has done it"},
+				"history", "How successful were similar changes?", 2,
+				[]string{"Always successful", "Mostly successful", "Occasionally failed", "Failed or never attempted"},
 			},
-			{"timing", "When is it done?", 2, []string{"When nobody works", "At a quiet time", "While people work", "At the busiest time"}},
+			{"timing", "When will the change be implemented?", 2, []string{"Outside business hours", "At an off-peak time", "During business hours", "At peak time"}},
 			{
-				"novelty", "How new is it to those who do it?", 2,
-				[]string{"They do it every week", "They have done it", "They know how", "Nobody knows it yet"},
+				"novelty", "How experienced are the implementers?", 2,
+				[]string{"Weekly routine", "Done before", "Trained, but not done before", "No experience"},
 			},
 		},
 		Conditions: []Condition{
 			{
-				Label: "It affects a service that has to be back within an hour",
+				Label: "Affects a service that must be recovered within 1 hour",
 				If:    map[string][]string{"service_class": {"critical"}, FieldOutage: {"yes"}}, Risk: High,
 			},
-			{Label: "It begins within a day", Notice: 24, If: map[string][]string{FieldType: {Normal}}, Risk: Moderate},
+			{Label: "Starts within 24 hours", Notice: 24, If: map[string][]string{FieldType: {Normal}}, Risk: Moderate},
 		},
 	}
 }

@@ -59,9 +59,9 @@ func accessKinds() []record.Kind {
 			},
 			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-			{Name: FieldExcludes, Label: "Never together with", Rule: record.RuleSet, Type: record.TypeRef, Target: KindRight},
+			{Name: FieldExcludes, Label: "Conflicts with", Rule: record.RuleSet, Type: record.TypeRef, Target: KindRight},
 		}}),
-		trait.Compose(record.Kind{Name: KindGrant, Label: "Access", Prefix: "ACC", Like: likeTickets, Fields: []record.Definition{
+		trait.Compose(record.Kind{Name: KindGrant, Label: "Access grant", Prefix: "ACC", Like: likeTickets, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: trait.FieldDescription, Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{
@@ -69,28 +69,28 @@ func accessKinds() []record.Kind {
 				Required: true, Facet: true,
 			},
 			{
-				Name: FieldRight, Label: "Right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true,
+				Name: FieldRight, Label: "Access right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true,
 				Facet: true,
 			},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
-			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldGrantProof, Label: "Proof that it was granted", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldRevokeProof, Label: "Proof that it was taken away", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldEndReason, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: trait.FieldRejectReason, Label: "Rejection reason", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldGrantProof, Label: "Evidence of granting", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldRevokeProof, Label: "Evidence of revocation", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldEndReason, Label: "Revocation reason", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Expired, Label: "Expired"},
-				{Key: HolderLeft, Label: "The person has left"},
-				{Key: Revoke, Label: "Decided in a review"},
-				{Key: Unanswered, Label: "Unanswered in a review"},
+				{Key: HolderLeft, Label: "Person has left"},
+				{Key: Revoke, Label: "Revoked in a review"},
+				{Key: Unanswered, Label: "Not confirmed in a review"},
 			}},
 			{Name: FieldCampaigns, Label: "Access reviews", Rule: record.RuleSet, Type: record.TypeRef, Target: KindCampaign, Filter: true},
-			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
+			{Name: FieldAnswers, Label: "Review decisions", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.Numbered, trait.HasWorkflow, trait.HasComments, trait.HasApprovals, trait.Linked),
 		ownedKind(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
 			{
 				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
 				Facet: true,
 			},
-			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: trait.FieldDueOn, Label: "Due date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 		}}, trait.HasWorkflow),
 	}
 }
@@ -108,8 +108,8 @@ func accessWorkflows() []workflow.Definition {
 			{Key: Requested, Label: "Requested", Phase: workflow.Open, Initial: true},
 			{Key: Approved, Label: "To be granted", Phase: workflow.Open},
 			{Key: Granted, Label: "Granted", Phase: workflow.Open},
-			{Key: Revoking, Label: "To be taken away", Phase: workflow.Open},
-			{Key: Revoked, Label: "Taken away", Phase: workflow.Closed, Required: []string{FieldRevokeProof}},
+			{Key: Revoking, Label: "To be revoked", Phase: workflow.Open},
+			{Key: Revoked, Label: "Access revoked", Phase: workflow.Closed, Required: []string{FieldRevokeProof}},
 			{Key: Rejected, Label: "Rejected", Phase: workflow.Closed, Required: []string{trait.FieldRejectReason}},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
@@ -117,24 +117,24 @@ func accessWorkflows() []workflow.Definition {
 			{From: Requested, To: Approved, Label: "Approve", Roles: approverRoles},
 			{From: Requested, To: Rejected, Label: "Reject", Roles: approverRoles},
 			{From: Requested, To: Cancelled, Label: "Cancel"},
-			{From: Approved, To: Granted, Label: "It is granted", Required: []string{FieldGrantProof}},
+			{From: Approved, To: Granted, Label: "Mark as granted", Required: []string{FieldGrantProof}},
 			{From: Approved, To: Cancelled, Label: "Cancel"},
-			{From: Granted, To: Revoking, Label: "Take away"},
-			{From: Revoking, To: Revoked, Label: "It is taken away"},
-			{From: Revoking, To: Granted, Label: "Keep after all"},
+			{From: Granted, To: Revoking, Label: "Revoke access"},
+			{From: Revoking, To: Revoked, Label: "Mark as revoked"},
+			{From: Revoking, To: Granted, Label: "Keep access"},
 		},
 	}, {
 		Kind: KindCampaign,
 		States: []workflow.State{
 			{Key: Planned, Label: "Planned", Phase: workflow.Open, Initial: true},
-			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: UnderWay, Label: "In progress", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: Planned, To: UnderWay, Label: "Ask the reviewers"},
+			{From: Planned, To: UnderWay, Label: "Start review"},
 			{From: Planned, To: Cancelled, Label: "Cancel"},
-			{From: UnderWay, To: Closed, Label: "End, take away the unanswered", TakenAfter: trait.FieldDueOn},
+			{From: UnderWay, To: Closed, Label: "Close and revoke unconfirmed access", TakenAfter: trait.FieldDueOn},
 			{From: UnderWay, To: Cancelled, Label: "Cancel"},
 		},
 	}}

@@ -33,12 +33,12 @@ func auditKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindAudit, Label: "Audit", Prefix: "AUD", Fields: []record.Definition{
 			{Name: FieldAuditor, Label: "Auditor", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-			{Name: FieldFrom, Label: "First day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-			{Name: FieldUntil, Label: "Last day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: FieldFrom, Label: "Audit period start", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			{Name: FieldUntil, Label: "Audit period end", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
-			{Name: FieldSampleLists, Label: "Samples from", Rule: record.RuleSet, Type: record.TypeText},
-			{Name: FieldSampleSize, Label: "Size of each sample", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldSeed, Label: "Seed of the samples", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldSampleLists, Label: "Sample sources", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldSampleSize, Label: "Sample size", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldSeed, Label: "Sampling seed", Rule: record.RuleRegister, Type: record.TypeText},
 		}}, trait.HasWorkflow, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
 			{
@@ -46,13 +46,13 @@ func auditKinds() []record.Kind {
 				Facet: true,
 			},
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Facet: true},
-			{Name: FieldGrade, Label: "Grade", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Name: FieldGrade, Label: "Classification", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: "major", Label: "Major nonconformity"},
 				{Key: "minor", Label: "Minor nonconformity"},
 				{Key: "observation", Label: "Observation"},
 			}},
-			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
-			{Name: FieldRemediation, Label: "How it was mended", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{Name: trait.FieldDueOn, Label: "Due date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+			{Name: FieldRemediation, Label: "Corrective action", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.HasWorkflow),
 	}
 }
@@ -64,7 +64,7 @@ func auditWorkflows() []workflow.Definition {
 		Kind: KindAudit,
 		States: []workflow.State{
 			{Key: Planned, Label: "Planned", Phase: workflow.Open, Initial: true},
-			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldSeed}},
+			{Key: UnderWay, Label: "In progress", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldSeed}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},

@@ -42,39 +42,39 @@ const (
 // controlKinds returns the record kinds for controls and their test evidence.
 func controlKinds() []record.Kind {
 	var levels, checks []record.Choice
-	for level, label := range []string{"0 Absent", "1 Ad hoc", "2 Practised", "3 Defined", "4 Measured", "5 Improving"} {
+	for level, label := range []string{"0 Absent", "1 Ad hoc", "2 Repeatable", "3 Defined", "4 Measured", "5 Optimising"} {
 		levels = append(levels, record.Choice{Key: strconv.Itoa(level), Label: label})
 	}
 	for _, indicator := range Indicators() {
 		checks = append(checks, record.Choice{Key: indicator.Key, Label: indicator.Label})
 	}
-	results := []record.Choice{{Key: Passed, Label: "Passed"}, {Key: Failed, Label: "Not passed"}}
+	results := []record.Choice{{Key: Passed, Label: "Effective"}, {Key: Failed, Label: "Not effective"}}
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindControl, Label: "Control", Prefix: "CTL", Fields: slices.Concat([]record.Definition{
-			{Name: FieldRequirements, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
-			{Name: FieldMethod, Label: "How it is tested", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldTestIntervalMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldMaturity, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
-			{Name: FieldTargetMaturity, Label: "Level aimed at", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
-			{Name: FieldReduces, Label: "Lowers a risk’s", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: FieldRequirements, Label: "Requirements covered", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
+			{Name: FieldMethod, Label: "Test procedure", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldTestIntervalMonths, Label: "Test interval (months)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldMaturity, Label: "Current maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
+			{Name: FieldTargetMaturity, Label: "Target maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
+			{Name: FieldReduces, Label: "Reduces", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: FieldLikelihood, Label: "Likelihood"},
 				{Key: FieldImpact, Label: "Impact"},
 			}},
-			{Name: FieldReductionSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
-			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldReductionSteps, Label: "Reduction (levels)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldIndicator, Label: "Automated check", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
+			{Name: FieldEmptyList, Label: "Exception list (must be empty)", Rule: record.RuleRegister, Type: record.TypeText},
 			{
-				Name: FieldRecordedResult, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Name: FieldRecordedResult, Label: "Last recorded result", Rule: record.RuleRegister, Type: record.TypeChoice,
 				Choices: results,
 			},
 		}, reporting.MetricQueryFields(false), []record.Definition{reporting.TargetField()})}, trait.HasReviewDate),
-		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence", Like: likeTickets, Fields: []record.Definition{
+		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence record", Like: likeTickets, Fields: []record.Definition{
 			{
 				Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true,
 				Facet: true,
 			},
 			{
-				Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
+				Name: FieldResult, Label: "Test result", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
 				Facet: true, Choices: results,
 			},
 			{Name: FieldTestedOn, Label: "Tested on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},

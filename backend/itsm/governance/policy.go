@@ -31,19 +31,19 @@ const (
 func policyKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindPolicy, Label: "Policy", Prefix: "POL", Fields: []record.Definition{
-			{Name: FieldText, Label: "Draft of the text", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldReaders, Label: "People who must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
-			{Name: FieldTeams, Label: "Teams that must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
+			{Name: FieldText, Label: "Draft text", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldReaders, Label: "Required readers", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
+			{Name: FieldTeams, Label: "Required reader teams", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldVersions, Label: "Versions", Rule: record.RuleList, Type: record.TypeEntry},
-			{Name: FieldAcknowledgements, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
+			{Name: FieldAcknowledgements, Label: "Acknowledgements", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
 			{
-				Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Name: FieldBasis, Label: "Basis", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
 				Choices: []record.Choice{
 					{Key: "law", Label: "Law"},
 					{Key: "contract", Label: "Contract"},
-					{Key: "standard", Label: "A standard"},
+					{Key: "standard", Label: "Industry standard"},
 				},
 			},
 			{Name: FieldClause, Label: "Clause", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},

@@ -58,14 +58,14 @@ func riskKinds() []record.Kind {
 			},
 		},
 		{Name: FieldImpact, Label: "Impact", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-			{Key: "1", Label: "1 Slight"},
+			{Key: "1", Label: "1 Negligible"},
 			{Key: "2", Label: "2 Minor"},
 			{Key: "3", Label: "3 Serious"},
 			{Key: "4", Label: "4 Major"},
-			{Key: "5", Label: "5 Ruinous"},
+			{Key: "5", Label: "5 Catastrophic"},
 		}},
-		{Name: FieldLoss, Label: "Loss each time", Rule: record.RuleRegister, Type: record.TypeMoney},
-		{Name: FieldRate, Label: "Times a year", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldLoss, Label: "Loss per occurrence", Rule: record.RuleRegister, Type: record.TypeMoney},
+		{Name: FieldRate, Label: "Occurrences per year", Rule: record.RuleRegister, Type: record.TypeText},
 	}
 	// An acceptance applies to the accepted score, owner and review date. If somebody else edits one of them, the risk is reassessed.
 	score := slices.Clone(estimate)
@@ -81,12 +81,12 @@ func riskKinds() []record.Kind {
 					Judged: true,
 				},
 				{
-					Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true,
+					Name: trait.FieldReviewOn, Label: "Review date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true,
 					Judged: true,
 				},
 				{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-				{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-				{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldEvent, Label: "Risk event", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldEffect, Label: "Consequence", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 				{
 					Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
 					Facet: true,
@@ -100,19 +100,19 @@ func riskKinds() []record.Kind {
 					Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true,
 					Judged: true,
 				},
-				{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
+				{Name: FieldChosen, Label: "Selected treatment option", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
 				{
 					Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText,
 					Searchable: true, Judged: true,
 				},
 			},
 		)}, trait.HasWorkflow, trait.HasReviewDate),
-		trait.Compose(record.Kind{Name: KindAlternative, Label: "Alternative", Like: likeTickets, Fields: append([]record.Definition{
+		trait.Compose(record.Kind{Name: KindAlternative, Label: "Treatment option", Like: likeTickets, Fields: append([]record.Definition{
 			{
 				Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true,
 				Facet: true,
 			},
-			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
+			{Name: FieldCost, Label: "Annual cost", Rule: record.RuleRegister, Type: record.TypeMoney},
 		}, estimate...)}, trait.Titled),
 	}
 }
@@ -134,17 +134,17 @@ func riskWorkflows() []workflow.Definition {
 		Kind: KindRisk,
 		States: []workflow.State{
 			{Key: Identified, Label: "Identified", Phase: workflow.Open, Initial: true},
-			{Key: Treated, Label: "Being treated", Phase: workflow.Open, Required: decided},
+			{Key: Treated, Label: "In treatment", Phase: workflow.Open, Required: decided},
 			{Key: Accepted, Label: "Accepted", Phase: workflow.Open, Required: decided},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldDecision}},
 		},
 		Transitions: []workflow.Transition{
-			{From: Identified, To: Treated, Label: "Treat"},
-			{From: Identified, To: Accepted, Label: "Accept the risk", Roles: approverRoles},
+			{From: Identified, To: Treated, Label: "Start treatment"},
+			{From: Identified, To: Accepted, Label: "Accept risk", Roles: approverRoles},
 			{From: Identified, To: Closed, Label: "Close", Roles: approverRoles},
-			{From: Treated, To: Accepted, Label: "Accept what is left", Roles: approverRoles},
+			{From: Treated, To: Accepted, Label: "Accept residual risk", Roles: approverRoles},
 			{From: Treated, To: Closed, Label: "Close", Roles: approverRoles},
-			{From: Accepted, To: Identified, Label: "Assess anew"},
+			{From: Accepted, To: Identified, Label: "Reassess"},
 			{From: Accepted, To: Closed, Label: "Close", Roles: approverRoles},
 			{From: Closed, To: Identified, Label: "Reopen"},
 		},

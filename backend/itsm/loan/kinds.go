@@ -23,7 +23,7 @@ func kinds() []record.Kind {
 		Name: Kind, Label: "Loan", Prefix: "LOA", Title: trait.FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
 			{Name: fieldBorrower, Label: "Borrower", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: fieldBackOn, Label: "Back on", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: fieldBackOn, Label: "Return date", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: fieldDeposit, Label: "Deposit", Rule: record.RuleRegister, Type: record.TypeMoney},
 		},
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Tagged, trait.HasComments, trait.Linked)}
@@ -33,9 +33,9 @@ func workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,
 		States: []workflow.State{
-			{Key: stateOut, Label: "Lent out", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, fieldBorrower}},
-			{Key: stateBack, Label: "Back", Phase: workflow.Closed},
+			{Key: stateOut, Label: "On loan", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, fieldBorrower}},
+			{Key: stateBack, Label: "Returned", Phase: workflow.Closed},
 		},
-		Transitions: []workflow.Transition{{From: stateOut, To: stateBack, Label: "Take back"}},
+		Transitions: []workflow.Transition{{From: stateOut, To: stateBack, Label: "Check in"}},
 	}}
 }

@@ -55,9 +55,9 @@ func Kinds() []record.Kind {
 		Counted:  []record.Counted{link.Counted("incidents", "Incidents", link.Causes, "incident")},
 		Fields: []record.Definition{
 			{Name: FieldSymptoms, Label: "Symptoms", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldCause, Label: "Root cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldWorkaround, Label: "Workaround", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldFix, Label: "Fix", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldFix, Label: "Permanent fix", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldKnownError, Label: "Known error", Rule: record.RuleRegister, Type: record.TypeFlag, Facet: true},
 			{Name: FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
 			{
@@ -66,8 +66,8 @@ func Kinds() []record.Kind {
 					{
 						Key:   FixApplied,
 						Label: "Fix applied",
-						Hint:  "incidents that were held for it are resolved",
-					}, {Key: RiskAccepted, Label: "Risk accepted", Hint: "it stays as it is, for a reason"},
+						Hint:  "Resolves the incidents that are on hold for this problem",
+					}, {Key: RiskAccepted, Label: "Risk accepted", Hint: "No fix is planned, and a reason is required"},
 				},
 			},
 			{Name: FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
@@ -86,7 +86,7 @@ func Workflows() []workflow.Definition {
 		States: []workflow.State{
 			{Key: New, Label: "New", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{
-				Key: Assess, Label: "Assess", Phase: workflow.Open,
+				Key: Assess, Label: "Assessment", Phase: workflow.Open,
 				Required: []string{trait.FieldDescription, trait.FieldOwner, FieldService},
 			},
 			{Key: Analysis, Label: "Root cause analysis", Phase: workflow.Open},
@@ -99,16 +99,16 @@ func Workflows() []workflow.Definition {
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess"},
 			{From: New, To: Cancelled, Label: "Cancel"},
-			{From: Assess, To: Analysis, Label: "Look for the cause"},
+			{From: Assess, To: Analysis, Label: "Start analysis"},
 			{From: Assess, To: Duplicate, Label: "Mark as duplicate"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
-			{From: Analysis, To: Fixing, Label: "Begin the fix"},
-			{From: Analysis, To: Resolved, Label: "Accept the risk", Required: []string{FieldResolutionText}},
+			{From: Analysis, To: Fixing, Label: "Start fix"},
+			{From: Analysis, To: Resolved, Label: "Accept risk", Required: []string{FieldResolutionText}},
 			{From: Fixing, To: Resolved, Label: "Resolve"},
-			{From: Fixing, To: Analysis, Label: "Back to the analysis"},
+			{From: Fixing, To: Analysis, Label: "Return to analysis"},
 			{From: Resolved, To: Closed, Label: "Close"},
-			{From: Resolved, To: Analysis, Label: "Analyse again", Roles: leads},
-			{From: Closed, To: Analysis, Label: "Analyse again", Roles: leads},
+			{From: Resolved, To: Analysis, Label: "Reopen analysis", Roles: leads},
+			{From: Closed, To: Analysis, Label: "Reopen analysis", Roles: leads},
 		},
 	}}
 }

@@ -53,7 +53,7 @@ const (
 func MetricQueryFields(required bool) []record.Definition {
 	fields := []record.Definition{
 		{
-			Name: FieldMetric, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice,
+			Name: FieldMetric, Label: "Metric", Rule: record.RuleRegister, Type: record.TypeChoice,
 			Choices: metricChoices(metrics.Standard()),
 		},
 		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metrics.Periods()},
@@ -63,11 +63,11 @@ func MetricQueryFields(required bool) []record.Definition {
 			Facet: true,
 		},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-		{Name: FieldFilters, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
-		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+		{Name: FieldFilters, Label: "Filter", Rule: record.RuleSet, Type: record.TypeText},
+		{Name: FieldStatistic, Label: "Statistic for durations", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 			{Key: metrics.Median, Label: "Median"},
 			{Key: metrics.Mean, Label: "Mean"},
-			{Key: metrics.P90, Label: "90 % within"},
+			{Key: metrics.P90, Label: "90th percentile"},
 		}},
 	}
 	fields[0].Required = required
@@ -83,7 +83,7 @@ func TargetField() record.Definition {
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{
-			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true,
+			Name: KindTarget, Label: "Service target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true,
 			Fields: append(MetricQueryFields(true), TargetField()),
 		}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.Linked),
 		trait.Compose(record.Kind{
@@ -98,7 +98,7 @@ func Kinds() []record.Kind {
 			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: append(MetricQueryFields(false), []record.Definition{
 				{Name: FieldGroupBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
-				{Name: FieldSchedule, Label: "Schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+				{Name: FieldSchedule, Label: "Report schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 					{Key: "last_week", Label: "Every Monday"},
 					{Key: "last_month", Label: "On the first of each month"},
 				}},
@@ -129,7 +129,7 @@ func Workflows() []workflow.Definition {
 		States: []workflow.State{
 			{Key: Proposed, Label: "Proposed", Phase: workflow.Open, Initial: true},
 			{
-				Key: UnderWay, Label: "Under way", Phase: workflow.Open,
+				Key: UnderWay, Label: "In progress", Phase: workflow.Open,
 				Required: []string{trait.FieldOwner, FieldMetric, FieldBaseline, FieldTarget},
 			},
 			{Key: Done, Label: "Done", Phase: workflow.Closed, Required: []string{FieldResult}},
@@ -137,9 +137,9 @@ func Workflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Proposed, To: UnderWay, Label: "Start work"},
-			{From: Proposed, To: Dropped, Label: "Not needed"},
+			{From: Proposed, To: Dropped, Label: "Mark as not needed"},
 			{From: UnderWay, To: Done, Label: "Close"},
-			{From: UnderWay, To: Dropped, Label: "Not needed"},
+			{From: UnderWay, To: Dropped, Label: "Mark as not needed"},
 			{From: Done, To: UnderWay, Label: "Reopen"},
 		},
 	}}

@@ -58,7 +58,7 @@ func majorField() record.Definition {
 
 func paperNumberField() record.Definition {
 	return record.Definition{
-		Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true,
+		Name: FieldPaperNumber, Label: "Paper form number", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true,
 	}
 }
 
@@ -69,23 +69,23 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldCategory, Label: "Category", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Open: true},
 		{Name: FieldSubcategory, Label: "Subcategory", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldChannel, Label: "Channel", Rule: record.RuleRegister, Type: record.TypeChoice},
-		{Name: trait.FieldCaller, Label: "Caller", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
+		{Name: trait.FieldCaller, Label: "Requester", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
 		{
-			Name: trait.FieldCallerName, Label: "Caller's name as written", Rule: record.RuleRegister, Type: record.TypeText,
+			Name: trait.FieldCallerName, Label: "Requester name (as entered)", Rule: record.RuleRegister, Type: record.TypeText,
 			Searchable: true,
 		},
 		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
 		{Name: FieldLocation, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: trait.FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice},
 		{Name: trait.FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
-		{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldDueOverride, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
-		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldAgreedLevel, Label: "Agreed service level", Rule: record.RuleRegister, Type: record.TypeChoice},
-		{Name: trait.FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
-		{Name: trait.FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
-		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},
-		{Name: trait.FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldRejectReason, Label: "Rejection reason", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldDueOverride, Label: "Due date override", Rule: record.RuleRegister, Type: record.TypeInstant},
+		{Name: FieldDueReason, Label: "Due date override reason", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldAgreedLevel, Label: "Agreed SLA policy", Rule: record.RuleRegister, Type: record.TypeChoice},
+		{Name: trait.FieldBreaches, Label: "SLA breaches", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldReminders, Label: "SLA escalations", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: FieldRatings, Label: "Satisfaction ratings", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldTerms, Label: "Previous SLA terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 	}, sitemove.Fields(), kind.Fields)
 	return trait.Compose(

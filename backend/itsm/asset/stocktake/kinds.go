@@ -27,7 +27,7 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Round, Label: "Stock-take", Title: FieldLocation, Like: "ticket",
+		Name: Round, Label: "Stocktake", Title: FieldLocation, Like: "ticket",
 		Fields: []record.Definition{
 			{Name: FieldLocation, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldUnknownCodes, Label: "Unknown codes", Rule: record.RuleSet, Type: record.TypeText},
@@ -40,12 +40,12 @@ func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Round,
 		States: []workflow.State{
-			{Key: InProgress, Label: "Going on", Phase: workflow.Open, Initial: true, Required: []string{FieldLocation}},
-			{Key: Finished, Label: "Finished", Phase: workflow.Closed},
+			{Key: InProgress, Label: "In progress", Phase: workflow.Open, Initial: true, Required: []string{FieldLocation}},
+			{Key: Finished, Label: "Completed", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: InProgress, To: Finished, Label: "Finish"},
-			{From: Finished, To: InProgress, Label: "Go on"},
+			{From: InProgress, To: Finished, Label: "Complete"},
+			{From: Finished, To: InProgress, Label: "Resume"},
 		},
 	}}
 }

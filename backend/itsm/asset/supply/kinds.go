@@ -35,12 +35,12 @@ func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{
 		trait.Extend(record.Kind{
-			Name: Supply, Label: "Supply", Title: trait.FieldTitle, Like: "ticket",
+			Name: Supply, Label: "Consumable", Title: trait.FieldTitle, Like: "ticket",
 			Fields: append([]record.Definition{
 				{Name: trait.FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 				{Name: FieldLocation, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
-				{Name: FieldQuantity, Label: "In stock", Rule: record.RuleCounter, Type: record.TypeInteger},
-				{Name: FieldMinimum, Label: "Minimum in stock", Rule: register, Type: record.TypeInteger},
+				{Name: FieldQuantity, Label: "Quantity in stock", Rule: record.RuleCounter, Type: record.TypeInteger},
+				{Name: FieldMinimum, Label: "Minimum stock", Rule: register, Type: record.TypeInteger},
 				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
 				{Name: "order_number", Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Searchable: true},
@@ -53,9 +53,9 @@ func Kinds() []record.Kind {
 				{Name: FieldPerson, Label: "Person", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 				{Name: FieldDevices, Label: "Devices", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
 				{Name: FieldDirection, Label: "Direction", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-					{Key: Issued, Label: "Handed out"}, {Key: Returned, Label: "Given back"},
+					{Key: Issued, Label: "Checked out"}, {Key: Returned, Label: "Checked in"},
 				}},
-				{Name: FieldReturnBy, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
+				{Name: FieldReturnBy, Label: "Return date", Rule: register, Type: record.TypeInstant, Day: true},
 			},
 		}, trait.HasComments),
 	}

@@ -30,10 +30,10 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
 			Like: catalog.Service, Curated: true, Fields: append([]record.Definition{
 				{Name: FieldServices, Label: "Services", Rule: record.RuleSet, Type: record.TypeRef, Target: catalog.Service, Filter: true},
-				{Name: catalog.FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
+				{Name: catalog.FieldSLA, Label: "SLA policy", Rule: record.RuleRegister, Type: record.TypeChoice},
 				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 				{Name: identity.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
-				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},
+				{Name: FieldGroups, Label: "Departments or email domains", Rule: record.RuleSet, Type: record.TypeText},
 			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.HasComments,
 			trait.Linked),
 		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
@@ -43,7 +43,7 @@ func Kinds() []record.Kind {
 					Facet: true,
 				},
 				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
-				{Name: FieldMinutes, Label: "Minutes of the review", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldMinutes, Label: "Meeting minutes", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			}}, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
 	}
 }
@@ -61,7 +61,7 @@ func Workflows() []workflow.Definition {
 			{Key: "cancelled", Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"},
+			{From: "planned", To: "held", Label: "Mark as held"}, {From: "planned", To: "cancelled", Label: "Cancel"},
 		},
 	}}
 }

@@ -31,12 +31,12 @@ const (
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Meeting, Label: "Board meeting", Prefix: "CAB", Title: trait.FieldTitle, Like: "ticket",
+		Name: Meeting, Label: "CAB meeting", Prefix: "CAB", Title: trait.FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 			{Name: FieldChair, Label: "Chair", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldMinRisk, Label: "From this risk on", Rule: register, Type: record.TypeChoice, Choices: change.RiskChoices()},
-			{Name: FieldServices, Label: "Only these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
+			{Name: FieldMinRisk, Label: "Minimum risk", Rule: register, Type: record.TypeChoice, Choices: change.RiskChoices()},
+			{Name: FieldServices, Label: "Limit to services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: FieldAttendance, Label: "Attendance", Rule: record.RuleList, Type: record.TypeEntry},
 		},
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked)}
@@ -53,9 +53,9 @@ func Workflows() []workflow.Definition {
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: Planned, To: InSession, Label: "Begin the meeting"},
+			{From: Planned, To: InSession, Label: "Start meeting"},
 			{From: Planned, To: Cancelled, Label: "Cancel"},
-			{From: InSession, To: Held, Label: "End the meeting"},
+			{From: InSession, To: Held, Label: "End meeting"},
 		},
 	}}
 }

@@ -29,10 +29,10 @@ const (
 
 // impactCategories are the kinds of damage that an outage can cause, with the labels of their two fields.
 var impactCategories = []struct{ name, serious, unbearable string }{
-	{"money", "Money: serious after", "Money: unbearable after"},
-	{"safety", "Safety: serious after", "Safety: unbearable after"},
-	{"law", "Law: serious after", "Law: unbearable after"},
-	{"reputation", "Reputation: serious after", "Reputation: unbearable after"},
+	{"money", "Financial impact: serious after", "Financial impact: intolerable after"},
+	{"safety", "Safety impact: serious after", "Safety impact: intolerable after"},
+	{"law", "Legal impact: serious after", "Legal impact: intolerable after"},
+	{"reputation", "Reputational impact: serious after", "Reputational impact: intolerable after"},
 }
 
 // horizons are the outage durations at which impact is assessed, keyed by minutes.
@@ -43,7 +43,7 @@ var horizons = []record.Choice{
 
 // RTOField defines the field for the recovery time objective.
 func RTOField() record.Definition {
-	return record.Definition{Name: FieldRTO, Label: "Minutes until back (RTO)", Rule: record.RuleRegister, Type: record.TypeInteger}
+	return record.Definition{Name: FieldRTO, Label: "RTO (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger}
 }
 
 // Kinds returns the record kinds of this package.
@@ -52,10 +52,10 @@ func Kinds() []record.Kind {
 	fields := []record.Definition{
 		{Name: FieldService, Label: "Service", Rule: register, Type: record.TypeRef, Target: "service", Facet: true},
 		{Name: FieldAsset, Label: "Asset", Rule: register, Type: record.TypeRef, Target: "asset", Filter: true},
-		{Name: FieldNeeds, Label: "Needs these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
+		{Name: FieldNeeds, Label: "Required services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 		RTOField(),
-		{Name: FieldRPO, Label: "Minutes of data loss (RPO)", Rule: register, Type: record.TypeInteger},
-		{Name: FieldMinimumService, Label: "Least service", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+		{Name: FieldRPO, Label: "RPO (minutes)", Rule: register, Type: record.TypeInteger},
+		{Name: FieldMinimumService, Label: "Minimum service level", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		{Name: FieldHourlyLoss, Label: "Loss per hour", Rule: register, Type: record.TypeMoney},
 	}
 	for _, category := range impactCategories {
@@ -70,7 +70,7 @@ func Kinds() []record.Kind {
 	}
 	return []record.Kind{trait.Compose(
 		record.Kind{
-			Name: Kind, Label: "Impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Name: Kind, Label: "Business impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: fields,
 		},
 		trait.Numbered, trait.Titled, trait.Owned, trait.HasComments, trait.Linked,

@@ -81,46 +81,46 @@ const (
 func Kinds() []record.Kind {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
 	restores := record.Definition{
-		Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true,
+		Name: FieldRestores, Label: "Services to recover", Rule: set, Type: record.TypeRef, Target: "service", Filter: true,
 	}
 	ofPlan := record.Definition{
 		Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true,
 	}
 	acknowledgeMinutes := record.Definition{
-		Name: FieldAcknowledgeMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger,
+		Name: FieldAcknowledgeMinutes, Label: "Escalate to deputy after (minutes)", Rule: register, Type: record.TypeInteger,
 	}
 	return []record.Kind{
 		trait.Compose(record.Kind{
 			Name: KindPlan, Label: "Continuity plan", Prefix: "PLN", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
-				{Name: FieldSite, Label: "Applies at", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
-				{Name: FieldLeadRole, Label: "Leading role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
+				{Name: FieldSite, Label: "Applies to site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
+				{Name: FieldLeadRole, Label: "Lead role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
 				restores, bia.RTOField(), acknowledgeMinutes,
-				{Name: FieldExerciseMonths, Label: "Months between exercises", Rule: register, Type: record.TypeInteger},
+				{Name: FieldExerciseMonths, Label: "Exercise interval (months)", Rule: register, Type: record.TypeInteger},
 			},
 		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasComments, trait.Linked),
 		trait.Compose(record.Kind{
 			Name: KindStep, Label: "Plan step", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
 				ofPlan,
-				{Name: FieldMinutes, Label: "Planned minutes", Rule: register, Type: record.TypeInteger},
+				{Name: FieldMinutes, Label: "Planned duration (minutes)", Rule: register, Type: record.TypeInteger},
 				{Name: FieldRole, Label: "Emergency role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
-				{Name: FieldAfter, Label: "Waits for", Rule: set, Type: record.TypeRef, Target: KindStep},
-				{Name: FieldContacts, Label: "Whom to call", Rule: set, Type: record.TypeRef, Target: KindRole},
+				{Name: FieldAfter, Label: "Preceding steps", Rule: set, Type: record.TypeRef, Target: KindStep},
+				{Name: FieldContacts, Label: "Contacts to call", Rule: set, Type: record.TypeRef, Target: KindRole},
 				{Name: FieldRunbook, Label: "Runbook", Rule: register, Type: record.TypeText},
 				{Name: FieldIncludes, Label: "Included plan", Rule: register, Type: record.TypeRef, Target: KindPlan},
 				{Name: FieldAnswers, Label: "Possible answers", Rule: set, Type: record.TypeText},
-				{Name: FieldDecision, Label: "Only after the decision", Rule: register, Type: record.TypeRef, Target: KindStep},
-				{Name: FieldAnswer, Label: "Only with the answer", Rule: register, Type: record.TypeText},
+				{Name: FieldDecision, Label: "Depends on decision", Rule: register, Type: record.TypeRef, Target: KindStep},
+				{Name: FieldAnswer, Label: "Required answer", Rule: register, Type: record.TypeText},
 				restores,
 			},
 		}, trait.Titled),
 		trait.Compose(record.Kind{
 			Name: KindRole, Label: "Emergency role", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
-				{Name: FieldHolder, Label: "Held by", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
+				{Name: FieldHolder, Label: "Role holder", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
 				{Name: FieldDeputy, Label: "Deputy", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
-				{Name: FieldCalledBy, Label: "Is called by", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
+				{Name: FieldCalledBy, Label: "Called by", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
 				{Name: FieldHotline, Label: "Hotline", Rule: register, Type: record.TypeText, Searchable: true},
 			},
 		}, trait.Titled),
@@ -128,16 +128,16 @@ func Kinds() []record.Kind {
 			Name: KindEvent, Label: "Continuity event", Prefix: "EVT", Shared: true, Title: trait.FieldTitle, Like: "ticket",
 			Fields: []record.Definition{
 				ofPlan,
-				{Name: FieldOccasion, Label: "Occasion", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+				{Name: FieldOccasion, Label: "Event type", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 					{Key: Exercise, Label: "Exercise"}, {Key: Real, Label: "Real emergency"},
 				}},
 				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
-				{Name: FieldLastBackup, Label: "Last restorable copy", Rule: register, Type: record.TypeInstant},
+				{Name: FieldLastBackup, Label: "Last restorable backup", Rule: register, Type: record.TypeInstant},
 				bia.RTOField(), acknowledgeMinutes,
 				{Name: FieldStepSnapshot, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
-				{Name: FieldObjectives, Label: "Objectives", Rule: list, Type: record.TypeEntry},
+				{Name: FieldObjectives, Label: "Recovery objectives", Rule: list, Type: record.TypeEntry},
 				{Name: FieldTimeline, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
-				{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			},
 		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked),
 	}
@@ -149,15 +149,15 @@ func Workflows() []workflow.Definition {
 		Kind: KindPlan,
 		States: []workflow.State{
 			{Key: Draft, Label: "Draft", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
-			{Key: InForce, Label: "In force", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: InForce, Label: "Active", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
 			{Key: Retired, Label: "Retired", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: Draft, To: InForce, Label: "Put into force"},
+			{From: Draft, To: InForce, Label: "Put into effect"},
 			{From: Draft, To: Retired, Label: "Retire"},
-			{From: InForce, To: Draft, Label: "Back to draft"},
+			{From: InForce, To: Draft, Label: "Return to draft"},
 			{From: InForce, To: Retired, Label: "Retire"},
-			{From: Retired, To: Draft, Label: "Back to draft"},
+			{From: Retired, To: Draft, Label: "Return to draft"},
 		},
 	}, {
 		Kind: KindEvent,
@@ -165,14 +165,14 @@ func Workflows() []workflow.Definition {
 			{Key: Active, Label: "Active", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{Key: Validated, Label: "Recovery validated", Phase: workflow.Resolved},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldResult}},
-			{Key: Cancelled, Label: "Called off", Phase: workflow.Closed},
+			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: Active, To: Validated, Label: "Everything works again"},
-			{From: Active, To: Cancelled, Label: "Call it off"},
+			{From: Active, To: Validated, Label: "Mark as restored"},
+			{From: Active, To: Cancelled, Label: "Cancel"},
 			{From: Validated, To: Closed, Label: "Close"},
-			{From: Validated, To: Active, Label: "Take up again"},
-			{From: Cancelled, To: Active, Label: "Take up again"},
+			{From: Validated, To: Active, Label: "Reopen"},
+			{From: Cancelled, To: Active, Label: "Reopen"},
 		},
 	}}
 }

@@ -42,18 +42,18 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Licence, Label: "Licence", Prefix: "LIC", Title: trait.FieldTitle, Like: "ticket",
 		Fields: append([]record.Definition{
-			{Name: FieldProgram, Label: "Program", Rule: register, Type: record.TypeText, Required: true, Filter: true, Searchable: true},
+			{Name: FieldProgram, Label: "Software product", Rule: register, Type: record.TypeText, Required: true, Filter: true, Searchable: true},
 			{Name: FieldSeats, Label: "Seats", Rule: register, Type: record.TypeInteger, Required: true},
-			{Name: FieldMetric, Label: "Counted by", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: PerDevice, Label: "Device", Hint: "each device on which it is installed"},
-				{Key: PerPerson, Label: "Person", Hint: "each person, on however many devices"},
-				{Key: PerCore, Label: "Core", Hint: "the cores of the servers on which it runs"},
+			{Name: FieldMetric, Label: "Licence metric", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+				{Key: PerDevice, Label: "Device", Hint: "Each device with an installation"},
+				{Key: PerPerson, Label: "Person", Hint: "Each person, on any number of devices"},
+				{Key: PerCore, Label: "Core", Hint: "Cores of the servers that run the software"},
 			}},
 			{Name: FieldEdition, Label: "Edition", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldVersion, Label: "Version", Rule: register, Type: record.TypeText, Searchable: true},
-			{Name: FieldVersionRule, Label: "Good for", Rule: register, Type: record.TypeChoice, Choices: []record.Choice{
-				{Key: string(AnyVersion), Label: "Every version"},
-				{Key: string(AndOlder), Label: "This version and older ones"},
+			{Name: FieldVersionRule, Label: "Version coverage", Rule: register, Type: record.TypeChoice, Choices: []record.Choice{
+				{Key: string(AnyVersion), Label: "All versions"},
+				{Key: string(AndOlder), Label: "This version and earlier"},
 				{Key: string(ThisOnly), Label: "This version only"},
 			}},
 			{Name: FieldUsers, Label: "Named users", Rule: record.RuleSet, Type: record.TypeRef, Target: "person"},
@@ -63,12 +63,12 @@ func Kinds() []record.Kind {
 			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
 			{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
-			{Name: FieldPack, Label: "Cores of a seat", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
+			{Name: FieldPack, Label: "Cores per seat", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 			{
-				Name: FieldPerProcessor, Label: "Cores of a processor, at least", Rule: register, Type: record.TypeInteger,
+				Name: FieldPerProcessor, Label: "Minimum cores per processor", Rule: register, Type: record.TypeInteger,
 				ShownWhen: forCores,
 			},
-			{Name: FieldPerServer, Label: "Cores of a server, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
+			{Name: FieldPerServer, Label: "Minimum cores per server", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
 }

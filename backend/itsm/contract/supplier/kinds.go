@@ -30,7 +30,7 @@ func Kinds() []record.Kind {
 			{Name: FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: FieldCustomerNumber, Label: "Our customer number", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldPhone, Label: "Phone", Rule: register, Type: record.TypeText, Searchable: true},
-			{Name: FieldEmail, Label: "E-mail", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: FieldEmail, Label: "Email", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldWebsite, Label: "Website", Rule: register, Type: record.TypeText, Searchable: true},
 		},
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}

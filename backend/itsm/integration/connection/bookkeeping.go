@@ -60,7 +60,7 @@ func bookkeepingKinds() []record.Kind {
 	define := func(name, label string, shared bool, fields []record.Definition) record.Kind {
 		fields = append([]record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldConnection, Label: "Connection", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
+			{Name: FieldConnection, Label: "Integration", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		}, fields...)
 		return trait.Compose(
 			record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Privileged,
@@ -69,47 +69,47 @@ func bookkeepingKinds() []record.Kind {
 	}
 	return []record.Kind{
 		define(KindSecret, "Secret", true, []record.Definition{
-			{Name: FieldSealed, Label: "Sealed", Rule: record.RuleRegister, Type: record.TypeEntry},
+			{Name: FieldSealed, Label: "Encrypted value", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
-		define(KindProgress, "Progress", true, []record.Definition{
-			{Name: FieldError, Label: "Trouble", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldLastResponse, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
+		define(KindProgress, "Integration status", true, []record.Definition{
+			{Name: FieldError, Label: "Error", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldLastResponse, Label: "Last response", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldPosition, Label: "Position", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
 		define(KindDelivery, "Delivery", false, []record.Definition{
-			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
+			{Name: FieldAbout, Label: "Related record", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{
 				Name: FieldRecipient, Label: "Recipient", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
 				Filter: true,
 			},
-			{Name: FieldTopic, Label: "Tells", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldTopic, Label: "Event", Rule: record.RuleRegister, Type: record.TypeText},
 			{
-				Name: FieldDeliveryStatus, Label: "Delivery", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Name: FieldDeliveryStatus, Label: "Delivery status", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
 				Choices: []record.Choice{
-					{Key: Waiting, Label: "Waits"},
+					{Key: Waiting, Label: "Pending"},
 					{Key: Sent, Label: "Sent"},
 					{Key: Failed, Label: "Not delivered"},
 					{Key: Dropped, Label: "No longer needed"},
 				},
 			},
-			{Name: FieldAttempts, Label: "Tries", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldNextAttempt, Label: "Next try", Rule: record.RuleRegister, Type: record.TypeInstant},
-			{Name: FieldLastResponse, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldAttempts, Label: "Attempts", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldNextAttempt, Label: "Next attempt", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: FieldLastResponse, Label: "Last response", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
-		define(KindMail, "Mail", false, []record.Definition{
-			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
+		define(KindMail, "Email", false, []record.Definition{
+			{Name: FieldAbout, Label: "Related record", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldSender, Label: "Sender", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldMessageID, Label: "Message id", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldMessageID, Label: "Message ID", Rule: record.RuleRegister, Type: record.TypeText},
 			{
-				Name: FieldOutcome, Label: "What became of it", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Name: FieldOutcome, Label: "Outcome", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
 				Choices: []record.Choice{
-					{Key: Opened, Label: "Opened a ticket"},
-					{Key: Replied, Label: "Became a reply"},
-					{Key: Noted, Label: "Became a note"},
-					{Key: SetAside, Label: "Set aside"},
+					{Key: Opened, Label: "Ticket created"},
+					{Key: Replied, Label: "Added as reply"},
+					{Key: Noted, Label: "Added as internal note"},
+					{Key: SetAside, Label: "Quarantined"},
 				},
 			},
-			{Name: FieldNoReceipt, Label: "Gets no receipt", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldNoReceipt, Label: "No confirmation email", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant},
 			attachment.Definition(),

@@ -69,13 +69,13 @@ const (
 func Kinds() []record.Kind {
 	by := func(ways ...string) []record.Condition { return []record.Condition{{Field: FieldSignIn, Values: ways}} }
 	server := []record.Definition{
-		{Name: FieldCertificate, Label: "Certificate to trust", Rule: record.RuleText, Type: record.TypeMarkdown},
+		{Name: FieldCertificate, Label: "Trusted certificate", Rule: record.RuleText, Type: record.TypeMarkdown},
 		{Name: FieldPaused, Label: "Paused", Rule: record.RuleRegister, Type: record.TypeFlag},
 	}
 	return append([]record.Kind{
 		connectionKind(KindMailbox, "Mailbox", server, []record.Definition{
-			{Name: identity.FieldEmail, Label: "E-mail", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: FieldSignIn, Label: "Signs in with", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: identity.FieldEmail, Label: "Email", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+			{Name: FieldSignIn, Label: "Authentication", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Password, Label: "Password"},
 				{Key: Microsoft, Label: "Microsoft 365"},
 				{Key: Google, Label: "Google Workspace"},
@@ -83,13 +83,13 @@ func Kinds() []record.Kind {
 			{Name: FieldIMAP, Label: "IMAP server", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Password, "")},
 			{Name: FieldSMTP, Label: "SMTP server", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Password, "")},
 			{Name: FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Password, "")},
-			{Name: FieldTenant, Label: "Tenant id", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Microsoft)},
-			{Name: FieldClient, Label: "Client id", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Microsoft)},
+			{Name: FieldTenant, Label: "Tenant ID", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Microsoft)},
+			{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Microsoft)},
 			{Name: FieldFolder, Label: "Folder", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-			{Name: FieldSite, Label: "For the site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
-			{Name: FieldMachineSenders, Label: "Machines that may open tickets", Rule: record.RuleSet, Type: record.TypeText},
-			{Name: FieldNoSurveys, Label: "Sends no surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
+			{Name: FieldMachineSenders, Label: "Automated senders that may create tickets", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldNoSurveys, Label: "Disable satisfaction surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			identity.LanguageField(),
 		}),
 		connectionKind(KindDirectory, "Directory", server, []record.Definition{
@@ -97,30 +97,30 @@ func Kinds() []record.Kind {
 			{Name: FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldBase, Label: "Search base", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldFilter, Label: "Search filter", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldApplyUpdates, Label: "Take over changes", Rule: record.RuleRegister, Type: record.TypeFlag},
-			{Name: FieldMaxLeavers, Label: "Leavers allowed in one run", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldApplyUpdates, Label: "Apply directory changes", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldMaxLeavers, Label: "Maximum deactivations per run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),
 		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: FieldKinds, Label: "Kinds of records", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldKinds, Label: "Record types", Rule: record.RuleSet, Type: record.TypeText},
 		}),
 		connectionKind(KindPortal, "Portal", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldColour, Label: "Colour", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldDomains, Label: "Mail domains of the house", Rule: record.RuleSet, Type: record.TypeText},
-			{Name: FieldNoLinks, Label: "No sign-in by mail", Rule: record.RuleRegister, Type: record.TypeFlag},
-			{Name: FieldDirectory, Label: "Sign-in by directory", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindDirectory},
+			{Name: FieldDomains, Label: "Company email domains", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldNoLinks, Label: "Disable sign-in by email", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindDirectory},
 			{Name: FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldClient, Label: "Client id", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldSite, Label: "For the site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
+			{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
 		}),
-		connectionKind(KindToken, "Script token", nil, []record.Definition{
+		connectionKind(KindToken, "API token", nil, []record.Definition{
 			{Name: FieldActsAs, Label: "Acts as", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true},
-			{Name: FieldRights, Label: "May", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Choices: []record.Choice{
-				{Key: ReadOnly, Label: "Only read"},
+			{Name: FieldRights, Label: "Permissions", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Choices: []record.Choice{
+				{Key: ReadOnly, Label: "Read only"},
 				{Key: ReadWrite, Label: "Read and write"},
 			}},
-			{Name: alert.FieldTokenUntil, Label: "Token holds until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
+			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
 	}, bookkeepingKinds()...)

@@ -64,10 +64,10 @@ const (
 // Severities returns all severities as field choices, most severe first.
 func Severities() []record.Choice {
 	return []record.Choice{
-		{Key: Critical, Label: "Critical", Hint: "an incident of the highest priority; its service counts as down"},
-		{Key: High, Label: "High", Hint: "an urgent incident"},
-		{Key: Warning, Label: "Warning", Hint: "an ordinary incident"},
-		{Key: Info, Label: "For information", Hint: "no incident"},
+		{Key: Critical, Label: "Critical", Hint: "Creates a top-priority incident and marks the service as down"},
+		{Key: High, Label: "High", Hint: "Creates an urgent incident"},
+		{Key: Warning, Label: "Warning", Hint: "Creates a normal incident"},
+		{Key: Info, Label: "Information", Hint: "Creates no incident"},
 	}
 }
 
@@ -94,13 +94,13 @@ func Kinds() []record.Kind {
 				{Name: FieldHost, Label: "Host", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 				{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant},
-				{Name: FieldCount, Label: "Times reported", Rule: record.RuleCounter, Type: record.TypeInteger},
+				{Name: FieldCount, Label: "Occurrences", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
 				{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
-				{Name: FieldOmitted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
+				{Name: FieldOmitted, Label: "Further alerts not listed", Rule: register, Type: record.TypeInteger},
 				{Name: FieldSeries, Label: "Series", Rule: register, Type: record.TypeText, Filter: true},
 				{Name: FieldGroup, Label: "Group", Rule: register, Type: record.TypeText, Filter: true},
-				{Name: FieldHandling, Label: "Handling", Rule: register, Type: record.TypeText, Filter: true},
+				{Name: FieldHandling, Label: "Processing status", Rule: register, Type: record.TypeText, Filter: true},
 			}...),
 		}, trait.Titled),
 		trait.Compose(record.Kind{Name: KindSource, Label: "Alert source", Title: trait.FieldTitle, Fields: []record.Definition{
@@ -111,7 +111,7 @@ func Kinds() []record.Kind {
 		trait.Compose(record.Kind{
 			Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle,
 			Fields: append(ClassificationFields(),
-				record.Definition{Name: FieldWhen, Label: "When (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
+				record.Definition{Name: FieldWhen, Label: "Condition (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
 			),
 		}, trait.Titled, trait.Privileged),
 	}
@@ -125,7 +125,7 @@ func Workflows() []workflow.Definition {
 			{Key: Firing, Label: "Firing", Phase: workflow.Open, Initial: true},
 			{Key: Cleared, Label: "Cleared", Phase: workflow.Closed, Required: []string{trait.FieldEnd}},
 		},
-		Transitions: []workflow.Transition{{From: Firing, To: Cleared, Label: "It is over"}},
+		Transitions: []workflow.Transition{{From: Firing, To: Cleared, Label: "Clear alert"}},
 	}}
 }
 

@@ -52,15 +52,15 @@ func Kinds() []record.Kind {
 				},
 			},
 			{Name: FieldTarget, Label: "Address to check", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
-			{Name: FieldExpected, Label: "The answer has to contain", Rule: register, Type: record.TypeText, ShownWhen: with(HTTP, DNS)},
-			{Name: FieldDays, Label: "Days left on the certificate", Rule: register, Type: record.TypeInteger, ShownWhen: with(HTTP)},
-			{Name: FieldSeconds, Label: "Seconds between looks", Rule: register, Type: record.TypeInteger},
-			{Name: FieldFailures, Label: "Failures until an alert", Rule: register, Type: record.TypeInteger},
-			{Name: FieldSite, Label: "Only from the site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
+			{Name: FieldExpected, Label: "Response must contain", Rule: register, Type: record.TypeText, ShownWhen: with(HTTP, DNS)},
+			{Name: FieldDays, Label: "Minimum certificate validity (days)", Rule: register, Type: record.TypeInteger, ShownWhen: with(HTTP)},
+			{Name: FieldSeconds, Label: "Check interval (seconds)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldFailures, Label: "Failures before alerting", Rule: register, Type: record.TypeInteger},
+			{Name: FieldSite, Label: "Run only from site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
 		}, alert.ClassificationFields()...)}, trait.Titled, trait.Privileged),
 		trait.Compose(record.Kind{Name: KindHistory, Label: "Check history", Fields: []record.Definition{
 			{Name: FieldCheck, Label: "Check", Rule: register, Type: record.TypeRef, Target: Kind, Filter: true},
-			{Name: FieldResults, Label: "Looks", Rule: register, Type: record.TypeEntry},
+			{Name: FieldResults, Label: "Check results", Rule: register, Type: record.TypeEntry},
 		}}, trait.Privileged, trait.Internal),
 	}
 }

@@ -30,27 +30,27 @@ const (
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{
-			Name: Kind, Label: "Rota", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Name: Kind, Label: "On-call schedule", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
 				{Name: identity.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 				{Name: FieldOrder, Label: "Rotation order", Rule: record.RuleRegister, Type: record.TypeEntry},
 				{Name: FieldSchedule, Label: "Shift schedule", Rule: record.RuleList, Type: record.TypeEntry},
-				{Name: FieldFirstHandover, Label: "First hand-over", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
-				{Name: FieldDays, Label: "Days of a turn", Rule: record.RuleRegister, Type: record.TypeInteger},
-				{Name: FieldHours, Label: "Hours each day", Rule: record.RuleRegister, Type: record.TypeInteger},
+				{Name: FieldFirstHandover, Label: "First handover", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
+				{Name: FieldDays, Label: "Shift length (days)", Rule: record.RuleRegister, Type: record.TypeInteger},
+				{Name: FieldHours, Label: "Daily on-call hours", Rule: record.RuleRegister, Type: record.TypeInteger},
 				{Name: identity.FieldZone, Label: "Time zone", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 				{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-				{Name: FieldPriority, Label: "Calls down to priority", Rule: record.RuleRegister, Type: record.TypeInteger},
+				{Name: FieldPriority, Label: "Lowest priority to page", Rule: record.RuleRegister, Type: record.TypeInteger},
 				{
-					Name: FieldEscalationMinutes, Label: "Minutes until the next is called", Rule: record.RuleRegister,
+					Name: FieldEscalationMinutes, Label: "Escalate after (minutes)", Rule: record.RuleRegister,
 					Type: record.TypeInteger,
 				},
-				{Name: FieldFallback, Label: "Called last", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person},
+				{Name: FieldFallback, Label: "Final escalation contact", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person},
 			},
 		}, trait.Titled),
-		{Name: KindCover, Label: "Cover", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
+		{Name: KindCover, Label: "On-call override", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: FieldRota, Label: "Rota", Rule: record.RuleRegister, Type: record.TypeRef, Target: Kind, Required: true, Filter: true},
+			{Name: FieldRota, Label: "On-call schedule", Rule: record.RuleRegister, Type: record.TypeRef, Target: Kind, Required: true, Filter: true},
 			{
 				Name: identity.FieldPerson, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
 				Required: true,

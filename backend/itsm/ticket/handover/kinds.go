@@ -19,7 +19,7 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Note, Label: "Hand-over note", Title: trait.FieldTitle, Like: "ticket",
+		Name: Note, Label: "Handover note", Title: trait.FieldTitle, Like: "ticket",
 	}, trait.Titled, trait.HasWorkflow, trait.Assignable)}
 }
 
@@ -29,13 +29,13 @@ func Workflows() []workflow.Definition {
 		Kind: Note,
 		States: []workflow.State{
 			{
-				Key: Waiting, Label: "To be taken over", Phase: workflow.Open, Initial: true,
+				Key: Waiting, Label: "Awaiting acknowledgement", Phase: workflow.Open, Initial: true,
 				Required: []string{trait.FieldTitle, trait.FieldDescription},
 			},
-			{Key: Taken, Label: "Taken over", Phase: workflow.Closed, Required: []string{trait.FieldAssignee}},
+			{Key: Taken, Label: "Acknowledged", Phase: workflow.Closed, Required: []string{trait.FieldAssignee}},
 		},
 		Transitions: []workflow.Transition{
-			{From: Waiting, To: Taken, Label: "Take over"},
+			{From: Waiting, To: Taken, Label: "Acknowledge"},
 			{From: Taken, To: Waiting, Label: "Hand over again"},
 		},
 	}}

@@ -28,17 +28,17 @@ const (
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Visit, Label: "Visit", Title: FieldTitle, Like: "ticket",
+		Name: Visit, Label: "Field visit", Title: FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldFor, Label: "Visit for", Rule: register, Type: record.TypeRef, Filter: true},
 			{Name: FieldTechnician, Label: "Technician", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldDeparted, Label: "Set off at", Rule: register, Type: record.TypeInstant},
+			{Name: FieldDeparted, Label: "Departed at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldArrived, Label: "Arrived at", Rule: register, Type: record.TypeInstant},
-			{Name: FieldLeft, Label: "Left at", Rule: register, Type: record.TypeInstant},
-			{Name: FieldTravel, Label: "Travel in minutes", Rule: register, Type: record.TypeInteger},
-			{Name: FieldWork, Label: "Work in minutes", Rule: register, Type: record.TypeInteger},
-			{Name: FieldWorkDone, Label: "What was done", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldLeft, Label: "Finished at", Rule: register, Type: record.TypeInstant},
+			{Name: FieldTravel, Label: "Travel (minutes)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldWork, Label: "Work (minutes)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldWorkDone, Label: "Work performed", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldParts, Label: "Parts used", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldFromStock, Label: "Taken from stock", Rule: record.RuleSet, Type: record.TypeRef, Target: "supply"},
 		},
