@@ -152,7 +152,7 @@ func TestEveryConflictIsShownAndCanBeResolved(t *testing.T) {
 			held := state.Fields[field.Name]
 			if kind.Name == governance.KindGrant && slices.Contains([]string{governance.FieldHolder, governance.FieldRight}, field.Name) {
 				// these fields are immutable, so they cannot conflict
-				apptest.AssertContains(t, refused[field.Name], "stays as it was requested")
+				apptest.AssertContains(t, refused[field.Name], "cannot be changed after it has been requested")
 				continue
 			}
 			if len(held.Conflicts()) == 0 {

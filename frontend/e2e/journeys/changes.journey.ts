@@ -66,7 +66,7 @@ journey(
 
     await expect(b.page.getByRole('button', { name: /Scheduled/ })).toBeVisible(soon);
     const clashes = b.page.getByRole('region', { name: 'Gets in the way' });
-    await expect(clashes).toContainText('changes Core switch at the same time, for 60 minutes', soon);
+    await expect(clashes).toContainText('affects Core switch at the same time. The overlap is 60 minutes', soon);
     await expect(a.page.getByRole('list', { name: 'Your changes that get in the way' })).toContainText(
       'New cables',
       soon,
@@ -83,7 +83,7 @@ journey(
     await bar.hover();
     await a.page.mouse.down();
     await part(a.page, 'Core switch').getByRole('link', { name: 'New firmware' }).hover({ force: true });
-    await expect(said).toContainText('changes Core switch at the same time');
+    await expect(said).toContainText('affects Core switch at the same time');
     await a.page.mouse.move(700, 300);
     await a.page.mouse.up();
     await expect(said).toContainText('Nothing is in the way there.');
@@ -131,7 +131,7 @@ journey(
     await step(b.page, 'Scheduled', 'Begin');
     await press(b.page, 'Tell those affected that it has begun');
     await press(b.page, 'Send the notice');
-    await expect(a.page.getByText('Work on “Patch the exchange” has begun').first()).toBeVisible();
+    await expect(a.page.getByText('Work on “Patch the exchange” has started').first()).toBeVisible();
     await b.device.call('POST', '/records/task', { fields: { title: 'Load it', task_for: id } });
     await part(b.page, 'Tasks')
       .getByRole('button', { name: /failed/i })

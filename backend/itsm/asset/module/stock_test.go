@@ -62,7 +62,7 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 			one["lent_by"] == "Ana"
 	})
 	text := p.PDFText(t, "/records/"+receipt+"/receipt?language=de", "receipt")
-	for _, want := range []string{"Ausgegeben", "Nadia", "nb-1", "scr-1", "15.01.2027"} {
+	for _, want := range []string{"Ausgabebeleg", "Nadia", "nb-1", "scr-1", "15.01.2027"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the receipt does not say %q: %s", want, text)
 		}
@@ -138,7 +138,7 @@ func TestMergedAssetsKeepAttributesAndSoftware(t *testing.T) {
 	if one["own_memory"] != "16" || one["software"] != "Editor" || one["links"] != "is duplicated by AST-LYO-00002" {
 		t.Errorf("it is %v", one)
 	}
-	if note := assetNotes(t, p, "nb-1")[0]; note != "Merged with a second record of this device: AST-LYO-00002 · nb-one" {
+	if note := assetNotes(t, p, "nb-1")[0]; note != "Merged with a duplicate record of this asset: AST-LYO-00002 · nb-one" {
 		t.Errorf("the note says %q", note)
 	}
 }

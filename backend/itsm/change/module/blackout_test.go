@@ -70,5 +70,5 @@ func TestLaterBlackoutAppliesToOfflineMovesApprovalsAndScheduledChanges(t *testi
 	ana.RunJobs(t)
 	ana.WaitForStatus(t, overtaken, "new")
 	ana.WaitForStatus(t, moved, "scheduled")
-	apptest.AssertContains(t, ana.Body(t, "/records/"+overtaken), "lies in the blackout “Year end”")
+	apptest.AssertContains(t, ana.Body(t, "/records/"+overtaken), "falls within the change freeze “Year end”")
 }

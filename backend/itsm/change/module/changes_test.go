@@ -142,7 +142,7 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	incident(0)
 	id := disk()
 	for _, step := range [][2]string{
-		{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"},
+		{"scheduled", "Unavailable during this time: Files.\n\nReason: One has failed"}, {"implement", "has started"}, {"review", "has been completed"},
 	} {
 		p.Transition(t, id, step[0])
 		notice := apptest.Get[changeapi.ChangeNotice](t, p, "/changes/"+id+"/notice")
@@ -231,10 +231,10 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 		"title": "5.2", "changes": []string{id}, "start": p.Clock.Now(), "end": p.Clock.Now(), "backout_plan": "5.1",
 	})
 	p.Transition(t, rollout, release.Build, release.Test, release.Approve, release.Ready)
-	step(rollout, release.Deploy, "approved first, or taken out: New firmware.")
+	step(rollout, release.Deploy, "approved or removed from the release first: New firmware.")
 	p.Transition(t, id, "assess", "authorize", "scheduled")
 	p.Transition(t, rollout, release.Deploy)
-	step(id, "implement", "Nothing is changed during “Freeze”")
+	step(id, "implement", "Only emergency changes are allowed during the change freeze “Freeze”")
 	p.Clock.Advance(20 * time.Hour)
 	step(id, "implement", "outside of the planned time")
 	p.Clock.Advance(10 * time.Hour)

@@ -54,5 +54,5 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	fileAfter(7, emergencypack.HTMLName)
-	apptest.AssertContains(t, apptest.Get[continuityapi.Emergencies](t, p, "/continuity/now").Pack.String(), "Plug the stick in")
+	apptest.AssertContains(t, apptest.Get[continuityapi.Emergencies](t, p, "/continuity/now").Pack.String(), "Plug in the USB drive")
 }

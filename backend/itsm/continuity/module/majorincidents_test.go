@@ -53,7 +53,7 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 		t.Errorf("%+v", view)
 	}
 	page := p.Body(t, "/continuity/status/page?language=de")
-	apptest.AssertContains(t, page, "&lt;b&gt;No mail", "Geht nicht: Mail.", "Nächste Meldung", "We are at it")
+	apptest.AssertContains(t, page, "&lt;b&gt;No mail", "Nicht verfügbar: Mail.", "Nächste Meldung", "We are at it")
 	if strings.Contains(page, "<script") || strings.Contains(page, "Secret") {
 		t.Error("the status page has a script, or the title of the ticket")
 	}

@@ -40,7 +40,7 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 
 	p.AssertRefused(t, "/records/"+declare+"/changes",
 		apptest.EditBody(apptest.Fields{"op": "add", "field": "step_after", "value": database}),
-		"Database → Basics → Declare → Database. Do not let “Declare” wait for “Database”.")
+		"Database → Basics → Declare → Database. Remove the dependency of “Declare” on “Database”.")
 	p.AssertRefused(
 		t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "All", "of_plan": inner, "includes": outer}},
 		"These plans include each other",

@@ -40,7 +40,7 @@ func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 	apptest.AssertContains(
 		t, apptest.Get[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), p.Clock.Day(-1),
 	)
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "A control fails: Patching")
+	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Control not effective: Patching")
 	tested(patching, "passed", -1, 90)
 	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "9 moderate")
 	tested(backup, "failed", 0, 90)
@@ -48,7 +48,7 @@ func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 
 	path, decision := "/records/"+risk+"/changes",
 		apptest.Fields{"owner": p.Actor().Person, "review_on": p.Clock.Day(7), "decision_reason": "Too dear"}
-	p.AssertRefused(t, path, apptest.TransitionBody("accepted", decision), "only beside an alternative")
+	p.AssertRefused(t, path, apptest.TransitionBody("accepted", decision), "Add a treatment option first")
 	p.Create(t, "risk_alternative", apptest.Fields{
 		"title": "A", "of_risk": risk, "alternative_cost": 500000, "risk_rate": "0.1", "risk_impact": "2",
 	})
@@ -62,7 +62,7 @@ func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 		apptest.TransitionBody("accepted", apptest.Fields{
 			"owner": decision["owner"], "review_on": p.Clock.Day(-2), "decision_reason": "Too dear",
 		}),
-		"review is over",
+		"review date has passed",
 	)
 	apptest.Post[any](t, p, path, apptest.TransitionBody("accepted", decision))
 	p.WaitForText(t, "/due", "Ransom")
@@ -134,11 +134,11 @@ func TestAccessFromRequestToRevocation(t *testing.T) {
 	forgotten, _ := granted("Gus", nil)
 	p.AssertRefused(
 		t, "/records/access", apptest.Fields{"fields": apptest.Fields{"access_holder": eva, "of_right": release}},
-		"nobody may have together",
+		"segregation of duties",
 	)
 	p.AssertRefused(
 		t, "/records/"+kept+"/changes",
-		apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}}, "as it was requested",
+		apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}}, "cannot be changed after it has been requested",
 	)
 
 	review := p.Create(t, "access_review", apptest.Fields{"title": "Autumn", "due_on": p.Clock.Day(1), "owner": p.Actor().Person})
@@ -147,14 +147,14 @@ func TestAccessFromRequestToRevocation(t *testing.T) {
 	ben.WaitForText(t, path, forgotten)
 	cem.WaitForText(t, path, kept)
 	ben.WaitForText(t, "/due", "Autumn")
-	cem.AssertRefused(t, path+"/answers", apptest.Fields{"access": kept, "answer": "keep"}, "Somebody else")
+	cem.AssertRefused(t, path+"/answers", apptest.Fields{"access": kept, "answer": "keep"}, "not a reviewer")
 	ben.GoOffline(t)
 	for _, access := range []string{expiring, kept} {
 		apptest.Post[any](t, ben, path+"/answers", apptest.Fields{"access": access, "answer": "keep"})
 	}
 	p.Clock.Advance(2 * 24 * time.Hour)
 	p.RunJobs(t)
-	p.WaitForText(t, "/records?kind=task", "Take away: Enter · Eva")
+	p.WaitForText(t, "/records?kind=task", "Revoke: Enter · Eva")
 	ben.GoOnline(t)
 	p.WaitForText(t, "/records?kind=task&view=all&filter=status:dropped", "Eva")
 	p.WaitForStatus(t, kept, "granted")
@@ -172,7 +172,7 @@ func TestImportedAccessesShowSegregationConflicts(t *testing.T) {
 		p.Import(t, "Person,Right,Status\nEva Lund,Enter,Granted\nEva Lund,Release,Granted\nFinn Berg,Enter,Granted\n")
 	}
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "true of 1 of 3",
+		t, fmt.Sprint(apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "1 of 3 passed",
 		"Release · Eva Lund",
 	)
 }
@@ -261,6 +261,6 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 	}
 	apptest.AssertContains(
 		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost",
-		"It missed 3 of 3",
+		"The supplier missed 3 of 3",
 	)
 }

@@ -101,12 +101,12 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.importClosedChange("Successful")
 		a.assertGreen()
 		a.importTable("change", "Number,Title,Type,Status,Opened,Closed\nCHG2,Unasked,Normal,Closed,"+a.day(-3)+","+a.day(-2)+"\n")
-		a.assertRed("true of 1 of 2", "Unasked")
+		a.assertRed("1 of 2 passed", "Unasked")
 		a.advanceDays(89)
 		a.assertLight(governance.Unrated)
 	},
 	"backups_restored": func(a indicatorSite) {
-		a.assertRed("no node has made one")
+		a.assertRed("no node has made a backup")
 		_, noKey := a.p.Services().Sync.RecoveryKey(a.Context(), false)
 		if _, err := a.p.Services().Sync.Backup(a.Context(), filepath.Join(a.TempDir(), "monday.age")); err != nil {
 			a.Fatal(noKey, err)
@@ -140,7 +140,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.create("access_right", apptest.Fields{"title": "Release", "excludes": a.p.Tables().For("access_right").Matching(nil)})
 		a.assertGreen()
 		a.importTable("access", "Person,Right,Status\nEva Lund,Release,Granted\n")
-		a.assertRed("true of 0 of 2")
+		a.assertRed("0 of 2 passed")
 	},
 	"assets_patched": func(a indicatorSite) {
 		a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-30), "user": a.me()}, "in_use")
@@ -152,7 +152,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "user": a.me()}, "in_use")
 		a.assertGreen()
 		a.importTable("asset", "Asset tag,Name,Class,Status\nA-2,LT-2,Laptop,In use\n")
-		a.assertRed("true of 1 of 2", "LT-2")
+		a.assertRed("1 of 2 passed", "LT-2")
 	},
 	"licences_covered": func(a indicatorSite) {
 		licence := a.create("licence", apptest.Fields{
@@ -166,13 +166,13 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.p.Set(a.T, a.createLiveService("Billing"), "business_value", "high")
 		a.assertGreen()
 		a.createLiveService("Fax")
-		a.assertRed("true of 1 of 2", "Fax")
+		a.assertRed("1 of 2 passed", "Fax")
 	},
 	"services_owned": func(a indicatorSite) {
 		a.create("service", apptest.Fields{"title": "Billing", "owner": a.me()})
 		a.assertGreen()
 		a.create("service", apptest.Fields{"title": "Fax"})
-		a.assertRed("true of 1 of 2", "Fax")
+		a.assertRed("1 of 2 passed", "Fax")
 	},
 	"budgets_kept": func(a indicatorSite) {
 		service := a.create("service", apptest.Fields{"title": "Billing"})
@@ -306,7 +306,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		})
 		a.assertGreen()
 		a.create("obligation", apptest.Fields{"title": "DORA"})
-		a.assertRed("true of 2 of 3", "DORA")
+		a.assertRed("2 of 3 passed", "DORA")
 	},
 	"findings_closed": func(a indicatorSite) {
 		audit := a.create("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0)})

@@ -54,16 +54,16 @@ func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
 		"findings_closed", "policies_read",
 	} {
 		a.control = a.create("control", apptest.Fields{"title": key, "indicator": key})
-		a.assertLight(governance.Unrated, "true of 0 of 1, no data for 1")
+		a.assertLight(governance.Unrated, "0 of 1 passed, no data for 1")
 	}
 	a.control = a.createTestedControl(apptest.Fields{"title": "Patching", "indicator": "assets_patched"})
-	a.assertLight(governance.Unrated, "true of 1 of 10, no data for 9", "PC-3")
+	a.assertLight(governance.Unrated, "1 of 10 passed, no data for 9", "PC-3")
 	if light := a.lightOf(a.control); light != governance.Unrated {
 		t.Errorf("a passed test makes the control %s", light)
 	}
 	a.p.Edit(t, audit, apptest.Fields{"op": "add", "field": "controls", "value": a.control})
 	a.p.WaitCommitted(t)
-	apptest.AssertContains(t, a.p.Body(t, "/audits/"+audit+"/pack"), "true of 1 of 10, no data for 9 (not enough evidence)")
+	apptest.AssertContains(t, a.p.Body(t, "/audits/"+audit+"/pack"), "1 of 10 passed, no data for 9 (insufficient evidence)")
 }
 
 func TestHavingNoFindingsCountsOnlyAfterAnAudit(t *testing.T) {

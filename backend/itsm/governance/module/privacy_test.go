@@ -50,7 +50,7 @@ func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	apptest.AssertContains(t, summary, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named",
 		"attachments named", "attachments filed", "attachments unread", "attachments named|title former")
 	apptest.AssertContains(t, p.Body(t, "/personal-data/file?person="+eva), "My salary slip", `download="staff.csv"`,
-		`download="letter.pdf"`, `scan.png"`, "Helping staff", "Three years", "Title, formerly")
+		`download="letter.pdf"`, `scan.png"`, "Helping staff", "Three years", "Title (former value)")
 	apptest.AssertContains(
 		t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip",
 	)
@@ -149,7 +149,7 @@ func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 	}
 	apptest.Post[any](t, p, path, apptest.Fields{"records": []string{run.Records[0].ID}})
 	p.WaitForText(t, path, `"total":0`)
-	p.WaitForText(t, "/records/"+strings.Split(path, "/")[2], "removed for good: 3, of "+run.Records[0].Number)
+	p.WaitForText(t, "/records/"+strings.Split(path, "/")[2], "erased permanently: 3, from "+run.Records[0].Number)
 	apptest.AssertContains(t, p.ReportText(t, "resolved"), "|2|")
 	waittest.True(t, "the letter to be erased", func() bool { return !p.Store().Blobs().Has(sha256.Sum256(letter)) })
 	if !p.Store().Blobs().Has(sha256.Sum256(logo)) {
@@ -167,7 +167,7 @@ func TestABreachIsDueAfter72Hours(t *testing.T) {
 	p.WaitForText(t, "/due", "2025-10-27T14:00:00Z")
 	p.AssertRefused(
 		t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-01T16:00:00Z"}),
-		"before the breach was known",
+		"earlier than the discovery of the data breach",
 	)
 	apptest.Post[any](t, p, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-25T16:00:00Z"}))
 }
@@ -234,7 +234,7 @@ func TestLateBreachReportNeedsAReason(t *testing.T) {
 	)
 	p.AssertRefused(
 		t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": p.Clock.Day(2), "why_told_late": "Nobody is in"}),
-		"still to come",
+		"in the future",
 	)
 	apptest.Post[any](
 		t, p, path,

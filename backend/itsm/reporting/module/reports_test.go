@@ -35,7 +35,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	} {
 		apptest.AssertContains(t, p.ReportText(t, question), want)
 	}
-	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "No team is called")
+	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "The field team has no value")
 	file, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
 	effects, err := ticketapi.PreviewSLAs(
 		t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"),
@@ -55,7 +55,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	)
 	p.Set(t, proposed.ID, "measured_result", "much better")
 	p.AssertRefused(
-		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "a value of the figure",
+		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "a value of the metric",
 	)
 	apptest.AssertContains(
 		t, p.Request(t, "POST", "/improvements/"+proposed.ID+"/measure", apptest.Fields{"as": "measured_result"}).Body.String(),
@@ -67,7 +67,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	}
 	workbook := p.Request(t, "GET", "/reports/service/file?format=xlsx&from=2026-04-01&to=2026-11-01", nil).Body.Bytes()
 	apptest.AssertContains(
-		t, apptest.SheetXML(t, workbook), ">Targets<", ">In time · Service levels kept<", ">✗ missed<", ">Outages<", ">Down<",
+		t, apptest.SheetXML(t, workbook), ">Targets<", ">In time · SLA compliance<", ">✗ missed<", ">Outages<", ">Down<",
 		">None in this period.<",
 	)
 }
