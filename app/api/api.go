@@ -13,6 +13,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Base is the path that every operation begins with.
@@ -149,14 +150,14 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 // Services returns the site's services. It fails if the device has no site yet, was wiped, or has a locked data folder.
 func (s *Server) Services(op string) (*Services, error) {
 	services := s.program.Services()
-	if wiped := s.program.Wiped(); services == nil && wiped != "" {
-		return nil, fault.New(CodeNotSetUp, op, wiped+" Join a site with a new invite to work on it again.")
+	if wiped := s.program.Wiped(); services == nil && !wiped.IsZero() {
+		return nil, fault.New(CodeNotSetUp, op, i18n.Join(" ", wiped, i18n.T("api.joinAgain", "Join a site with a new invitation to work on this device again.")))
 	}
 	if locked := s.program.Locked(); services == nil && locked != "" {
-		return nil, fault.New(locked, op, "Holdfast waits for its data folder to be unlocked. Unlock it in its window, then try again.")
+		return nil, fault.New(locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."))
 	}
 	if services == nil {
-		return nil, fault.New(CodeNotSetUp, op, "This device has no site yet. Start a new site or join one with an invite.")
+		return nil, fault.New(CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."))
 	}
 	return services, nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/policy"
@@ -87,8 +88,8 @@ type reassignInput struct {
 }
 
 func (s *Server) registerApprovals(router huma.API) {
-	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.listApprovals)
-	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
+	Handle(router, http.MethodGet, "/approvals", "list-approvals", "List the approvals that await your decision", s.listApprovals)
+	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or reject a record", s.vote)
 	Handle(
 		router, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval,
 	)
@@ -225,7 +226,7 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 			return nil, err
 		}
 		if !v.presenter(meeting.Kind).HostsVotes {
-			return nil, fault.New(fault.NotFound, "api.vote", "This is no meeting.")
+			return nil, fault.New(fault.NotFound, "api.vote", i18n.T("api.notAMeeting", "This record is not a meeting."))
 		}
 		ballot.Meeting = meeting.ID
 		// The link keeps the record on the agenda after the decision. A member without permission to edit can still vote.

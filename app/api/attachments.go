@@ -16,6 +16,7 @@ import (
 
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -132,23 +133,23 @@ type attachInput struct {
 func (s attachmentRoutes) registerAttachments(router huma.API) {
 	const itemPath = "/records/{id}/attachments/{item}"
 	Handle(
-		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here",
+		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "List a record's attachments with their download progress",
 		s.listAttachments,
 	)
-	Handle(router, http.MethodPut, itemPath+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
-	Handle(router, http.MethodPut, itemPath+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
-	Handle(router, http.MethodPost, itemPath+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
-	Handle(router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
-	Handle(router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
+	Handle(router, http.MethodPut, itemPath+"/upload", "begin-upload", "Start an upload, or get its progress", s.beginUpload)
+	Handle(router, http.MethodPut, itemPath+"/bytes", "upload-bytes", "Upload the next chunk of a file", s.uploadBytes)
+	Handle(router, http.MethodPost, itemPath+"/attach", "attach", "Attach the uploaded file in one edit", s.attach)
+	Handle(router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Cancel an upload", s.cancelUpload)
+	Handle(router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch an attachment from another device", s.fetchAttachment)
 	huma.Register(router, huma.Operation{
 		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + itemPath + "/content",
-		Summary: "A file's content, whole or by range",
+		Summary: "Download an attachment, whole or by range",
 		Responses: map[string]*huma.Response{
 			"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}},
 		},
 	}, s.attachmentContent)
-	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Which attached files this device keeps", s.getFilePolicy)
-	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
+	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device", s.getFilePolicy)
+	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Set the policy for storing attachments on this device", s.putFilePolicy)
 }
 
 // listAttachments responds with the files of a record and of the tickets merged into it, oldest first.
@@ -202,7 +203,7 @@ func (s attachmentRoutes) loadUploadTarget(ctx context.Context, op string, in *B
 	}
 	item, err := ParseID(in.Item)
 	if err == nil && item == (record.ID{}) {
-		err = fault.New(fault.Invalid, op, "The file needs an id of its own.")
+		err = fault.New(fault.Invalid, op, i18n.T("api.attachmentID", "The attachment needs its own ID."))
 	}
 	return v, state, item, err
 }
@@ -261,7 +262,7 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 	if in.Body.SHA256 != "" {
 		raw, err := hex.DecodeString(in.Body.SHA256)
 		if err != nil || len(raw) != sha256.Size {
-			return nil, fault.New(fault.Invalid, op, "The SHA-256 of the content takes 64 hexadecimal digits.")
+			return nil, fault.New(fault.Invalid, op, i18n.T("api.attachmentHash", "The SHA-256 hash of the content must have 64 hexadecimal digits."))
 		}
 		want = record.Hash(raw)
 	}
@@ -291,7 +292,7 @@ func (s attachmentRoutes) loadAttachment(ctx context.Context, op string, in *ByI
 	}
 	f, found := attachment.Find(state, item)
 	if !found {
-		err = fault.New(fault.NotFound, op, "This file does not hang on the record. It may be on its way.")
+		err = fault.New(fault.NotFound, op, i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."))
 	}
 	return v, state, f, err
 }

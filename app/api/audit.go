@@ -23,7 +23,7 @@ type Audit interface {
 
 func (s *Server) registerHistoryExport(router huma.API) {
 	HandleExport(
-		router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere",
+		router, "/audits", "export-history", "Export the committed history with all hashes and signatures, for independent verification",
 		"application/x-ndjson", s.exportHistory,
 	)
 }

@@ -30,7 +30,7 @@ type RuleDryRunMatch struct {
 
 func (s configRoutes) registerAutomation(router huma.API) {
 	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
-		"What a rule would have done to past records, from its file as it is typed",
+		"Dry-run an unsaved automation rule against past records",
 		s.dryRunRule)
 }
 

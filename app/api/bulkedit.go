@@ -78,12 +78,12 @@ type bulkUndoInput struct {
 
 func (s *Server) registerBulkEdit(router huma.API) {
 	Handle(
-		router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do",
+		router, http.MethodPost, "/records/changes", "change-records", "Apply or preview a bulk edit",
 		s.bulkEdit,
 	)
 	Handle(
 		router, http.MethodPost, "/records/changes/undo", "undo-changes",
-		"Take changes of many records back, but for what somebody changed since", s.undoBulkEdit,
+		"Undo a bulk edit, except where records were edited since", s.undoBulkEdit,
 	)
 }
 
@@ -101,7 +101,7 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		return nil, err
 	}
 	if len(in.Body.Changes) == 0 && in.Body.Reply == "" && in.Body.Macro == "" {
-		return nil, fault.New(fault.Invalid, op, "Say what is to change.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("api.bulkNothing", "Specify what to change."))
 	}
 	macro, err := findMacro(v, in.Body.Macro)
 	if err != nil {
@@ -164,7 +164,7 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 // unless exactly one of the two is given.
 func (se *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
-		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("api.bulkSelection", "Select the records either by their IDs or by a list query."))
 	}
 	if list == nil {
 		return ParseIDs(named)
@@ -202,13 +202,13 @@ func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 	view.Fields = fieldEffects(se, result.Fields)
 	indexByReason := map[string]int{}
 	for _, rejected := range result.Refused {
-		sentence := fault.SentenceOf(rejected.Why)
-		at, seen := indexByReason[sentence]
+		message := fault.MessageOf(rejected.Why)
+		at, seen := indexByReason[message.String()]
 		if !seen {
 			at = len(view.Reasons)
-			indexByReason[sentence] = at
+			indexByReason[message.String()] = at
 			view.Reasons = append(view.Reasons, BulkRejection{
-				Code: string(fault.CodeOf(rejected.Why)), Sentence: i18n.Verbatim(sentence), Records: []Ref{},
+				Code: string(fault.CodeOf(rejected.Why)), Sentence: message, Records: []Ref{},
 			})
 		}
 		reason := &view.Reasons[at]
@@ -272,7 +272,7 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 		}
 		if changed != "" {
 			rejected = append(rejected, desk.BulkRefusal{
-				Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is."),
+				Record: id, Why: fault.New(CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone.")),
 			})
 			continue
 		}

@@ -165,30 +165,30 @@ type bundleChunkInput struct {
 type readBundleInput struct{ Body ReadBundleRequest }
 
 func (s syncRoutes) registerBundles(router huma.API) {
-	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
+	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Start writing an offline bundle", s.writeBundle)
 	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.getBundleJob)
 	Handle(
 		router,
 		http.MethodPost,
 		"/bundles/jobs/{id}/cancel",
 		"cancel-bundle-job",
-		"Stop; what was written is forgotten, what was read stays",
+		"Cancel a bundle job; written parts are discarded, imported data is kept",
 		s.cancelBundleJob,
 	)
-	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundleFile)
+	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Start the upload of a bundle file", s.announceBundleFile)
 	Handle(
-		router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order",
+		router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Upload the next chunk of a bundle file",
 		s.uploadBundleChunk,
 	)
-	Handle(router, http.MethodPost, "/bundles/read", "read-bundle", "Begin to read files, or to look into them", s.readBundle)
-	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.listIncompleteBundles)
+	Handle(router, http.MethodPost, "/bundles/read", "read-bundle", "Start importing or inspecting bundle files", s.readBundle)
+	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "List bundles with missing parts", s.listIncompleteBundles)
 	Handle(
-		router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others",
+		router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Discard the parts of an incomplete bundle",
 		s.forgetBundle,
 	)
 	huma.Register(router, huma.Operation{
 		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}",
-		Summary: "A part that was written",
+		Summary: "Download a part of a bundle",
 		Responses: map[string]*huma.Response{
 			"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}},
 		},

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
@@ -33,7 +34,7 @@ type CannedResponses struct {
 
 func (s *Server) registerCannedResponses(router huma.API) {
 	Handle(
-		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record",
+		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "List the canned responses, filled in for a record",
 		s.listCannedResponses,
 	)
 }
@@ -61,7 +62,7 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 	replies := cannedResponses(v, kind.Name)
 	at := slices.IndexFunc(replies, func(reply CannedResponse) bool { return reply.Key == key })
 	if at < 0 || !kind.Has(trait.HasComments) {
-		return nil, fault.Newf(fault.Invalid, op, "There is no ready text %q for records such as %s.", key, kind.Label)
+		return nil, fault.New(fault.Invalid, op, i18n.T("api.unknownCannedResponse", "There is no canned response “{{.key}}” for the record type “{{.kind}}”.", "key", key, "kind", i18n.Term(kind.Label)))
 	}
 	var mutations []record.Mutation
 	for i := range replies[at].Changes {

@@ -1,9 +1,7 @@
 package api
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -67,9 +65,10 @@ func numbersOfSite(site string, numbers []string) []string {
 	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
 }
 
-// importedSiteHint is the error message for a filter by the site from which an imported export came.
-const importedSiteHint = "No records are of the site %[1]s. Those that were brought in from there are this site's now, " +
-	"and are found by their old numbers: search for %[1]s."
+// importedSiteHint returns the error message for a filter by the site from which an imported export came.
+func importedSiteHint(site string) i18n.Text {
+	return i18n.T("api.importedSite", "No records belong to the site {{.site}}. Records imported from there now belong to this site and can be found by their former numbers: search for {{.site}}.", "site", site)
+}
 
 // hasFormerNumber reports whether any record has a former number that contains part.
 func hasFormerNumber(v *Services, part string) bool {
@@ -140,7 +139,7 @@ func newerVersionChecks(v *Services) []Check {
 		{
 			Name:     checkNewer,
 			Count:    n,
-			Sentence: i18n.Verbatim("Some changes were made by a newer Holdfast and wait for it. They are kept; update Holdfast on the nodes and on this device."),
+			Sentence: i18n.T("api.checkNewerEdits", "Some edits were made by a newer version of Holdfast and cannot be applied yet. They are kept; update Holdfast on the nodes and on this device."),
 		},
 	}
 }
@@ -153,18 +152,18 @@ func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
-	checks := []Check{{Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.Verbatim("There is a recovery key.")}}
+	checks := []Check{{Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.T("api.checkRecoveryKey", "There is a recovery key.")}}
 	if c.RecoveryKey == nil {
-		checks[0].Sentence = i18n.Verbatim("There is no recovery key, so nothing could be begun anew if the nodes were lost. Make one and keep it on paper.")
+		checks[0].Sentence = i18n.T("api.checkNoRecoveryKey", "There is no recovery key, so the cluster cannot be recovered if its nodes are lost. Create one and keep it on paper.")
 	}
 	if c.Backup == nil {
-		return append(checks, Check{Name: checkBackup, Sentence: i18n.Verbatim("No backup was ever made here. Make one on another disk.")})
+		return append(checks, Check{Name: checkBackup, Sentence: i18n.T("api.checkNoBackup", "This device has never been backed up. Create a backup on another disk.")})
 	}
 	age := Check{Name: checkBackupAge, Count: int(now.Sub(c.Backup.At).Hours() / 24)}
 	if age.OK = age.Count < maxBackupAgeDays; age.OK {
-		age.Sentence = i18n.Verbatim("The last backup is less than a week old.")
+		age.Sentence = i18n.T("api.checkBackupRecent", "The last backup is less than a week old.")
 	} else {
-		age.Sentence = i18n.Verbatim(fmt.Sprintf("The last backup is %d days old. Make a new one.", age.Count))
+		age.Sentence = i18n.N("api.checkBackupOld", age.Count, "The last backup is {{.count}} day old. Create a new one.", "The last backup is {{.count}} days old. Create a new one.")
 	}
 	return append(checks, age)
 }
@@ -186,7 +185,7 @@ func (m *Members) checks(ownID string) []Check {
 	if leader < 0 {
 		return []Check{{
 			Name: checkLeader, Count: len(m.Members),
-			Sentence: i18n.Verbatim("Most of the nodes do not answer, so nothing is agreed; work goes on and is kept. Start them again; if they are gone for good, holdfast recover begins the site anew."),
+			Sentence: i18n.T("api.checkNoQuorum", "Most of the nodes are not responding, so no edits are committed. You can keep working, and your work is saved. Restart the nodes; if they are permanently lost, recover the cluster with holdfast recover."),
 		}}
 	}
 	var checks []Check
@@ -199,7 +198,7 @@ func (m *Members) checks(ownID string) []Check {
 				Check{
 					Name:     checkNode,
 					About:    member.Name,
-					Sentence: i18n.Verbatim("The node " + member.Name + " does not answer. See whether it runs; if it is gone for good, remove it."),
+					Sentence: i18n.T("api.checkNodeDown", "The node {{.name}} is not responding. Check that it is running; if it is permanently lost, remove it.", "name", member.Name),
 				},
 			)
 		}
@@ -213,24 +212,29 @@ func (m *Members) checks(ownID string) []Check {
 // corruptionCheck is the failed check for a database that was corrupted on disk while it was open.
 var corruptionCheck = Check{
 	Name:     "damage",
-	Sentence: i18n.Verbatim("A part of the stored data is damaged. Start Holdfast again: it sets that part aside and brings back what is missing from other devices."),
+	Sentence: i18n.T("api.checkDamage", "Part of the stored data is damaged. Restart Holdfast: it quarantines the damaged part and restores missing data from other devices."),
 }
 
 // deviceChecks checks this device's clock, data folder, disk and database, without reading all data.
 func deviceChecks(health *store.Health) []Check {
 	var checks []Check
-	for _, check := range []struct{ name, trouble, fine string }{
-		{"clock", health.ClockSuspicion, "The clock agrees with what others wrote."},
-		{"folder", health.FolderWarning, "The data folder is on a local disk."},
-		{"rebuilt", rebuiltMessage(health.Rebuilt), "Nothing of the database is missing."},
+	for _, check := range []struct {
+		name          string
+		trouble, fine i18n.Text
+	}{
+		{"clock", i18n.Verbatim(health.ClockSuspicion), i18n.T("api.checkClock", "The clock is consistent with those of other devices.")},
+		{"folder", i18n.Verbatim(health.FolderWarning), i18n.T("api.checkFolder", "The data folder is on a local disk.")},
+		{"rebuilt", rebuiltMessage(health.Rebuilt), i18n.T("api.checkDatabase", "The database is complete.")},
 	} {
-		checks = append(checks, Check{
-			Name: check.name, OK: check.trouble == "", Sentence: i18n.Verbatim(cmp.Or(check.trouble, check.fine)), About: health.Rebuilt,
-		})
+		result := Check{Name: check.name, OK: check.trouble.IsZero(), Sentence: check.trouble, About: health.Rebuilt}
+		if result.OK {
+			result.Sentence = check.fine
+		}
+		checks = append(checks, result)
 	}
-	disk := Check{Name: checkDisk, OK: !health.DiskFull, Sentence: i18n.Verbatim("There is room on the disk.")}
+	disk := Check{Name: checkDisk, OK: !health.DiskFull, Sentence: i18n.T("api.checkDiskSpace", "There is free space on the disk.")}
 	if health.DiskFull {
-		disk.Sentence = i18n.Verbatim("The disk is full, and changes are refused until there is room. Free some space.")
+		disk.Sentence = i18n.T("api.checkDiskFull", "The disk is full, so edits cannot be saved. Free some space.")
 	}
 	checks = append(checks, disk)
 	if health.TablesDamaged {

@@ -36,7 +36,7 @@ const (
 )
 
 func (s syncRoutes) registerCommitWait(router huma.API) {
-	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.waitForCommit)
+	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed", s.waitForCommit)
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
 }
 

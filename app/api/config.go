@@ -139,27 +139,27 @@ func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
 	Handle(
-		router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet",
+		router, http.MethodGet, "/config/shape", "config-shape", "Get the schema of a configuration file, which need not exist yet",
 		s.configFileSchema,
 	)
 	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
 	Handle(
-		router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks",
+		router, http.MethodGet, "/config/starter", "starter-news", "List the starter pack's additions that the draft lacks",
 		s.listStarterUpdates,
 	)
 	Handle(
-		router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is",
+		router, http.MethodPost, "/config/starter", "take-starter-news", "Add the starter pack's additions to the draft, keeping existing content",
 		s.applyStarterUpdates,
 	)
 	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
 	Handle(
-		router, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out",
+		router, http.MethodGet, "/config/diff", "config-diff", "Compare two versions; to defaults to the draft",
 		s.configDiff,
 	)
-	Handle(router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft everywhere", s.publish)
-	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Bring a version that was overtaken into the draft", s.mergeConfig)
-	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Take a version back, in the draft", s.revertConfig)
-	Handle(router, http.MethodPost, "/config/discard", "discard-config", "Drop the draft", s.discardConfig)
+	Handle(router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft to all devices", s.publish)
+	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Merge a superseded version into the draft", s.mergeConfig)
+	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Revert a version in the draft", s.revertConfig)
+	Handle(router, http.MethodPost, "/config/discard", "discard-config", "Discard the draft", s.discardConfig)
 	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.listRunbooks)
 }
 

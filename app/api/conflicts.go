@@ -44,10 +44,10 @@ type reviewInput struct {
 // registerConflictsAndActivity adds the routes that list sync conflicts and the recent activity on all records.
 func (s *Server) registerConflictsAndActivity(router huma.API) {
 	Handle(
-		router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied",
+		router, http.MethodGet, "/conflicts", "list-conflicts", "List sync conflicts and edits that were not applied",
 		s.listConflicts,
 	)
-	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.listRecentActivity)
+	Handle(router, http.MethodGet, "/history", "history", "List the latest edits of all records", s.listRecentActivity)
 }
 
 // listConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those

@@ -23,10 +23,10 @@ type Me struct {
 
 // Settings holds this device's local preferences.
 type Settings struct {
-	Theme    string `json:"theme" enum:"system,light,dark"`
-	Density  string `json:"density" enum:"comfortable,compact"`
-	Language string `json:"language" enum:"system,en,de"`
-	Nearby   bool   `json:"nearby" doc:"look for devices of the site on the local network"`
+	Theme    string          `json:"theme" enum:"system,light,dark"`
+	Density  string          `json:"density" enum:"comfortable,compact"`
+	Language languageSetting `json:"language"`
+	Nearby   bool            `json:"nearby" doc:"look for devices of the site on the local network"`
 }
 
 // Status is the device status for scripts and monitoring.
@@ -53,12 +53,12 @@ type DoctorReport struct {
 
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
 func (s deviceRoutes) registerDevice(router huma.API) {
-	Handle(router, http.MethodGet, "/me", "me", "Who works here and may do what", s.me)
-	Handle(router, http.MethodGet, "/prefs", "get-prefs", "This device's own settings", s.getPrefs)
-	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Change this device's own settings", s.putPrefs)
+	Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
+	Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
+	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
 	Handle(router, http.MethodGet, "/meta", "meta", "Kinds, fields, choices and sites", s.meta)
-	Handle(router, http.MethodGet, "/status", "status", "How this device is doing", s.status)
-	Handle(router, http.MethodPost, "/doctor", "doctor", "Read and check everything on this device", s.doctor)
+	Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
+	Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
 }
 
 // me responds with the current user, their site, and whether their roles allow each action.
@@ -81,7 +81,7 @@ const systemLanguage = "system"
 // settingsOf converts stored preferences to their JSON form, filling in the defaults.
 func settingsOf(p prefs.Settings) Settings {
 	return Settings{
-		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: cmp.Or(p.Language, systemLanguage),
+		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: languageSetting(cmp.Or(p.Language, systemLanguage)),
 		Nearby: p.Nearby,
 	}
 }
@@ -95,7 +95,7 @@ type prefsInput struct{ Body Settings }
 // putPrefs saves this device's theme, density, language and local network discovery, and responds with the saved settings.
 func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
 	err := s.program.Prefs().Update(func(p *prefs.Settings) {
-		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, in.Body.Language, in.Body.Nearby
+		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, string(in.Body.Language), in.Body.Nearby
 		if p.Language == systemLanguage {
 			p.Language = ""
 		}
@@ -145,12 +145,12 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 	return Respond(report, err)
 }
 
-// rebuiltMessage tells the user where the files of a corrupt database were moved. It returns "" if folder is empty.
-func rebuiltMessage(folder string) string {
+// rebuiltMessage tells the user where the files of a corrupt database were moved. It returns the empty text if folder is empty.
+func rebuiltMessage(folder string) i18n.Text {
 	if folder == "" {
-		return ""
+		return i18n.Text{}
 	}
-	return "A part of the stored data was damaged. It comes back from what this computer noted and from other devices; the damaged files are kept in " + folder + "."
+	return i18n.T("api.rebuilt", "Part of the stored data was damaged. It is being restored from this device's log and from other devices; the damaged files are kept in {{.folder}}.", "folder", folder)
 }
 
 // dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
@@ -159,10 +159,10 @@ func dataIntegrityCheck(v *Services, findings int) Check {
 		return Check{
 			Name:     "data",
 			Count:    findings,
-			Sentence: i18n.Verbatim("Damaged parts of the stored data: " + strconv.Itoa(findings) + "."),
+			Sentence: i18n.T("api.checkDataDamaged", "Damaged parts of the stored data: {{.parts}}.", "parts", findings),
 		}
 	}
-	return Check{Name: "data", OK: true, Sentence: i18n.Verbatim("All stored data was read and is whole.")}
+	return Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
 }
 
 func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

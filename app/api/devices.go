@@ -41,9 +41,9 @@ type RevokeDeviceRequest struct {
 
 func (s syncRoutes) registerDevices(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.listDevices)
-	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.revokeDevice)
+	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
 	Handle(
-		router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again",
+		router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Readmit a revoked device",
 		s.reinstateDevice,
 	)
 }

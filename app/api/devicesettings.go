@@ -29,12 +29,12 @@ func (s syncRoutes) registerDeviceSettings(router huma.API) {
 		http.MethodPut,
 		"/sync/devices/{id}/sites",
 		"set-device-sites",
-		"Say for which sites a device is; it joins and leaves them while it runs",
+		"Set the sites that a device syncs; this takes effect without a restart",
 		s.setDeviceSites,
 	)
-	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.renameDevice)
+	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", s.renameDevice)
 	Handle(
-		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on",
+		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Change the address of a node",
 		s.setNodeAddress,
 	)
 }

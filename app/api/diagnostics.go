@@ -26,7 +26,7 @@ const (
 )
 
 func (s deviceRoutes) registerDiagnostics(router huma.API) {
-	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "How this device is doing, without personal data", s.diagnostics)
+	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "Get this device's diagnostics, without personal data", s.diagnostics)
 }
 
 // diagnostics responds with a support report without personal data: the version, status, last crash and end of the log. If the status
@@ -40,14 +40,14 @@ func (s deviceRoutes) diagnostics(ctx context.Context, _ *None) (*Body[Diagnosti
 // incomplete, and is otherwise nil.
 func Diagnose(version, data string, statusLines []string, failed error) Diagnostics {
 	lines := slices.Concat([]string{
-		"Diagnostics of Holdfast " + version,
+		"Holdfast diagnostics, version " + version,
 		fmt.Sprintf("%s on %s, %d processors, %s", runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), runtime.Version()),
 	}, statusLines)
 	if failed != nil {
 		lines = append(lines, "", "The data cannot be read: "+logfile.Cause(failed))
 	}
 	if places := logfile.LastCrashLocations(data, maxCrashFrames); len(places) > 0 {
-		lines = slices.Concat(lines, []string{"", "Where it last ended by a fault"}, places)
+		lines = slices.Concat(lines, []string{"", "Location of the last crash"}, places)
 	}
 	lines = append(lines, "", "Log", strings.Join(logfile.Tail(data, maxLogLines), ""))
 	return Diagnostics{strings.Join(lines, "\n")}
@@ -69,7 +69,7 @@ func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err 
 	var memory runtime.MemStats
 	runtime.ReadMemStats(&memory)
 	addLine("%d MB of memory in use, %d goroutines", memory.HeapInuse>>20, runtime.NumGoroutine())
-	addLine("\nSync: %s; changes waiting: %d; decisions needed: %d", status.State, status.Waiting, status.Decisions)
+	addLine("\nSync: %s; edits not synced: %d; sync conflicts: %d", status.State, status.Waiting, status.Decisions)
 	for i, space := range status.Spaces {
 		addLine(
 			"  space %d: generation %s, commit %s, %d waiting, digest %.16s", i+1, space.Generation, space.Commit, space.Pending,
@@ -79,13 +79,13 @@ func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err 
 	addLine("\nDevices")
 	for i, device := range devices.Body.Devices {
 		addLine(
-			"  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "not told"), device.ClockOffset,
+			"  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "unknown"), device.ClockOffset,
 			status.describeConnection(&device),
 		)
 	}
 	addLine("\nChecks")
 	for _, check := range status.Checks {
-		addLine("  %s: %s", check.Name, map[bool]string{true: "fine", false: "NOT FINE"}[check.OK])
+		addLine("  %s: %s", check.Name, map[bool]string{true: "ok", false: "FAILED"}[check.OK])
 	}
 	addLine("\nRecords")
 	for _, kind := range slices.Sorted(maps.Keys(status.Records)) {
@@ -101,7 +101,7 @@ func (s *Status) describeConnection(device *Device) string {
 	case device.ID == s.Device.ID:
 		return "this device"
 	case device.Revoked != "":
-		return "shut out"
+		return "revoked"
 	case at >= 0 && s.Peers[at].Connected:
 		return "connected"
 	case at >= 0 && s.Peers[at].Error != nil:

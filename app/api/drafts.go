@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Draft is text that the user has typed but not saved.
@@ -30,10 +31,10 @@ type RecentRecords struct {
 }
 
 func (s deviceRoutes) registerDrafts(router huma.API) {
-	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.listDrafts)
-	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.saveDraft)
-	Handle(router, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.listRecentRecords)
-	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.addRecentRecord)
+	Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
+	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)
+	Handle(router, http.MethodGet, "/opened", "opened", "List the records recently opened on this device", s.listRecentRecords)
+	Handle(router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones", s.addRecentRecord)
 }
 
 // listDrafts responds with all input that was typed on this device but not saved. It needs no site.
@@ -63,7 +64,7 @@ func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[emptyR
 	}
 	raw, err := json.Marshal(in.Body.Value)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", "This draft cannot be written down.")
+		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", i18n.T("api.draftNotSaved", "The draft could not be saved."))
 	}
 	return Respond(emptyResponse{}, stored.Save(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
 }

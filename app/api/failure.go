@@ -98,9 +98,10 @@ func convertHumaError(_ huma.Context, _ string, value any) (any, error) {
 	if !ok {
 		return value, nil
 	}
+	message := i18n.T("api.invalidRequest", "The request is not valid for this operation: {{.detail}}.", "detail", model.Detail)
 	problem := &Failure{
 		Type: "about:blank", Title: model.Title, Status: model.Status, Code: string(fault.Invalid),
-		Detail: "The request does not fit this operation: " + model.Detail + ".",
+		Detail: message.String(), message: message,
 	}
 	for _, detail := range model.Errors {
 		problem.Errors = append(problem.Errors, FailureDetail{Location: detail.Location, Message: detail.Message})

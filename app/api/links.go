@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -56,9 +57,9 @@ type linkInput struct {
 }
 
 func (s *Server) registerLinks(router huma.API) {
-	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "What a record has to do with others", s.listLinks)
-	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record with another one", s.addLink)
-	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Take a link back, whichever side said it", s.removeLink)
+	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
+	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)
+	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Remove a link, from either side", s.removeLink)
 }
 
 // listLinks responds with a record's links in both directions, and the link types available for a new one.
@@ -183,11 +184,10 @@ func parseLink(definition record.Definition, input any) (record.Value, error) {
 	to, _ := parts["to"].(string)
 	id, err := ParseID(to)
 	if err != nil || as == "" {
-		return nil, fault.Newf(
+		return nil, fault.New(
 			fault.Invalid,
 			"api.linkOf",
-			"%s takes what the other record is and its id, such as {\"as\": \"caused_by\", \"to\": \"…\"}.",
-			definition.Label,
+			i18n.T("api.invalidLink", "“{{.field}}” expects a link type and the ID of the other record, such as {{.example}}.", "field", i18n.Term(definition.Label), "example", `{"as": "caused_by", "to": "…"}`),
 		)
 	}
 	return record.Link{As: as, To: id}.Value(), nil

@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/tabular"
@@ -63,16 +64,15 @@ func exportListPDF(
 	localizer Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
-		return nil, ProblemFrom(fault.Newf(
-			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.",
-			len(ids), maxPDFRows,
+		return nil, ProblemFrom(fault.New(
+			fault.Invalid, "api.listPaper", i18n.T("api.pdfTooLong", "The list has {{.records}} records, but a PDF can hold at most {{.max}}. Filter the list, or export it as an Excel workbook.", "records", len(ids), "max", maxPDFRows),
 		))
 	}
 	collected := &pdfTableWriter{localizer: localizer}
 	if err := writeTable(ctx, v, collected, columns, ids, localizer); err != nil {
 		return nil, ProblemFrom(err)
 	}
-	title := cmp.Or(in.Title, localizer.Translate(kind.Label))
+	title := cmp.Or(in.Title, localizer.Term(kind.Label))
 	letter, err := v.Letterhead(title, "", localizer)
 	if err != nil {
 		return nil, ProblemFrom(err)

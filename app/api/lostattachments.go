@@ -2,8 +2,8 @@ package api
 
 import (
 	"cmp"
-	"fmt"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/store"
 )
@@ -13,23 +13,22 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
-		findings = append(findings, store.Finding{What: fmt.Sprintf(
-			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.",
-			attachmentLabel(v, blob.BlobRef), blob.Path,
-		)})
+		findings = append(findings, store.Finding{What: lostAttachmentMessage(v, blob.BlobRef, blob.Path).String()})
 	}
 	return findings, err
 }
 
-// attachmentLabel names a file and its record, as far as they can still be read.
-func attachmentLabel(v *Services, blob store.BlobRef) string {
+// lostAttachmentMessage names a lost file and its record, as far as they can still be read. path is that of its damaged copy.
+func lostAttachmentMessage(v *Services, blob store.BlobRef, path string) i18n.Text {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {
 				ref := v.Ref(state.ID)
-				return fmt.Sprintf("The attachment %q of %s", file.Name, cmp.Or(ref.Number, ref.Title, ref.ID))
+				return i18n.T("api.lostAttachment", "The attachment “{{.name}}” of {{.record}} is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.",
+					"name", file.Name, "record", cmp.Or(ref.Number, ref.Title, ref.ID), "path", path,
+				)
 			}
 		}
 	}
-	return "An attachment"
+	return i18n.T("api.lostUnknownAttachment", "An attachment is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.", "path", path)
 }

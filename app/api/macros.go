@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
 )
@@ -34,7 +35,7 @@ type macrosInput struct {
 }
 
 func (s *Server) registerMacros(router huma.API) {
-	Handle(router, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.listMacros)
+	Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
 }
 
 // listMacros responds with the published macros for the requested kinds, each with a description of its edits.
@@ -90,8 +91,8 @@ func findMacro(v *Services, key string) (*automation.Macro, error) {
 	macros := v.Config.Published().Macros()
 	at := slices.IndexFunc(macros, func(macro automation.Macro) bool { return macro.Key == key })
 	if at < 0 {
-		return nil, fault.Newf(
-			fault.Invalid, "api.macroCalled", "There is no macro %q. It may have been taken out of the configuration.", key,
+		return nil, fault.New(
+			fault.Invalid, "api.macroCalled", i18n.T("api.unknownMacro", "There is no macro “{{.key}}”. It may have been removed from the configuration.", "key", key),
 		)
 	}
 	return &macros[at], nil

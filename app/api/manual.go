@@ -7,6 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/markdown"
 	"holdfast/build/docs"
 )
@@ -26,12 +27,12 @@ type Manual struct {
 }
 
 type manualInput struct {
-	Language string `query:"language" enum:"en,de" default:"en"`
+	Language string `query:"language" default:"en" doc:"the language, such as de; pages without a translation are in English"`
 	Words    string `query:"q" doc:"only pages with all these words, the best first"`
 }
 
 type manualPageInput struct {
-	Language string `query:"language" enum:"en,de" default:"en"`
+	Language string `query:"language" default:"en" doc:"the language, such as de; pages without a translation are in English"`
 	Name     string `path:"name"`
 }
 
@@ -76,5 +77,5 @@ func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamRe
 }
 
 func manualNotFoundError() error {
-	return fault.New(fault.NotFound, "api.manual", "That is not in the manual. Look through its contents.")
+	return fault.New(fault.NotFound, "api.manual", i18n.T("api.manualNotFound", "This page is not in the manual. See the table of contents."))
 }

@@ -29,7 +29,7 @@ type MentionList struct {
 
 func (s *Server) registerMentions(router huma.API) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
-		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it",
+		"List the current user's unread mentions; removing the user from a record's field mentioned marks one as read",
 		s.listMentions)
 }
 

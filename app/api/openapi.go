@@ -17,23 +17,23 @@ func completeOpenAPI(api *huma.OpenAPI) {
 	problem := schemas.Schema(reflect.TypeFor[Failure](), true, "Failure")
 	change := schemas.Schema(reflect.TypeFor[ChangeEvent](), true, "ChangeEvent")
 	failure := &huma.Response{
-		Description: "What went wrong, with a sentence for people",
+		Description: "An error, with a code and a message for users",
 		Content:     map[string]*huma.MediaType{problemMedia: {Schema: problem}},
 	}
 	api.Components.SecuritySchemes = map[string]*huma.SecurityScheme{
 		"token": {
 			Type:        "http",
 			Scheme:      "bearer",
-			Description: "The token that holdfast serve --ready writes. A browser that was opened with it holds it as a cookie.",
+			Description: "The token that holdfast serve --ready writes. A browser that was opened with it stores it as a cookie.",
 		},
 	}
 	api.Security = []map[string][]string{{"token": {}}}
 	api.Paths[Base+"/events"] = &huma.PathItem{Get: &huma.Operation{
-		OperationID: "events", Summary: "What has changed, as server-sent events",
+		OperationID: "events", Summary: "Subscribe to updates as server-sent events",
 		Description: "The stream stays open. The data of each event is a ChangeEvent as JSON; a comment comes at least every 20 seconds.",
 		Responses: map[string]*huma.Response{
 			"200": {
-				Description: "Events until the caller goes",
+				Description: "Events, until the client disconnects",
 				Content: map[string]*huma.MediaType{
 					"text/event-stream": {
 						Schema: &huma.Schema{

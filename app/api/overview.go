@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/sla"
 )
 
@@ -66,11 +67,11 @@ type calendarInput struct {
 // registerOverviews adds the board and calendar routes.
 func (s *Server) registerOverviews(router huma.API) {
 	Handle(
-		router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column",
+		router, http.MethodGet, "/board", "get-board", "Group records into columns by status or another field, with the first records of each column",
 		s.getBoard,
 	)
 	Handle(
-		router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day",
+		router, http.MethodGet, "/calendar", "get-calendar", "Group records by the day of a date field, with the first records of each day",
 		s.getCalendar,
 	)
 }
@@ -132,13 +133,13 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 	}
 	first, err := sla.ParseDate(in.From)
 	if err != nil {
-		return nil, fault.Newf(fault.Invalid, op, "%q is no day. Write it as 2026-12-01.", in.From)
+		return nil, fault.New(fault.Invalid, op, i18n.T("api.invalidDay", "“{{.value}}” is not a valid date. Use the format 2026-12-01.", "value", in.From))
 	}
 	table := v.Tables.For(kind.Name)
 	date := cmp.Or(dateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
-		return nil, fault.Newf(
-			fault.Invalid, op, "%s has no date called %q. There are: %s.", kind.Label, in.By, strings.Join(table.Dates(), ", "),
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("api.unknownDateField", "The record type “{{.kind}}” has no date field “{{.field}}”. Available: {{.available}}.", "kind", i18n.Term(kind.Label), "field", in.By, "available", strings.Join(table.Dates(), ", ")),
 		)
 	}
 	start := dayStartFunc(kind, date, zone)

@@ -12,6 +12,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/identity"
@@ -36,8 +37,8 @@ type runbookPDFInput struct {
 }
 
 func (s *Server) registerPDFs(router huma.API) {
-	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", MediaPDF, s.recordPDF)
-	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", MediaPDF, s.runbookPDF)
+	HandleDownload(router, "/records/{id}/paper", "record-paper", "Export a record as a PDF", MediaPDF, s.recordPDF)
+	HandleDownload(router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", MediaPDF, s.runbookPDF)
 }
 
 // DownloadPDF responds with a PDF. It renders the document before the response starts, so that errors can still be reported.
@@ -45,7 +46,7 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
 		return nil, ProblemFrom(fault.Wrap(
-			err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead.",
+			err, fault.Internal, "api.printed", i18n.T("api.pdfFailed", "The PDF could not be created. Print the page from the screen instead."),
 		))
 	}
 	return DownloadBytes(MediaPDF, attachment.SanitiseName(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
@@ -106,7 +107,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
-	p.Title(strings.TrimSpace(localizer.Translate(kind.Label)+" "+v.NumberOf(state)), view.Title)
+	p.Title(strings.TrimSpace(localizer.Term(kind.Label)+" "+v.NumberOf(state)), view.Title)
 	if !in.Notes { // mentions mostly come from internal notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
@@ -140,7 +141,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		}
 	}
 	if len(files) > 0 {
-		p.Heading(localizer.Translate("Files"))
+		p.Heading(localizer.Text(i18n.T("api.attachments", "Attachments")))
 		for _, file := range files {
 			p.Note(file.Name)
 		}
@@ -164,17 +165,17 @@ func pdfFields(v *Services, kind *record.Kind, view *RecordView, localizer Local
 			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
-		printed := pdf.Field{Name: localizer.Translate(field.Label), Value: value}
+		printed := pdf.Field{Name: localizer.Term(field.Label), Value: value}
 		if definition.Type == record.TypeMarkdown {
 			texts = append(texts, printed)
 		} else {
 			facts = append(facts, printed)
 		}
 	}
-	facts = append(facts, pdf.Field{Name: localizer.Translate("Created"), Value: localizer.DateTime(view.CreatedAt)})
+	facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("api.created", "Created")), Value: localizer.DateTime(view.CreatedAt)})
 	if id, err := ParseID(view.ID); err == nil {
 		if row, listed := v.Tables.Row(id); listed && row.Due != 0 {
-			facts = append(facts, pdf.Field{Name: localizer.Translate("Due"), Value: localizer.DateTime(row.Due.Time())})
+			facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("api.due", "Due")), Value: localizer.DateTime(row.Due.Time())})
 		}
 	}
 	return facts, texts
@@ -196,11 +197,11 @@ func localizeFieldValue(v *Services, localizer Localizer, definition record.Defi
 		return localizer.DateTime(at)
 	case record.TypeFlag:
 		if field.Value == true {
-			return localizer.Translate("Yes")
+			return localizer.Text(i18n.T("api.yes", "Yes"))
 		}
 		return ""
 	case record.TypeChoice:
-		return localizer.Translate(field.Display)
+		return localizer.Term(field.Display)
 	}
 	return field.Display
 }
@@ -212,7 +213,7 @@ func (se *Services) PrintTasks(p *pdf.Document, state *record.State, localizer L
 	if err != nil || len(list.Tasks) == 0 {
 		return err
 	}
-	p.Heading(localizer.Translate("Tasks"))
+	p.Heading(localizer.Text(i18n.T("api.tasks", "Tasks")))
 	var text strings.Builder
 	for _, task := range list.Tasks {
 		box := "[ ]"
@@ -239,7 +240,7 @@ func printConversation(v *Services, p *pdf.Document, state *record.State, merged
 			continue
 		}
 		if !hasHeading {
-			p.Heading(localizer.Translate("Conversation"))
+			p.Heading(localizer.Text(i18n.T("api.conversation", "Conversation")))
 			hasHeading = true
 		}
 		who := ""
@@ -247,7 +248,7 @@ func printConversation(v *Services, p *pdf.Document, state *record.State, merged
 			who = entry.By.Title
 		}
 		if entry.Kind == "note" {
-			who = strings.TrimSpace(who + " · " + localizer.Translate("Internal note"))
+			who = strings.TrimSpace(who + " · " + localizer.Text(i18n.T("api.internalNote", "Internal note")))
 		}
 		if entry.On != nil {
 			who += " · " + entry.On.Number
@@ -274,14 +275,14 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	}
 	at := slices.IndexFunc(runbooks, func(r Runbook) bool { return r.Path == in.Path })
 	if at < 0 {
-		return nil, ProblemFrom(fault.Newf(fault.NotFound, op, "There is no published runbook at %s.", in.Path))
+		return nil, ProblemFrom(fault.New(fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path)))
 	}
 	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
 	p := pdf.New(letterhead)
-	p.Title(localizer.Translate("Runbook"), runbooks[at].Title)
+	p.Title(localizer.Text(i18n.T("api.runbook", "Runbook")), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
 	return DownloadPDF(runbooks[at].Title, p)
 }
@@ -301,5 +302,5 @@ func (se *Services) Picture(file *attachment.File, caption string, localizer Loc
 			return pdf.Picture{Content: all, Caption: caption}
 		}
 	}
-	return pdf.Picture{Caption: caption + " (" + localizer.Translate("not on this device") + ")"}
+	return pdf.Picture{Caption: localizer.Text(i18n.T("api.pictureMissing", "{{.caption}} (not on this device)", "caption", caption))}
 }

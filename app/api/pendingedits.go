@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -121,7 +122,7 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 			return nil, err
 		}
 		if edit == nil {
-			return nil, fault.New(fault.NotFound, op, "This change is not on this device any more. Somebody may have given it up already.")
+			return nil, fault.New(fault.NotFound, op, i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."))
 		}
 		missing, err := missingRecords(v, edit)
 		if err != nil {
@@ -129,7 +130,7 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 		}
 		if len(missing) == 0 {
 			return nil, fault.New(
-				fault.Conflict, op, "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.",
+				fault.Conflict, op, i18n.T("api.editNotBlocked", "This edit does not depend on a missing record and will sync automatically. Nothing was discarded."),
 			)
 		}
 		edits = append(edits, edit)
@@ -165,7 +166,7 @@ func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], 
 		return nil, err
 	}
 	if edit == nil {
-		return nil, fault.New(fault.NotFound, op, "This change is not on this device any more. Somebody may have settled it already.")
+		return nil, fault.New(fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."))
 	}
 	id, err := v.Desk.Review().Retry(ctx, v.Actor, edit)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/metriccache"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -26,8 +27,8 @@ type Program interface {
 	Prefs() *prefs.Prefs
 	// Drafts returns the store of unsaved input.
 	Drafts() *drafts.Drafts
-	// Wiped returns a message if an administrator had this device's data erased, and "" otherwise.
-	Wiped() string
+	// Wiped returns a message if an administrator had this device's data erased, and the empty text otherwise.
+	Wiped() i18n.Text
 	// DataFolder and Version describe the program.
 	DataFolder() string
 	Version() string

@@ -44,7 +44,7 @@ var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "wr
 
 func (s *Server) registerPresence(router huma.API) {
 	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
-		"Say that a record is open here, and who else has it open; nothing of it is stored", s.announcePresence)
+		"Announce that a record is open on this device, and list who else has it open; nothing is stored", s.announcePresence)
 }
 
 // announcePresence tells other devices that the actor has a record open, is typing or has left, and responds with who else has it open.

@@ -21,20 +21,21 @@ func (se *Services) PriorityView(state *record.State) PriorityView {
 		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key), Reason: i18n.Verbatim(state.Shown(trait.FieldPriorityReason).AsText()),
 	}
 	if view.Overridden = !view.Reason.IsZero(); !view.Overridden {
-		view.Reason = i18n.Verbatim(priorityReason(se, state))
+		view.Reason = priorityReason(se, state)
 	}
 	return view
 }
 
 // priorityReason explains a priority by its impact and urgency, or says that it was imported.
-func priorityReason(v *Services, state *record.State) string {
+func priorityReason(v *Services, state *record.State) i18n.Text {
 	impact, urgency := state.Shown(trait.FieldImpact).AsText(), state.Shown(trait.FieldUrgency).AsText()
 	if impact == "" || urgency == "" {
 		if len(state.Shown(trait.FieldPriority)) > 0 && len(state.Shown(trait.FieldSource)) > 0 {
-			return "It came with the import."
+			return i18n.T("api.priorityImported", "The priority was imported.")
 		}
-		return "It follows from impact and urgency, and one of them is missing."
+		return i18n.T("api.priorityIncomplete", "The priority is derived from impact and urgency, and one of them is missing.")
 	}
-	return "Impact " + v.Label(state.Kind, trait.FieldImpact, impact) + ", urgency " + v.Label(state.Kind, trait.FieldUrgency, urgency) +
-		"."
+	return i18n.T("api.priorityDerived", "Impact {{.impact}}, urgency {{.urgency}}.",
+		"impact", i18n.Term(v.Label(state.Kind, trait.FieldImpact, impact)), "urgency", i18n.Term(v.Label(state.Kind, trait.FieldUrgency, urgency)),
+	)
 }

@@ -6,10 +6,10 @@ import (
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/metrics"
@@ -66,7 +66,7 @@ func (r *ReadContext) Find(ctx context.Context, kind, text string) (*record.Stat
 		return nil, err
 	}
 	if wanted, _ := r.Kinds.Kind(kind); state.Kind != kind {
-		return nil, fault.Newf(fault.NotFound, op, "This is no %s.", strings.ToLower(wanted.Label))
+		return nil, fault.New(fault.NotFound, op, i18n.T("api.wrongKind", "This record is not of the type “{{.kind}}”.", "kind", i18n.Term(wanted.Label)))
 	}
 	return state, nil
 }

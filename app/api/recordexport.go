@@ -25,7 +25,7 @@ type exportRecordsInput struct {
 	RecordSelection
 	Format   string   `query:"format" enum:"csv,xlsx,pdf" default:"csv"`
 	Title    string   `query:"title" doc:"the file name, and the heading of a PDF; defaults to the kind's name"`
-	Language string   `query:"language" enum:"en,de" default:"en" doc:"for pdf: the language of dates and built-in texts"`
+	Language string   `query:"language" default:"en" doc:"for pdf: the language of dates and built-in texts"`
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
 	Columns  []string `query:"columns,explode" doc:"the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields"`
@@ -68,7 +68,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	localizer := Localizer{Locale: i18n.For(in.Language), German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
+	localizer := Localizer{Locale: i18n.For(in.Language), Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
 		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
 	}
@@ -142,7 +142,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 			for _, column := range known {
 				names = append(names, column.name)
 			}
-			return nil, fault.Newf(fault.Invalid, op, "%s has no column %q. There are: %s.", kind.Label, name, strings.Join(names, ", "))
+			return nil, fault.New(fault.Invalid, op, i18n.T("api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind", i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", ")))
 		}
 		column := known[at]
 		if i < len(headings) {

@@ -131,8 +131,8 @@ func (se *Services) BuildQuery(
 			first = kind
 		}
 		if !se.Tables.For(first.Name).Holds(name) {
-			return nil, q, nil, fault.Newf(
-				fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label,
+			return nil, q, nil, fault.New(
+				fault.Invalid, op, i18n.T("api.kindsNotCombinable", "The record types “{{.first}}” and “{{.second}}” cannot be listed together. Request them separately.", "first", i18n.Term(first.Label), "second", i18n.Term(kind.Label)),
 			)
 		}
 	}
@@ -216,7 +216,7 @@ func unknownKindError(v *Services, op, name string) error {
 	for i := range v.Kinds {
 		names = append(names, v.Kinds[i].Name)
 	}
-	return fault.Newf(fault.Invalid, op, "There is no kind of record called %q. There are: %s.", name, strings.Join(names, ", "))
+	return fault.New(fault.Invalid, op, i18n.T("api.unknownKindAvailable", "There is no record type “{{.kind}}”. Available: {{.available}}.", "kind", name, "available", strings.Join(names, ", ")))
 }
 
 // parseCursor returns the row offset that a page cursor stands for, or 0 for an empty one. Anything but a non-negative integer is
@@ -227,7 +227,7 @@ func parseCursor(op, cursor string) (int, error) {
 	}
 	offset, err := strconv.Atoi(cursor)
 	if err != nil || offset < 0 {
-		return 0, fault.New(fault.Invalid, op, "The cursor is not one that this list gave out.")
+		return 0, fault.New(fault.Invalid, op, i18n.T("api.invalidCursor", "The cursor does not belong to this list."))
 	}
 	return offset, nil
 }
@@ -332,13 +332,10 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 		}
 		return err
 	}
-	return fault.Newf(
+	return fault.New(
 		fault.Invalid,
 		"api.addFilter",
-		"%q filters nothing. Write it as field:value; the fields of %s are %s.",
-		filter,
-		kind.Label,
-		strings.Join(slices.Concat(facets, dates, numericFields), ", "),
+		i18n.T("api.invalidFilter", "“{{.filter}}” is not a valid filter. Use field:value. The fields of “{{.kind}}” are: {{.fields}}.", "filter", filter, "kind", i18n.Term(kind.Label), "fields", strings.Join(slices.Concat(facets, dates, numericFields), ", ")),
 	)
 }
 
@@ -380,10 +377,10 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 		}
 	}
 	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
-		return nil, fault.Newf(fault.Invalid, "api.keysOf", importedSiteHint, word)
+		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
 	}
 	if len(keys) == 0 && word != query.None {
-		return nil, fault.Newf(fault.Invalid, "api.keysOf", "No %s is called %q. There are: %s.", facet, word, Enumerate(labels))
+		return nil, fault.New(fault.Invalid, "api.keysOf", i18n.T("api.unknownFilterValue", "The filter {{.filter}} has no value “{{.value}}”. Available: {{.available}}.", "filter", facet, "value", word, "available", Enumerate(labels)))
 	}
 	return append(keys, word), nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -60,7 +61,7 @@ type editInput struct {
 
 func (s *Server) registerRecords(router huma.API) {
 	Handle(
-		router, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them",
+		router, http.MethodGet, "/kinds", "list-kinds", "List the record types with their fields, workflows and permitted actions",
 		s.listKinds,
 	)
 	Handle(
@@ -68,16 +69,16 @@ func (s *Server) registerRecords(router huma.API) {
 		s.listRecords,
 	)
 	HandleDownload(
-		router, "/records/export", "export-records", "A list of records as a table, with all its pages", "text/csv", s.exportRecords,
+		router, "/records/export", "export-records", "Export all pages of a record list", "text/csv", s.exportRecords,
 	)
-	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Make a record", s.createRecord)
+	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Create a record", s.createRecord)
 	Handle(router, http.MethodGet, "/records/{id}", "get-record", "One record with all its fields", s.getRecord)
 	Handle(
 		router,
 		http.MethodPost,
 		"/records/{id}/changes",
 		"change-record",
-		"Change a record in one step; the change says what its author saw",
+		"Edit a record; the request states which version its author saw",
 		s.editRecord,
 	)
 	Handle(
@@ -85,7 +86,7 @@ func (s *Server) registerRecords(router huma.API) {
 		http.MethodPost,
 		"/records/{id}/remove",
 		"remove-content",
-		"Remove a text or an entry with its file for good, everywhere and from the history",
+		"Permanently erase a text or an entry with its attachment, on all devices and from the history",
 		s.eraseContent,
 	)
 	Handle(router, http.MethodGet, "/records/{id}/history", "record-history", "Who changed what, when, on which device", s.recordHistory)
@@ -140,7 +141,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	}
 	kind, known := v.Kinds.Kind(in.Kind)
 	if !known {
-		return nil, fault.Newf(fault.Invalid, "api.createRecord", "There is no kind of record called %q.", in.Kind)
+		return nil, fault.New(fault.Invalid, "api.createRecord", i18n.T("api.unknownKind", "There is no record type “{{.kind}}”.", "kind", in.Kind))
 	}
 	for name, input := range in.Body.Fields {
 		if err := setCreationField(v, kind, &creation, name, input); err != nil {
@@ -189,7 +190,7 @@ func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 	name = kind.ResolveFieldName(name)
 	definition, ok := kind.Field(name)
 	if !ok {
-		return fault.Newf(fault.Invalid, "api.createRecord", "%s has no field called %q.", kind.Label, name)
+		return fault.New(fault.Invalid, "api.createRecord", i18n.T("api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name))
 	}
 	members, many := input.([]any)
 	if tags, isStrings := input.([]string); isStrings { // templates supply []string
@@ -289,13 +290,13 @@ func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) 
 	}
 	if len(parked) > 0 {
 		return fault.New(
-			CodeNeverCreated, op, "This was refused when it was to be made. What was typed is kept: decide on it on the Sync screen.",
+			CodeNeverCreated, op, i18n.T("api.neverCreated", "The creation of this record was rejected. Your input is kept: review it on the Sync screen."),
 		)
 	}
 	return fault.New(
 		fault.NotFound,
 		op,
-		"This record is not on this device. It may belong to a site that this device does not share, or the link may be wrong.",
+		i18n.T("api.recordNotHere", "This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong."),
 	)
 }
 
@@ -317,7 +318,7 @@ func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordVie
 func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []MutationRequest) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, "api.change", "This record was made by a newer Holdfast. Update this device to change it.")
+		return nil, fault.New(fault.NewerFormat, "api.change", i18n.T("api.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
 	}
 	intent := desk.Intent{Record: state.ID, Action: action}
 	for i := range requests {
@@ -373,7 +374,7 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 	}
 	definition, known := kind.Field(request.Field)
 	if request.Field != "" && !known {
-		return m, fault.Newf(fault.Invalid, "api.change", "%s has no field called %q.", kind.Label, request.Field)
+		return m, fault.New(fault.Invalid, "api.change", i18n.T("api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", request.Field))
 	}
 	var err error
 	if m.Seen, err = parseEditIDs(request.Seen); err != nil {
@@ -397,7 +398,7 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 			return m, fault.New(
 				fault.Invalid,
 				"api.change",
-				"What was shown to the author of this step cannot be read. Hand back the record's sight as it came, or leave it out.",
+				i18n.T("api.invalidSight", "The record version in this request cannot be read. Send the record's “sight” value unchanged, or omit it."),
 			)
 		}
 		m.With, err = se.ParseFieldValues(kind, request.With)
@@ -419,7 +420,7 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 func archiveMutation(request *MutationRequest) (record.Mutation, error) {
 	archived, ok := request.Value.(bool)
 	if !ok || record.Op(request.Op) != record.OpSet {
-		return record.Mutation{}, fault.New(fault.Invalid, "api.change", "Whether a record is archived is set to true or false.")
+		return record.Mutation{}, fault.New(fault.Invalid, "api.change", i18n.T("api.invalidArchived", "The value for archiving a record must be true or false."))
 	}
 	if archived {
 		return record.Mutation{Op: record.OpArchive}, nil
@@ -457,7 +458,7 @@ func (se *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]
 		pairs = append(pairs, record.Pair{Field: definition.Name, Value: value})
 	}
 	if len(pairs) != len(with) {
-		return nil, fault.Newf(fault.Invalid, "api.change", "The step names a field that %s does not have.", kind.Label)
+		return nil, fault.New(fault.Invalid, "api.change", i18n.T("api.unknownTransitionField", "The transition contains a field that the record type “{{.kind}}” does not have.", "kind", i18n.Term(kind.Label)))
 	}
 	return pairs, nil
 }

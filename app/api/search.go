@@ -43,7 +43,7 @@ type searchInput struct {
 }
 
 func (s *Server) registerSearch(router huma.API) {
-	Handle(router, http.MethodGet, "/search", "search", "Full text over all records, numbers and addresses", s.search)
+	Handle(router, http.MethodGet, "/search", "search", "Search all records by text, number or address", s.search)
 }
 
 // search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,

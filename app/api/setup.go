@@ -5,6 +5,8 @@ import (
 	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Setup says whether this device has a site, and which.
@@ -16,7 +18,7 @@ type Setup struct {
 	Person             *Ref      `json:"person,omitempty"`
 	Site               *SiteName `json:"site,omitempty"`
 	Locked             string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
-	Wiped              string    `json:"wiped,omitempty" doc:"says that this device's data was erased, and on whose order"`
+	Wiped              i18n.Text `json:"wiped,omitzero" doc:"says that this device's data was erased, and on whose order"`
 	Recovery           string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown this once"`
 	UnconfirmedSecrets bool      `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
 }
@@ -52,7 +54,7 @@ type firstSiteInput struct {
 		// Passphrase is required at every start.
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
 		// Language applies to the site's initial content. Each user chooses the interface language separately.
-		Language string `json:"language,omitempty" enum:"en,de" doc:"the language of the configuration, the starter pack and the sample organisation; defaults to English"`
+		Language LanguageTag `json:"language,omitempty" doc:"the language of the configuration, the starter pack and the sample organisation; defaults to English"`
 	}
 }
 
@@ -77,19 +79,19 @@ type unlockInput struct {
 
 func (s deviceRoutes) registerSetup(router huma.API) {
 	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.getSetup)
-	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.createSite)
-	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.joinSite)
+	Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
+	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)
 	Handle(
 		router, http.MethodPost, "/setup/unlock", "unlock",
-		"Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock,
+		"Unlock the encrypted data folder; with an empty body, try the keyring again", s.unlock,
 	)
 	Handle(
-		router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down",
+		router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "Get the recovery secrets that are not yet confirmed as written down",
 		s.getUnconfirmedSecrets,
 	)
 	Handle(
 		router, http.MethodPost, "/setup/secrets/written", "secrets-written",
-		"Say that the secrets are written down: they are forgotten here", s.confirmSecrets,
+		"Confirm that the recovery secrets are written down, which deletes them from this device", s.confirmSecrets,
 	)
 }
 
@@ -133,7 +135,7 @@ func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body
 	recoveryCode, err := s.program.CreateSite(ctx, SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
-		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
+		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: string(in.Body.Language),
 	})
 	if err != nil {
 		return nil, err

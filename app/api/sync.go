@@ -141,31 +141,31 @@ type Invites struct {
 // registerSync adds the routes for sync status, tentative and parked edits, Raft membership, cluster health, backups, the recovery key
 // and invites.
 func (s syncRoutes) registerSync(router huma.API) {
-	Handle(router, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
-	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
-	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Share again", s.syncResume)
-	Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "Changes that are not agreed yet", s.listPendingEdits)
+	Handle(router, http.MethodGet, "/sync", "sync-status", "Get the sync status", s.syncStatus)
+	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Pause syncing and work offline", s.syncPause)
+	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Resume syncing", s.syncResume)
+	Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "List the edits that are not committed yet", s.listPendingEdits)
 	Handle(
 		router,
 		http.MethodPost,
 		"/sync/give-up",
 		"give-up-changes",
-		"Give up changes that wait for a record which is gone, or that are parked because of one",
+		"Discard edits that are blocked or parked because their record no longer exists",
 		s.discardEdits,
 	)
 	Handle(
 		router, http.MethodPost, "/sync/retry", "retry-change",
-		"Make a change that could not be applied anew, against the record as it is now", s.retryEdit,
+		"Retry an edit that was not applied, against the current record", s.retryEdit,
 	)
-	Handle(router, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.listMembers)
-	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promoteMember)
-	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.removeMember)
+	Handle(router, http.MethodGet, "/sync/members", "sync-members", "List the nodes of the Raft cluster", s.listMembers)
+	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter", s.promoteMember)
+	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Remove a node from the Raft cluster", s.removeMember)
 	Handle(
 		router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered",
 		s.listRenumbered,
 	)
 	Handle(
-		router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person",
+		router, http.MethodGet, "/sync/care", "sync-care", "Get the cluster's recovery status and health checks",
 		s.getClusterHealth,
 	)
 	Handle(
@@ -173,7 +173,7 @@ func (s syncRoutes) registerSync(router huma.API) {
 		http.MethodPost,
 		"/sync/backup",
 		"make-backup",
-		"Write everything that this device holds into an encrypted file, and prove it by restoring it",
+		"Back up this device to an encrypted file, and verify it with a test restore",
 		s.createBackup,
 	)
 	Handle(
@@ -181,13 +181,13 @@ func (s syncRoutes) registerSync(router huma.API) {
 		http.MethodPost,
 		"/sync/recovery-key",
 		"make-recovery-key",
-		"Make the key with which the cluster is recovered; the one before is void",
+		"Create the cluster's recovery key, which invalidates the previous one",
 		s.createRecoveryKey,
 	)
 	Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.createInvite)
-	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.listInvites)
+	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "List the invitations and whether they were used", s.listInvites)
 	Handle(
-		router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used",
+		router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Withdraw an unused invitation",
 		s.withdrawInvite,
 	)
 }
@@ -219,7 +219,7 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	// incomplete data is not restored automatically
 	incomplete := slices.ContainsFunc(status.Notices, func(notice Check) bool { return notice.Name == "incomplete" })
 	if health.Rebuilt != "" && !incomplete {
-		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: i18n.Verbatim(rebuiltMessage(health.Rebuilt)), About: health.Rebuilt})
+		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: rebuiltMessage(health.Rebuilt), About: health.Rebuilt})
 	}
 	status.Spaces = []SpaceStatus{}
 	for _, f := range v.Store.Frontiers() {

@@ -48,10 +48,10 @@ func (s *Server) registerTasks(router huma.API) {
 		http.MethodGet,
 		"/records/{id}/tasks",
 		"list-tasks",
-		"What has to be done for a record, in its order. A new task is a record of the kind task with the record in task_for",
+		"List a record's tasks in order. To add one, create a record of the kind task with the parent record in task_for",
 		s.listTasks,
 	)
-	Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Put a task before another one of the same record", s.moveTask)
+	Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Move a task before another one of the same record", s.moveTask)
 }
 
 // listTasks responds with the tasks of a record and of the tickets merged into it, in order.

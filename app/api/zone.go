@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/sla"
@@ -40,7 +41,7 @@ func (se *Services) ZoneByName(name string) (*time.Location, error) {
 // day's start in the site's time zone. Other text, and a date before 1970, is fault.Invalid.
 func (se *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
 	if isBefore1970(text) {
-		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes no date before 1970. Check the year.", definition.Label)
+		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.dateTooEarly", "“{{.field}}” cannot be a date before 1970. Check the year.", "field", i18n.Term(definition.Label)))
 	}
 	if day, err := sla.ParseDate(text); err == nil {
 		if definition.Day {
@@ -51,7 +52,7 @@ func (se *Services) parseInstant(definition record.Definition, text string) (rec
 	at, err := time.Parse(time.RFC3339, text)
 	switch {
 	case err != nil:
-		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes a date and time such as 2026-03-10T14:00:00Z.", definition.Label)
+		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.invalidInstant", "“{{.field}}” expects a date and time such as 2026-03-10T14:00:00Z.", "field", i18n.Term(definition.Label)))
 	case definition.Day:
 		return se.DateValueFrom(at), nil
 	}

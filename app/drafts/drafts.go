@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -108,9 +109,9 @@ func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	const op = "drafts.Keep"
 	switch {
 	case isReservedKey(draft.Key) || len(draft.Key) > limit.DraftKeyBytesMax:
-		return fault.New(fault.Invalid, op, "A draft needs a short key that says what it is for.")
+		return fault.New(fault.Invalid, op, i18n.T("drafts.invalidKey", "A draft needs a short key that identifies it."))
 	case len(draft.Value) > limit.DraftBytesMax:
-		return fault.New(fault.Invalid, op, "This text is too long to be kept while it is not saved. Save it, or take some of it out.")
+		return fault.New(fault.Invalid, op, i18n.T("drafts.tooLong", "This text is too long to be kept as a draft. Save or shorten it."))
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -120,7 +121,7 @@ func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	before, known := d.drafts[draft.Key]
 	if !known && len(d.drafts) >= limit.DraftsMax || d.bytes-len(before.Value)+len(draft.Value) > limit.DraftsBytesMax {
 		return fault.New(
-			fault.Invalid, op, "There are too many texts that were begun and not saved to keep another one. Save or discard some of them.",
+			fault.Invalid, op, i18n.T("drafts.tooMany", "There are too many unsaved drafts to keep another one. Save or discard some of them."),
 		)
 	}
 	return d.put(draft)

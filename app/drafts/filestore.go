@@ -19,6 +19,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Suffixes of the files, each of which holds one draft.
@@ -71,7 +72,7 @@ func (f *fileStore) put(draft Draft) error {
 	const op = "drafts.put"
 	raw, err := json.Marshal(draft)
 	if err != nil {
-		return fault.Wrap(err, fault.Invalid, op, "This draft cannot be written down.")
+		return fault.Wrap(err, fault.Invalid, op, i18n.T("drafts.notEncoded", "The draft could not be saved."))
 	}
 	name := f.name(draft.Key)
 	if f.aead != nil {
@@ -86,7 +87,7 @@ func (f *fileStore) put(draft Draft) error {
 			err,
 			diskfile.Code(err),
 			op,
-			"What is being typed cannot be kept: the folder "+f.Dir+" cannot be made. Save it, and check the disk and its permissions.",
+			i18n.T("drafts.noFolder", "The draft could not be stored, because the folder {{.folder}} could not be created. Save your work, and check the disk and its permissions.", "folder", f.Dir),
 		)
 	}
 	return diskfile.Replace(filepath.Join(f.Dir, name), raw, 0o600)
@@ -99,7 +100,7 @@ func (f *fileStore) remove(key string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return fault.Wrap(err, diskfile.Code(err), "drafts.remove", "A draft that is done with cannot be removed: "+path+".")
+	return fault.Wrap(err, diskfile.Code(err), "drafts.remove", i18n.T("drafts.notDeleted", "An obsolete draft could not be deleted: {{.path}}.", "path", path))
 }
 
 // readAll reads every draft. Damaged ones are set aside, and unencrypted ones are encrypted if there is a key.
@@ -113,7 +114,7 @@ func (f *fileStore) readAll() ([]Draft, error) {
 			err,
 			diskfile.Code(err),
 			"drafts.all",
-			"What was typed before cannot be read from "+f.Dir+". Check the permissions of that folder.",
+			i18n.T("drafts.unreadable", "The drafts could not be read from {{.folder}}. Check the permissions of that folder.", "folder", f.Dir),
 		)
 	}
 	var found []Draft

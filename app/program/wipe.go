@@ -17,6 +17,7 @@ import (
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 )
 
@@ -148,14 +149,14 @@ func (p *Program) listSetAside() ([]string, error) {
 }
 
 // Wiped tells the user when and by whom this folder's data was erased. It returns "" if it never was, or if a site was set up since.
-func (p *Program) Wiped() string {
+func (p *Program) Wiped() i18n.Text {
 	mark, found := p.loadWipeMark()
 	if !found {
-		return ""
+		return i18n.Text{}
 	}
-	return "An administrator of " + mark.Cluster + " shut this device out and had its data removed from it on " + mark.At.Format(
+	return i18n.Verbatim("An administrator of " + mark.Cluster + " shut this device out and had its data removed from it on " + mark.At.Format(
 		"2 January 2006, 15:04 UTC",
-	) + "."
+	) + ".")
 }
 
 // removeWipeMark deletes the record of a wipe when a new site is set up.

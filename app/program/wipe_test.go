@@ -35,7 +35,7 @@ func TestNothingThatWasTypedStaysBehindAWipe(t *testing.T) {
 	if found := filesLeaking(t, folder); len(found) > 0 {
 		t.Errorf("the ticket still stands in %v", found)
 	}
-	if p.Services() != nil || p.Wiped() == "" {
+	if p.Services() != nil || p.Wiped().IsZero() {
 		t.Errorf("the device says of the wipe %q", p.Wiped())
 	}
 }

@@ -109,7 +109,7 @@ func (f *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillV
 }
 
 // errConfigurationChanged aborts a snapshot whose configuration is no longer in force.
-var errConfigurationChanged = errors.New("another configuration came into force")
+var errConfigurationChanged = errors.New("the active configuration changed")
 
 // discard deletes the file.
 func (f *snapshotFile) discard() error {

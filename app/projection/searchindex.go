@@ -10,6 +10,7 @@ import (
 	"holdfast/app/broadcast"
 	"holdfast/app/storewatch"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
@@ -161,8 +162,7 @@ func removeIndexAfterErasure(ctx context.Context, s *store.Store, folder string)
 			err,
 			fault.ReadOnly,
 			"program.freshIndex",
-			"The search index may hold what was removed for good and could not be removed. Delete "+folder+
-				" yourself; it is made anew at the next start.",
+			i18n.T("projection.indexNotDeleted", "The search index may contain permanently erased content and could not be deleted. Delete {{.folder}} manually; the index is rebuilt at the next start.", "folder", folder),
 		)
 	}
 	return storewatch.SetProgress(ctx, s, purgedIndexKey, count)

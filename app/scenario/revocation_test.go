@@ -100,7 +100,7 @@ func (d *device) isRefusedWith(t *testing.T, code string) bool {
 func checkWiped(t *testing.T, d *device, before string) {
 	t.Helper()
 	setup := get[api.Setup](t, d, "/setup")
-	if !strings.Contains(setup.Wiped, "Office LYO") {
+	if !strings.Contains(setup.Wiped.String(), "Office LYO") {
 		t.Errorf("the device says of the wipe: %q", setup.Wiped)
 	}
 	for _, part := range []string{"store", "search", "configuration.git", "raft", filepath.Join("device", "membership.json")} {
@@ -115,7 +115,7 @@ func checkWiped(t *testing.T, d *device, before string) {
 	}
 	d.call(t, http.MethodPost, "/setup/site", map[string]any{"name": "New", "code": "NEW", "person": "Daniel"}, nil)
 	devices := get[api.Devices](t, d, "/sync/devices").Devices
-	if len(devices) != 1 || devices[0].ID == before || get[api.Setup](t, d, "/setup").Wiped != "" {
+	if len(devices) != 1 || devices[0].ID == before || !get[api.Setup](t, d, "/setup").Wiped.IsZero() {
 		t.Errorf("after the wipe the device began again as %+v", devices)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -152,15 +153,15 @@ func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to recor
 	}
 	m, reason := d.reassignment(d.Views(), state, item, from, to)
 	if reason != nil {
-		return nil, fault.New(fault.Code(reason.Code), op, reason.Sentence)
+		return nil, fault.New(fault.Code(reason.Code), op, reason.Message())
 	}
 	return d.Edit(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
 }
 
 // reassignment returns the mutation that moves an approval from one person to another, or the reason why it cannot be reassigned.
 func (d Approvals) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
-	refuse := func(code fault.Code, sentence string) (record.Mutation, *record.Reason) {
-		return record.Mutation{}, &record.Reason{Code: string(code), Sentence: sentence}
+	refuse := func(code fault.Code, message i18n.Text) (record.Mutation, *record.Reason) {
+		return record.Mutation{}, record.NewReason(code, message, nil)
 	}
 	round := d.pendingRound(r, state)
 	if round == nil {
@@ -172,14 +173,14 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 		return refuse(RoundClosed, notPendingMessage)
 	}
 	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.IsActive(person) {
-		return refuse(fault.Invalid, "The new approver must be an active person.")
+		return refuse(fault.Invalid, i18n.T("desk.approverInactive", "The new approver must be an active person."))
 	}
 	if round.IsOwnRequest(to) {
-		return refuse(fault.Invalid, "Nobody can approve their own request. Choose another person.")
+		return refuse(fault.Invalid, i18n.T("desk.approverIsRequester", "Nobody can approve their own request. Choose another person."))
 	}
 	groups, distinct := round.Reassigned(from, to)
 	if !distinct {
-		return refuse(fault.Invalid, "This person is already an approver in the same group. Choose another person.")
+		return refuse(fault.Invalid, i18n.T("desk.approverDuplicate", "This person is already an approver in the same group. Choose another person."))
 	}
 	if assigns {
 		groups = append(groups, approval.Group{Label: unfilled.Label, Quorum: approval.Any, Seats: []record.ID{to}})
@@ -188,7 +189,7 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	return roundEntry(state, &amended), nil
 }
 
-const notPendingMessage = "This approval is no longer pending. Check who the record is waiting for now."
+var notPendingMessage = i18n.T("desk.approvalNotPending", "This approval is no longer pending. Check who the record is waiting for now.")
 
 // isReassignment reports whether a mutation reassigns an approval, which is the only way in which people add a round.
 func isReassignment(action string, m *record.Mutation) bool {
@@ -201,7 +202,7 @@ func (d Approvals) validateReassignment(r record.Reader, m *record.Mutation) (*r
 	if err != nil {
 		return nil, err
 	}
-	outdated := &record.Reason{Code: string(RoundClosed), Sentence: notPendingMessage}
+	outdated := record.NewReason(RoundClosed, notPendingMessage, nil)
 	round := d.pendingRound(r, state)
 	if round == nil {
 		return outdated, nil

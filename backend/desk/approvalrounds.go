@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -287,7 +288,7 @@ func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, pers
 	machine, hasWorkflow := d.WorkflowOf(state)
 	round := approval.CurrentRound(state)
 	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
-		return &record.Reason{Code: string(OnHold), Sentence: "It is on hold. Take the hold off first, or cancel it."}
+		return record.NewReason(OnHold, i18n.T("desk.onHold", "The record is on hold. Release the hold first, or cancel the record."), nil)
 	}
 	if !hasWorkflow || round == nil || len(round.Groups) == 0 {
 		return nil
@@ -305,10 +306,7 @@ func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, pers
 	if result := approval.Tally(round, append(approval.VotesOn(state), own)); result.Outcome == wanted {
 		return nil
 	}
-	return &record.Reason{
-		Code:     string(ApprovalOpen),
-		Sentence: "Others are asked to decide on this, and it takes more votes than yours. It goes on by itself once they have voted.",
-	}
+	return record.NewReason(ApprovalOpen, i18n.T("desk.approvalOpen", "This approval needs decisions from other approvers. The status changes automatically once they have decided."), nil)
 }
 
 // OnHold is the code of a transition that is refused because the record is on hold.
@@ -331,7 +329,7 @@ func (d Approvals) CheckApproval(state *record.State, person record.ID, mutation
 			continue
 		}
 		if reason := d.approvalRefusal(d.withPredictedRound(state), &mutations[i], person, clock.At(now)); reason != nil {
-			return fault.New(fault.Code(reason.Code), "desk.Change", reason.Sentence)
+			return fault.New(fault.Code(reason.Code), "desk.Change", reason.Message())
 		}
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -73,7 +74,7 @@ func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation)
 		m.Base = subjectVersion(kind, state)
 	}
 	if reason := refuseChangedSubject(kind, machine, state, record.EditID{}, m); reason != nil {
-		return fault.New(SubjectChanged, "desk.Change", reason.Sentence)
+		return fault.New(SubjectChanged, "desk.Change", reason.Message())
 	}
 	return nil
 }
@@ -92,7 +93,7 @@ func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *
 		if slices.ContainsFunc(contributingEdits(state, field.Name), func(id record.EditID) bool {
 			return !slices.Contains(ids, id.String())
 		}) {
-			labels = append(labels, lower(field.Label))
+			labels = append(labels, field.Label)
 		}
 	}
 	return labels
@@ -119,9 +120,7 @@ func refuseChangedSubject(
 	if len(changed) == 0 {
 		return nil
 	}
-	return &record.Reason{Code: string(SubjectChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") +
-		") before this decision arrived: " +
-		machine.Label(m.Value.AsText()) + " was meant for what it said before. Look at what changed, and decide again."}
+	return record.NewReason(SubjectChanged, i18n.T("desk.subjectChanged", "The record was edited ({{.fields}}) before the decision “{{.status}}” arrived. Review the edits and decide again.", "fields", labelList(changed), "status", i18n.Term(machine.Label(m.Value.AsText()))), nil)
 }
 
 // revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
@@ -41,10 +42,10 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
+		return nil, fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
 	}
 	if _, hasAttachments := kind.Field(attachment.Field); !hasAttachments {
-		return nil, fault.Newf(fault.Invalid, op, "%s takes no files.", kind.Label)
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.noAttachments", "Records of the type “{{.kind}}” cannot have attachments.", "kind", i18n.Term(kind.Label)))
 	}
 	if _, attached := attachment.Find(state, f.ID); attached {
 		return nil, nil
@@ -53,8 +54,8 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 		return nil, err
 	}
 	if len(state.Fields[attachment.Field].Items) >= limit.AttachmentsMax {
-		return nil, fault.Newf(
-			fault.Invalid, op, "There are %d files here already, which is the most. Open another ticket for more.", limit.AttachmentsMax,
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("desk.tooManyAttachments", "This record already has the maximum of {{.max}} attachments. Create another ticket for further files.", "max", limit.AttachmentsMax),
 		)
 	}
 	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{

@@ -3,6 +3,7 @@ package desk
 import (
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 )
@@ -22,7 +23,7 @@ func (d Permissions) protectAttestations(
 		}
 		forged := m.On != 0 || m.By != (record.ID{}) && m.By != author
 		if forged && action != ActionImport && slices.Contains(d.hooks.fields.Personal, m.Field) {
-			return &record.Reason{Code: "not_author", Sentence: "This answer cannot be given in the name of another person."}, nil
+			return record.NewReason("not_author", i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person."), nil), nil
 		}
 		edit := GuardContext{Reader: r, Records: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
 		if reason, err := d.guard(Ownership, edit); reason != nil || err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
@@ -157,7 +158,7 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 	run := pending[0]
 	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
-	failure := "The rule was taken out of the configuration before it was carried out."
+	failure := "The rule was removed from the configuration before it ran."
 	var mutations []record.Mutation
 	if at >= 0 {
 		var err error
@@ -177,7 +178,7 @@ func (d Automation) ruleMutations(
 ) ([]record.Mutation, error) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, "desk.automate", "This record was made by a newer Holdfast.")
+		return nil, fault.New(fault.NewerFormat, "desk.automate", i18n.T("desk.newerRecordShort", "This record was created by a newer version of Holdfast."))
 	}
 	requested, err := d.actionMutations(kind, rule.Label, &rule.Do, record.ID{})
 	if err != nil {
@@ -259,7 +260,7 @@ func (d Automation) parseConfigValue(field record.Definition, file, text string)
 	case record.TypeRef:
 		found := d.Referenced(field.Target, file, text)
 		if len(found) != 1 {
-			return nil, fault.Newf(fault.Invalid, op, "%s: %q names %d records here, and has to name one.", field.Label, text, len(found))
+			return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleAmbiguous", "{{.field}}: “{{.value}}” must match exactly one record, but matches {{.matches}}.", "field", i18n.Term(field.Label), "value", text, "matches", len(found)))
 		}
 		return record.Ref(found[0]), nil
 	case record.TypeFlag:
@@ -267,13 +268,13 @@ func (d Automation) parseConfigValue(field record.Definition, file, text string)
 	case record.TypeInteger, record.TypeMoney:
 		number, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
-			return nil, fault.Newf(fault.Invalid, op, "%s: %q is not a whole number.", field.Label, text)
+			return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleNotInteger", "{{.field}}: “{{.value}}” is not a whole number.", "field", i18n.Term(field.Label), "value", text))
 		}
 		return record.Integer(number), nil
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
 		return record.Text(text), nil
 	default:
-		return nil, fault.Newf(fault.Invalid, op, "%s cannot be set by a rule.", field.Label)
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleCannotSet", "“{{.field}}” cannot be set by a rule.", "field", i18n.Term(field.Label)))
 	}
 }
 

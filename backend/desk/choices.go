@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -67,10 +68,7 @@ func (d validator) validateChoice(kind *record.Kind, state *record.State, writte
 			allowed[i] += " (" + choice.Label + ")"
 		}
 	}
-	return &record.Reason{
-		Code:     string(NotAChoice),
-		Sentence: field.Label + " does not take \"" + key + "\". Choose one of: " + strings.Join(allowed, ", ") + ".",
-	}
+	return record.NewReason(NotAChoice, i18n.T("desk.notAChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Choose one of: {{.choices}}.", "field", i18n.Term(field.Label), "value", key, "choices", strings.Join(allowed, ", ")), nil)
 }
 
 // holdsValue reports whether a field holds a value, as a set member or as one of its possibly conflicting values.

@@ -18,7 +18,7 @@ func (d *Desk) AddComment(ctx context.Context, actor Actor, id record.ID, field,
 	*record.State, error,
 ) {
 	if strings.TrimSpace(text) == "" {
-		return nil, fault.New(fault.Invalid, "desk.Say", "There is nothing to send yet: write something first.")
+		return nil, fault.New(fault.Invalid, "desk.Say", i18n.T("desk.emptyComment", "Enter a text before sending."))
 	}
 	action := "note"
 	if field == trait.FieldReplies {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
@@ -88,7 +89,7 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.desk.validator().validateEdit(r, e.Author, e.Action, e.Mutations)
 	}
 	if err != nil {
-		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
+		return record.NewReason("unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil)
 	}
 	return reason
 }
@@ -101,7 +102,7 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 		if isFoundingEdit(r, e) || err == nil && e.Author == (record.ID{}) && d.desk.isSystemDevice(e.ID.Device) {
 			return nil
 		}
-		return &record.Reason{Code: "unknown_device", Sentence: "The device that made this change is not enrolled here."}
+		return record.NewReason("unknown_device", i18n.T("desk.unknownDevice", "The device that made this edit is not enrolled here."), nil)
 	}
 	if reason := revocationRefusal(device); reason != nil {
 		return reason
@@ -110,12 +111,12 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 		if device.Shown(identity.FieldRole).AsText() == identity.RoleNode || d.desk.isSystemDevice(e.ID.Device) {
 			return nil
 		}
-		return &record.Reason{Code: "not_system", Sentence: "Only a sync node may make changes in the system's name."}
+		return record.NewReason("not_system", i18n.T("desk.notSystem", "Only a sync node may make edits on behalf of the system."), nil)
 	}
 	if device.Shown(identity.FieldPerson).AsRef() == e.Author || device.Text(identity.FieldRole) == identity.RoleNode {
 		return nil
 	}
-	return &record.Reason{Code: "not_author", Sentence: "The change names somebody who does not work on this device."}
+	return record.NewReason("not_author", i18n.T("desk.notDeviceUser", "The author of this edit is not the user of the device that made it."), nil)
 }
 
 // The codes of edits from revoked devices.
@@ -131,15 +132,9 @@ func revocationRefusal(device *record.State) *record.Reason {
 	case len(device.Shown(identity.FieldRevoked)) == 0:
 		return nil
 	case device.Shown(identity.FieldRevokedAs).AsText() == identity.Compromised:
-		return &record.Reason{
-			Code:     DeviceCompromised,
-			Sentence: "The device that made this change was lost or broken into. The change is kept apart; nobody has to believe it.",
-		}
+		return record.NewReason(DeviceCompromised, i18n.T("desk.deviceCompromised", "The device that made this edit was lost or compromised. The edit was not applied and should not be trusted."), nil)
 	}
-	return &record.Reason{
-		Code:     DeviceRevoked,
-		Sentence: "The device that made this change was shut out. An administrator can look at the change and take over what is right.",
-	}
+	return record.NewReason(DeviceRevoked, i18n.T("desk.deviceRevoked", "The device that made this edit was revoked. An administrator can review the edit and apply what is correct."), nil)
 }
 
 // isFoundingEdit reports whether an edit is the first of a new cluster. It may come from an unknown device, because it enrols that

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -42,13 +43,13 @@ func (f *Founding) Check() error {
 	const op = "desk.Found"
 	switch {
 	case f.SiteName == "":
-		return fault.New(fault.Invalid, op, "The site needs a name, such as Lyon office.")
+		return fault.New(fault.Invalid, op, i18n.T("desk.siteNameMissing", "The site needs a name, such as Lyon office."))
 	case !newSiteCodePattern.MatchString(f.SiteCode):
 		return fault.New(
-			fault.Invalid, op, "The site code needs two to six capital letters or digits and begins with a letter, such as LYO.",
+			fault.Invalid, op, i18n.T("desk.siteCodeInvalid", "The site code must have two to six capital letters or digits and start with a letter, such as LYO."),
 		)
 	case f.Person != (record.ID{}) && f.PersonName == "":
-		return fault.New(fault.Invalid, op, "Holdfast needs your name, so that others see who did what.")
+		return fault.New(fault.Invalid, op, i18n.T("desk.personNameMissing", "Enter your name, so that others can see who did what."))
 	}
 	return nil
 }
@@ -169,7 +170,7 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 			return record.EditID{}, fault.New(
 				fault.Conflict,
 				"desk.Admit",
-				"This invite was used by another device. Each invite admits one device; ask for a new one.",
+				i18n.T("desk.invitationUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one."),
 			)
 		}
 	}
@@ -213,9 +214,9 @@ func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID
 	const op = "desk.Revoke"
 	switch {
 	case strings.TrimSpace(r.Why) == "":
-		return fault.New(fault.Invalid, op, "Say why the device is shut out, so that others understand it later.")
+		return fault.New(fault.Invalid, op, i18n.T("desk.revocationReason", "Enter a reason for revoking the device."))
 	case r.As != identity.Left && r.As != identity.Compromised:
-		return fault.Newf(fault.Invalid, op, "A device is shut out as “%s” or “%s”, not as %q.", identity.Left, identity.Compromised, r.As)
+		return fault.New(fault.Invalid, op, i18n.T("desk.revocationType", "A device can be revoked as “{{.left}}” or “{{.compromised}}”, not as “{{.value}}”.", "left", identity.Left, "compromised", identity.Compromised, "value", r.As))
 	}
 	return d.setRevocation(ctx, actor, device, "revoke", r)
 }
@@ -229,12 +230,12 @@ func (d Cluster) Readmit(ctx context.Context, actor Actor, device record.DeviceI
 	case err != nil:
 		return err
 	case len(state.Shown(identity.FieldRevoked)) == 0:
-		return fault.New(fault.Conflict, op, "This device is not shut out. Nothing was changed.")
+		return fault.New(fault.Conflict, op, i18n.T("desk.notRevoked", "This device is not revoked. Nothing was changed."))
 	case state.Shown(identity.FieldRole).AsText() == identity.RoleNode:
 		return fault.New(
 			fault.Conflict,
 			op,
-			"A node that was shut out does not come back with what it holds: the others went on without it. Run holdfast rejoin there, with an invite for a node.",
+			i18n.T("desk.revokedNode", "A revoked node cannot be readmitted with its old data, because the cluster has continued without it. Run holdfast rejoin on that node, with an invitation for a node."),
 		)
 	}
 	return d.setRevocation(ctx, actor, device, "let_in", Revocation{})

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -35,7 +36,7 @@ func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRe
 	}
 	r.Why = strings.TrimSpace(r.Why)
 	if r.Why == "" || len(r.Why) > maxReasonBytes {
-		return nil, fault.New(fault.Invalid, op, "Say in a sentence why it is removed, without repeating it: the reason stays.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.erasureReason", "Enter a short reason for the erasure. The reason is kept, so do not repeat the erased content in it."))
 	}
 	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
 	if r.KeepInUse {
@@ -68,7 +69,7 @@ func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record
 			return nil, nil
 		}
 	}
-	return &record.Reason{Code: record.ReasonNothing, Sentence: nothingToEraseMessage}, nil
+	return record.NewReason(record.ReasonNothing, nothingToEraseMessage, nil), nil
 }
 
 // IsErasable reports whether a field holds text written by people, and nothing that the program or the cluster depends on.
@@ -89,7 +90,7 @@ func IsErasable(kind string, field *record.Definition) bool {
 	return false
 }
 
-const nothingToEraseMessage = "There is nothing there that can be removed for good. Texts and entries of lists can, with their files; states, numbers, choices and what holds the site together cannot."
+var nothingToEraseMessage = i18n.T("desk.nothingToErase", "There is nothing here that can be erased permanently. Texts and list entries can be erased with their attachments; statuses, numbers, choices and the site's system data cannot.")
 
 // checkErasable returns at once the error for an erasure that the leader would park. Only committed content can be erased.
 func (d validator) checkErasable(op string, state *record.State, m *record.Mutation) error {
@@ -98,7 +99,7 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 		return err
 	}
 	if committed == nil {
-		return fault.New(fault.Conflict, op, "This record is not agreed yet. Remove it once it is.")
+		return fault.New(fault.Conflict, op, i18n.T("desk.eraseUncommittedRecord", "This record is not committed yet. Erase it after it has synced."))
 	}
 	hasContent := func(s *record.State) bool {
 		f := s.Fields[m.Field]
@@ -108,7 +109,7 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 	case hasContent(committed):
 		return nil
 	case hasContent(state):
-		return fault.New(fault.Conflict, op, "This is not agreed yet. Remove it once it is.")
+		return fault.New(fault.Conflict, op, i18n.T("desk.eraseUncommittedContent", "This content is not committed yet. Erase it after it has synced."))
 	}
 	return fault.New(fault.Invalid, op, nothingToEraseMessage)
 }

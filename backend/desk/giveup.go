@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -51,7 +52,7 @@ func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
 	}
 	if len(missing) == 0 {
 		return record.ID{}, fault.New(
-			fault.Conflict, "desk.GiveUp", "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.",
+			fault.Conflict, "desk.GiveUp", i18n.T("desk.editNotBlocked", "This edit does not depend on a missing record and will sync automatically. Nothing was discarded."),
 		)
 	}
 	return missing[0], nil

@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
 )
 
-const importNeedsApprovalMessage = "This status needs an approval, which an import cannot give. Remove the status from the line and request approval."
+var importNeedsApprovalMessage = i18n.T("desk.importNeedsApproval", "This status needs an approval, which an import cannot give. Remove the status from the line and request approval.")
 
 // isManagedHere reports whether a record was created or last changed its status in Holdfast, rather than in the tool that it was
 // imported from. An import that updates such a record is an ordinary edit, not history.
@@ -43,7 +44,7 @@ func (d validator) validateImport(r record.Reader, author record.ID, mutations [
 			values = append(values, m)
 		}
 		if m.Op == record.OpTransition && d.skipsApproval(state, m.Value.AsText()) {
-			return &record.Reason{Code: string(fault.Forbidden), Sentence: importNeedsApprovalMessage}, nil
+			return record.NewReason(fault.Forbidden, importNeedsApprovalMessage, nil), nil
 		}
 	}
 	if reason, err := d.guard(ImportUpdate, GuardContext{

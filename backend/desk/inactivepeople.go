@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
@@ -31,15 +32,9 @@ func refuseInactiveAuthor(r record.Reader, author record.ID) *record.Reason {
 		return nil
 	}
 	if _, local := r.(views); local {
-		return &record.Reason{
-			Code:     string(PersonInactive),
-			Sentence: "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it.",
-		}
+		return record.NewReason(PersonInactive, i18n.T("desk.accountInactive", "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it."), nil)
 	}
-	return &record.Reason{
-		Code:     string(PersonInactive),
-		Sentence: "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct.",
-	}
+	return record.NewReason(PersonInactive, i18n.T("desk.authorInactive", "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct."), nil)
 }
 
 // endsLockout reports whether an edit only reactivates its author, an administrator, while no administrator is active. Earlier releases
@@ -133,10 +128,7 @@ func (d Permissions) protectLastAdministrator(r record.Reader, mutations []recor
 		if other, err := d.hasOtherAdministrator(r, person.ID, mutations); other || err != nil {
 			return nil, err
 		}
-		return &record.Reason{
-			Code:     string(LastAdministrator),
-			Sentence: "The last active administrator cannot be deactivated, archived or lose that role. Make another person an administrator first.",
-		}, nil
+		return record.NewReason(LastAdministrator, i18n.T("desk.lastAdministrator", "The last active administrator cannot be deactivated, archived or lose that role. Make another person an administrator first."), nil), nil
 	}
 	return nil, nil
 }
@@ -152,5 +144,5 @@ func (d Permissions) checkAssignee(state *record.State, mutations []record.Mutat
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) || !d.IsInactive(assignee) {
 		return nil
 	}
-	return fault.New(fault.Invalid, "desk.Change", "The assignee is inactive. Choose an active person.")
+	return fault.New(fault.Invalid, "desk.Change", i18n.T("desk.assigneeInactive", "The assignee is inactive. Choose an active person."))
 }

@@ -24,7 +24,7 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 		if err != nil {
 			return fault.Wrap(
 				err, fault.Internal, "desk.Create",
-				"This computer could not make a new id. Restart Holdfast and try again; your text is kept.",
+				i18n.T("desk.noID", "This computer could not generate a new ID. Restart Holdfast and try again; your text is kept."),
 			)
 		}
 		c.ID = id
@@ -136,7 +136,7 @@ func unknownFieldError(kind *record.Kind, fields map[string]record.Value) error 
 		}
 	}
 	slices.Sort(unknown)
-	return fault.Newf(fault.Invalid, "desk.Create", "%s has no field called %q.", kind.Label, unknown)
+	return fault.New(fault.Invalid, "desk.Create", i18n.T("desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", unknown))
 }
 
 // allowedOps lists the operations that people may apply to a field, by its merge rule.
@@ -155,11 +155,11 @@ var allowedOps = map[record.Rule][]record.Op{
 func (d validator) checkMutations(state *record.State, mutations []record.Mutation) error {
 	const op = "desk.Change"
 	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
-		return fault.Newf(fault.Invalid, op, "A change needs between 1 and %d steps.", limit.MutationsMax)
+		return fault.New(fault.Invalid, op, i18n.T("desk.mutationCount", "An edit must contain between 1 and {{.max}} operations.", "max", limit.MutationsMax))
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
+		return fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
 	}
 	for i := range mutations {
 		if err := d.checkMutation(kind, &mutations[i]); err != nil {
@@ -181,14 +181,14 @@ func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	}
 	field, ok := kind.Field(m.Field)
 	if !ok {
-		return fault.Newf(fault.Invalid, op, "%s has no field called %q.", kind.Label, m.Field)
+		return fault.New(fault.Invalid, op, i18n.T("desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", m.Field))
 	}
 	claim := m.Op == record.OpClaim && field.Claimable
 	if !claim && !slices.Contains(allowedOps[field.Rule], m.Op) {
-		return fault.Newf(fault.Invalid, op, "%s cannot be changed by %q.", field.Label, m.Op)
+		return fault.New(fault.Invalid, op, i18n.T("desk.wrongOperation", "“{{.field}}” does not support the operation “{{.operation}}”.", "field", i18n.Term(field.Label), "operation", m.Op))
 	}
 	if field.Required && m.Op == record.OpSet && len(m.Value) == 0 {
-		return fault.Newf(fault.Invalid, op, "%s cannot be empty.", field.Label)
+		return fault.New(fault.Invalid, op, i18n.T("desk.fieldEmpty", "“{{.field}}” cannot be empty.", "field", i18n.Term(field.Label)))
 	}
 	if m.Op == record.OpAppend && m.Item == (record.ID{}) {
 		id, err := d.NewID()
@@ -199,7 +199,7 @@ func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	}
 	if field.Name == attachment.Field {
 		if _, ok := attachment.Read(m.Value); !ok {
-			return fault.New(fault.Invalid, op, "Files are attached with their content. Use the attachments of the record.")
+			return fault.New(fault.Invalid, op, i18n.T("desk.attachWithContent", "A file can only be added by uploading it as an attachment of the record."))
 		}
 	}
 	return d.checkValue(field, m.Value)
@@ -220,7 +220,7 @@ func (d validator) checkValue(field record.Definition, value record.Value) error
 		valid = value.AsNamed() != nil
 	}
 	if !valid {
-		return fault.Newf(fault.Invalid, "desk.check", "%s does not take this value.", field.Label)
+		return fault.New(fault.Invalid, "desk.check", i18n.T("desk.invalidValue", "This value is not valid for “{{.field}}”.", "field", i18n.Term(field.Label)))
 	}
 	return nil
 }

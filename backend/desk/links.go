@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -82,19 +83,19 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	}
 	linkType, known := link.Of(as)
 	if !known {
-		return nil, fault.Newf(fault.Invalid, op, "There is no link of the kind %q.", as)
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.unknownLinkType", "There is no link type “{{.type}}”.", "type", as))
 	}
 	if id == to {
-		return nil, fault.New(fault.Invalid, op, "A record is not linked with itself. Choose another one.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.selfLink", "A record cannot be linked to itself. Choose another record."))
 	}
 	if !d.Kinds().Has(other.Kind, trait.Linked) || !d.Kinds().Has(state.Kind, trait.Linked) {
-		return nil, fault.New(fault.Invalid, op, "Records of this kind are not linked.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.notLinkable", "Records of this type cannot be linked."))
 	}
 	inverse, _ := link.Of(linkType.Inverse)
 	if !allowsLinkType(d, state, linkType) || !allowsLinkType(d, other, inverse) {
-		return nil, fault.Newf(
+		return nil, fault.New(
 			fault.Invalid, op,
-			"These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", linkType.Label,
+			i18n.T("desk.linkNotAllowed", "The link type “{{.type}}” is not allowed between these two records. Choose another link type, or allow it in the asset's class.", "type", i18n.Term(linkType.Label)),
 		)
 	}
 	links, err := d.Links(state)

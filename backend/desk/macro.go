@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/automation"
 )
@@ -16,10 +17,10 @@ func (d Automation) MacroMutations(
 	const op = "desk.MacroChanges"
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
+		return nil, fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
 	}
 	if !slices.Contains(macro.Kinds, kind.Name) {
-		return nil, fault.New(fault.Invalid, op, "This macro is not for records of this kind.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("desk.macroWrongKind", "This macro does not apply to this record type."))
 	}
 	changes, err := d.actionMutations(kind, macro.Label, &macro.Do, actor.Person)
 	if err != nil {

@@ -1,10 +1,8 @@
 package desk
 
 import (
-	"cmp"
-	"strings"
-
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -208,17 +206,20 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	}
 	if reason != nil {
 		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator {
-			return fault.New(code, op, reason.Sentence)
+			return fault.New(code, op, reason.Message())
 		}
-		return fault.New(fault.Forbidden, op, reason.Sentence)
+		return fault.New(fault.Forbidden, op, reason.Message())
 	}
 	if reason, err = d.Permissions().refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
 	if reason != nil {
 		site, number := reason.Args["site"], reason.Args["number"]
-		return fault.Newf(
-			ReasonMoved, op, "This ticket was moved to %s. Go on with %s there; here you can still add a note.", site, cmp.Or(number, "it"),
+		if number == "" {
+			return fault.New(ReasonMoved, op, i18n.T("desk.moved", "This ticket was moved to {{.site}}. Continue there; here you can still add a note.", "site", site))
+		}
+		return fault.New(
+			ReasonMoved, op, i18n.T("desk.movedTo", "This ticket was moved to {{.site}}. Continue with {{.number}} there; here you can still add a note.", "site", site, "number", number),
 		)
 	}
 	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}
@@ -228,7 +229,7 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	if err != nil || reason == nil {
 		return err
 	}
-	return fault.New(fault.Code(reason.Code), op, reason.Sentence)
+	return fault.New(fault.Code(reason.Code), op, reason.Message())
 }
 
 // authorize returns the reason why a person may not make an edit, or nil if they may. It checks that they are active and have the
@@ -260,7 +261,7 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 	}
 	for _, permission := range needed {
 		if decision := d.Rulebook().Policy.May(roles, permission); !decision.Allowed {
-			return &record.Reason{Code: "forbidden", Sentence: decision.Reason}, nil
+			return record.NewReason("forbidden", i18n.Verbatim(decision.Reason), nil), nil
 		}
 	}
 	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
@@ -305,7 +306,8 @@ func (d *Desk) NameOf(person record.ID) string {
 	return state.Shown(identity.FieldTitle).AsText()
 }
 
-func lower(label string) string { return strings.ToLower(label) }
+// labelList returns labels as a comma-separated list for a message.
+func labelList(labels []string) i18n.Text { return i18n.Join(", ", i18n.Each(i18n.Term, labels)...) }
 
 // Rights are what a person may do with the records of a kind in general.
 type Rights struct{ Create, Edit bool }

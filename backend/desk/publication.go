@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -89,11 +90,10 @@ func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
 func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
 	const op = "desk.Publish"
 	if len(pack) > limit.EditBytesMax/2 {
-		return record.EditID{}, fault.Newf(
+		return record.EditID{}, fault.New(
 			fault.Invalid,
 			op,
-			"The publication is larger than %d KiB. Publish large runbooks one by one.",
-			limit.EditBytesMax>>11,
+			i18n.T("desk.publicationTooLarge", "The publication is larger than {{.size}} KiB. Publish large runbooks one by one.", "size", limit.EditBytesMax>>11),
 		)
 	}
 	item, err := d.NewID()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -124,7 +125,7 @@ func clusterBytes(r record.Reader, field string) ([]byte, error) {
 		err,
 		fault.Corrupt,
 		"desk.SealedAuthority",
-		"What the cluster keeps for its recovery is damaged on this device. Use another device, or a backup.",
+		i18n.T("desk.recoveryDataDamaged", "The cluster's recovery data is damaged on this device. Use another device or a backup."),
 	)
 }
 

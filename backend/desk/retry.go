@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -14,11 +15,11 @@ import (
 func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"
 	if len(parked.Mutations) == 0 {
-		return record.ID{}, fault.New(fault.Conflict, op, "This change cannot be read here, so it cannot be tried again.")
+		return record.ID{}, fault.New(fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."))
 	}
 	id := parked.Mutations[0].Record
 	if slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Record != id }) {
-		return id, fault.New(fault.Conflict, op, "This change is about several records at once. Make it again on each of them.")
+		return id, fault.New(fault.Conflict, op, i18n.T("desk.retrySeveral", "This edit affects several records. Repeat it on each record separately."))
 	}
 	settle := record.Mutation{Op: record.OpSettle, Record: id, Seen: []record.EditID{parked.ID}}
 	if parked.Creates(id) {
@@ -61,11 +62,11 @@ func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.Sta
 		m.From, m.Seen, m.Base = state.Shown(m.Field).AsText(), nil, nil
 		probe := &record.Edit{Header: record.Header{Author: actor.Person, Action: parked.Action, Space: parked.Space, Time: parked.Time}}
 		if reason := d.Decider().Transition(d.Views(), state, probe, m); reason != nil {
-			return fault.New(fault.Code(reason.Code), op, reason.Sentence)
+			return fault.New(fault.Code(reason.Code), op, reason.Message())
 		}
 	case record.OpClaim:
 		if now := state.Shown(m.Field); len(now) > 0 && !now.Equal(m.Value) {
-			return fault.New(record.ReasonClaimed, op, "Somebody has it by now. Look at the record, and ask them or assign it anew.")
+			return fault.New(record.ReasonClaimed, op, i18n.T("desk.retryClaimed", "The record has been assigned to someone in the meantime. Contact the assignee, or reassign the record."))
 		}
 		m.Base, m.Seen = state.Shown(m.Field), nil
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -62,13 +63,14 @@ func (d Permissions) refuseEditOfMoved(r record.Reader, author record.ID, mutati
 // movedRefusal is the refusal of an edit of a ticket that was moved to a site. number is its number there, or "" if that is not known
 // yet. The edit's comments are kept.
 func movedRefusal(site, number string) *record.Reason {
-	reason := &record.Reason{Code: string(ReasonMoved), KeepComments: true, Args: map[string]string{"site": site}}
-	as := ""
+	args := map[string]string{"site": site}
+	message := i18n.T("desk.movedBeforeCommit", "The ticket was moved to {{.site}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.", "site", site)
 	if number != "" {
-		reason.Args["number"], as = number, " as "+number
+		args["number"] = number
+		message = i18n.T("desk.movedAsBeforeCommit", "The ticket was moved to {{.site}} as {{.number}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.", "site", site, "number", number)
 	}
-	reason.Sentence = "It was moved to " + site + as +
-		" before this change was agreed. What was said in it went along; make the rest of it there if it is still right."
+	reason := record.NewReason(ReasonMoved, message, args)
+	reason.KeepComments = true
 	return reason
 }
 
@@ -105,9 +107,7 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 			return invalidMoveRefusal(), nil
 		case isReassignment(e.Action, m): // see validateReassignment
 		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
-			return &record.Reason{
-				Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people.",
-			}, nil
+			return record.NewReason("not_system", i18n.T("desk.breachesBySystem", "SLA breaches are recorded by the sync nodes and cannot be edited."), nil), nil
 		case !sitemove.IsMoveField(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
 			set[m.Record] += m.Field
@@ -127,9 +127,7 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 
 // invalidMoveRefusal returns the refusal of an edit that writes the fields of a site move without being a valid move.
 func invalidMoveRefusal() *record.Reason {
-	return &record.Reason{
-		Code: "not_a_move", Sentence: "A ticket is moved to another site by the step for that alone, not by changing its fields.",
-	}
+	return record.NewReason("not_a_move", i18n.T("desk.notAMove", "A ticket cannot be moved by editing its fields. Use the action for moving it to another site."), nil)
 }
 
 // validateMove checks the single mutation with which a person moves a ticket to another site.
@@ -145,17 +143,13 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 		return invalidMoveRefusal(), nil
 	}
 	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
-		return &record.Reason{Code: "not_a_site", Sentence: "The ticket can only be moved to another site."}, nil
+		return record.NewReason("not_a_site", i18n.T("desk.notASite", "The ticket can only be moved to another site."), nil), nil
 	}
 	serves, err := d.deviceServesSite(r, e.ID.Device, site)
 	if err != nil || serves {
 		return nil, err
 	}
-	return &record.Reason{
-		Code:     "not_your_site",
-		Sentence: "The device on which this was asked for is not for the site " + site + ", so it cannot move tickets there.",
-		Args:     map[string]string{"site": site},
-	}, nil
+	return record.NewReason("not_your_site", i18n.T("desk.moveSiteNotSynced", "The device that requested the move does not sync the site {{.site}}, so it cannot move tickets there.", "site", site), map[string]string{"site": site}), nil
 }
 
 // deviceServesSite reports whether a device syncs a site: one of its own or, for a node, any site of the organisation.
@@ -223,8 +217,5 @@ func refuseArrivalWithoutMove(r record.Reader, e *record.Edit) (*record.Reason, 
 	if err != nil || WasMovedTo(old, e.Space) {
 		return nil, err
 	}
-	return &record.Reason{
-		Code:     "not_sent",
-		Sentence: "The move that brought this ticket here was not agreed in the end, so it is where it was before. What was said of it here waits for review.",
-	}, nil
+	return record.NewReason("not_sent", i18n.T("desk.moveNotCommitted", "The move of this ticket to this site was not committed, so the ticket remains at its previous site. Edits made here are awaiting review."), nil), nil
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -120,7 +121,7 @@ func (d Checklists) MoveTask(ctx context.Context, actor Actor, id, before record
 		return slices.ContainsFunc(positions, func(p task.Position) bool { return p.Task == wanted })
 	}
 	if state.Kind != task.Task || !among(id) || id == before || before != (record.ID{}) && !among(before) {
-		return fault.New(fault.Invalid, op, "Only tasks of the same record have an order among themselves.")
+		return fault.New(fault.Invalid, op, i18n.T("desk.taskOrder", "Tasks can only be reordered within the same record."))
 	}
 	var intents []Intent
 	for _, position := range task.Move(positions, id, before) {

@@ -3,7 +3,6 @@ package desk
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -44,8 +43,8 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if err := machine.Allowed(current, to); err != nil && !isUndo {
 		return staleTransitionRefusal(machine.Label(current), machine.Label(to))
 	}
-	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, isUndo); missing != "" {
-		return &record.Reason{Code: "field_missing", Sentence: machine.Label(to) + " needs " + missing + "."}
+	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, isUndo); !missing.IsZero() {
+		return record.NewReason("field_missing", i18n.T("desk.statusRequires", "The status “{{.status}}” requires: {{.fields}}.", "status", i18n.Term(machine.Label(to)), "fields", missing), nil)
 	}
 	if reason := d.checkTransitionRoles(r, machine, e, current, to); reason != nil {
 		return reason
@@ -79,11 +78,11 @@ func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.St
 // staleTransitionRefusal returns the refusal of a transition that no longer applies, because others have changed the state. current and
 // wanted are the labels of the record's state and of the transition's target.
 func staleTransitionRefusal(current, wanted string) *record.Reason {
-	sentence := "It is " + current + " by now, so it cannot become " + wanted + "."
+	message := i18n.T("desk.staleTransition", "The status is now “{{.current}}”, so it cannot be changed to “{{.wanted}}”.", "current", i18n.Term(current), "wanted", i18n.Term(wanted))
 	if current == wanted {
-		sentence = "It is " + current + " already."
+		message = i18n.T("desk.statusAlready", "The status is already “{{.status}}”.", "status", i18n.Term(current))
 	}
-	return &record.Reason{Code: "transition_refused", Sentence: sentence}
+	return record.NewReason("transition_refused", message, nil)
 }
 
 // checkTransitionRoles refuses a transition that is restricted to roles which the author does not have. The system may take every
@@ -94,19 +93,19 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 	}
 	roles, err := RolesOf(r, e.Author)
 	if err != nil {
-		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
+		return record.NewReason("unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil)
 	}
 	if err := machine.MayTake(from, to, roles); err != nil {
-		return &record.Reason{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+		return record.NewReason(fault.CodeOf(err), fault.MessageOf(err), nil)
 	}
 	return nil
 }
 
 // MissingFields returns the comma-separated labels of the required fields that a transition lacks. isUndo relaxes the check, because
 // the earlier state may have had no reason, as with an imported hold.
-func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, isUndo bool) string {
+func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, isUndo bool) i18n.Text {
 	if isUndo && d.mayHaveLackedFields(machine, s, m.Value.AsText()) {
-		return ""
+		return i18n.Text{}
 	}
 	provided := map[string]bool{}
 	for _, reason := range d.hooks.fields.StateReasons {
@@ -128,11 +127,11 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 	if kind, ok := d.Kinds().Kind(s.Kind); ok {
 		for i, name := range missing {
 			if definition, ok := kind.Field(name); ok {
-				missing[i] = lower(definition.Label)
+				missing[i] = definition.Label
 			}
 		}
 	}
-	return strings.Join(missing, ", ")
+	return labelList(missing)
 }
 
 // TransitionProblem returns a message about missing fields or objections for the transitions of an edit, if any, so that its author is
@@ -157,8 +156,8 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 		now[m.Field] = to
 		m.With = slices.Concat(before, m.With)
 		before = m.With
-		if missing := d.MissingFields(machine, state, &m, current, isUndo); missing != "" {
-			return i18n.Verbatim(machine.Label(to) + " needs " + missing + ". Fill that in and try again.")
+		if missing := d.MissingFields(machine, state, &m, current, isUndo); !missing.IsZero() {
+			return i18n.T("desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.", "status", i18n.Term(machine.Label(to)), "fields", missing)
 		}
 		if isUndo {
 			continue
@@ -168,7 +167,7 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 			return why
 		}
 		if len(missingFields) > 0 {
-			return i18n.Verbatim(machine.Label(to) + " needs " + lower(missingFields[0].Label) + ". Fill that in and try again.")
+			return i18n.T("desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.", "status", i18n.Term(machine.Label(to)), "fields", i18n.Term(missingFields[0].Label))
 		}
 	}
 	return i18n.Text{}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -23,7 +24,7 @@ func (d *Desk) UndoIntent(
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return Intent{}, "", fault.New(
-			fault.NewerFormat, "desk.TakingBack", "This record was made by a newer Holdfast. Update this device to change it.",
+			fault.NewerFormat, "desk.TakingBack", i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
 		)
 	}
 	before := map[string]record.Value{}

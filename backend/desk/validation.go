@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -13,7 +14,7 @@ import (
 const ReasonMissing fault.Code = "reason_missing"
 
 // priorityReasonMessage explains how to override a priority.
-const priorityReasonMessage = "The priority follows from impact and urgency. To set another one, say why in the same step."
+var priorityReasonMessage = i18n.T("desk.priorityReason", "The priority is derived from impact and urgency. To override it, enter a reason in the same edit.")
 
 // validateEdit returns the reason to refuse an edit that the author's roles allow: a guard objects, a new record lacks required fields,
 // a value is not among its field's choices, or a priority override has no reason. System edits are exempt, and imports have their own
@@ -64,7 +65,7 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 		}
 		isOverride := state != nil && d.Kinds().Has(state.Kind, trait.Prioritised) && !resolvesPriorityConflict(state, values[m.Record])
 		if isOverride || m.Op == record.OpCreate && d.Kinds().Has(m.Kind, trait.Prioritised) {
-			return &record.Reason{Code: string(ReasonMissing), Sentence: priorityReasonMessage}, nil
+			return record.NewReason(ReasonMissing, priorityReasonMessage, nil), nil
 		}
 	}
 	return nil, nil
@@ -95,17 +96,17 @@ func (d validator) validateNewRecord(kindName string, values map[string]record.V
 		return notInitialRefusal(machine)
 	}
 	if missing := d.missingOnCreation(kind, values); len(missing) > 0 {
-		return &record.Reason{Code: string(workflow.FieldMissing), Sentence: missingFieldsMessage(kind, missing)}
+		return record.NewReason(workflow.FieldMissing, missingFieldsMessage(kind, missing), nil)
 	}
 	return nil
 }
 
 // notInitialRefusal is the refusal of a new record that does not start in its workflow's initial state.
 func notInitialRefusal(machine *workflow.Machine) *record.Reason {
-	return &record.Reason{Code: "not_initial", Sentence: "A new record starts as " + machine.Label(machine.Initial()) + "."}
+	return record.NewReason("not_initial", i18n.T("desk.notInitial", "A new record must start in the status “{{.status}}”.", "status", i18n.Term(machine.Label(machine.Initial()))), nil)
 }
 
-// missingOnCreation returns the lower-case labels of the fields that a new record lacks: those that its kind requires, and those that
+// missingOnCreation returns the labels of the fields that a new record lacks: those that its kind requires, and those that
 // the workflow requires in the initial state.
 func (d validator) missingOnCreation(kind *record.Kind, values map[string]record.Value) []string {
 	var needed, missing []string
@@ -121,15 +122,15 @@ func (d validator) missingOnCreation(kind *record.Kind, values map[string]record
 	for _, field := range kind.Fields {
 		if isNeeded[field.Name] || field.Required && len(values[field.Name]) == 0 &&
 			field.Shown(func(name string) record.Value { return values[name] }) {
-			missing = append(missing, lower(field.Label))
+			missing = append(missing, field.Label)
 		}
 	}
 	return missing
 }
 
 // missingFieldsMessage returns the error text that lists the labels of the required fields that a new record lacks.
-func missingFieldsMessage(kind *record.Kind, missing []string) string {
-	return "A new " + lower(kind.Label) + " needs: " + strings.Join(missing, ", ") + ". Fill them in and save again."
+func missingFieldsMessage(kind *record.Kind, missing []string) i18n.Text {
+	return i18n.T("desk.creationRequires", "A new record of the type “{{.kind}}” requires: {{.fields}}. Enter the missing information and save again.", "kind", i18n.Term(kind.Label), "fields", labelList(missing))
 }
 
 // ValuesSetBy returns the values that mutations set, by record and field, including those set together with a transition.

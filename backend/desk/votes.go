@@ -48,13 +48,13 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	state = d.withPredictedRound(state)
 	round := approval.CurrentRound(state)
 	if round == nil || !d.awaitsApproval(state) || d.isOnHold(state) {
-		return nil, fault.New(fault.Conflict, op, "Nobody is asked to approve this now. It may have been decided meanwhile.")
+		return nil, fault.New(fault.Conflict, op, i18n.T("desk.noPendingApproval", "No approval is pending for this record. It may have been decided in the meantime."))
 	}
 	if b.Round != (record.ID{}) && !round.CountsVotesOf(b.Round) {
-		return nil, fault.New(SubjectChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
+		return nil, fault.New(SubjectChanged, op, i18n.T("desk.editedSinceShown", "The record was edited after you opened it. Review the current version and decide again."))
 	}
 	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
-		return nil, fault.New(ReasonMissing, op, "Say why you refuse, so that whoever asked knows what to do about it.")
+		return nil, fault.New(ReasonMissing, op, i18n.T("desk.enterRejectionReason", "Enter a reason for the rejection, so that the requester knows what to do next."))
 	}
 	if b.Alone {
 		return d.decideAlone(ctx, actor, state, b)
@@ -256,13 +256,13 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 	for i := range mutations {
 		m := &mutations[i]
 		if clearsMention(m) && m.Value.AsRef() != author {
-			return &record.Reason{Code: "not_author", Sentence: "Who was mentioned says themselves that they have seen it."}, nil
+			return record.NewReason("not_author", i18n.T("desk.mentionOfOther", "Only the mentioned person can mark a mention as read."), nil), nil
 		}
 		if refusal := d.selfReportRefusal(m); !refusal.IsZero() && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
-			return &record.Reason{Code: "not_author", Sentence: refusal.String()}, nil
+			return record.NewReason("not_author", refusal, nil), nil
 		}
 		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
-			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
+			return record.NewReason("not_system", i18n.T("desk.approversDerived", "The approvers are determined by the form and cannot be edited manually."), nil), nil
 		}
 		if m.Field != trait.FieldVotes || m.Op != record.OpAppend {
 			continue
@@ -284,7 +284,7 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 // validateVote refuses a vote that is backdated, is for the author's own request, is for an approver whom the author does not
 // represent, or rejects without a reason.
 func (d Approvals) validateVote(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
-	refuse := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
+	refuse := func(message i18n.Text) *record.Reason { return record.NewReason("not_asked", message, nil) }
 	vote := approval.DecodeVote(m.Value, author, 0)
 	var round *approval.Round
 	if state != nil {
@@ -292,17 +292,17 @@ func (d Approvals) validateVote(r record.Reader, state *record.State, author rec
 	}
 	switch {
 	case round == nil:
-		return refuse("Nobody was asked to approve this, so there is nothing to vote on.")
+		return refuse(i18n.T("desk.noApprovalRequested", "No approval was requested for this record, so there is nothing to vote on."))
 	case m.On != 0 || m.By != (record.ID{}) && m.By != author:
-		return refuse("A vote is given by whoever it is of, at the time when it is given.")
+		return refuse(i18n.T("desk.voteForOther", "A vote cannot be backdated or cast in another person's name."))
 	case round.IsOwnRequest(author):
-		return refuse("Nobody approves or refuses what they asked for themselves.")
+		return refuse(i18n.T("desk.ownRequest", "You cannot approve or reject your own request."))
 	case !round.HasSeat(vote.Seat),
 		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) &&
 			!slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
-		return refuse("Others are asked to decide on this.")
+		return refuse(i18n.T("desk.notApprover", "You are not an approver for this record."))
 	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
-		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
+		return record.NewReason(ReasonMissing, i18n.T("desk.rejectionNeedsReason", "A rejection needs a reason."), nil)
 	}
 	return nil
 }
@@ -323,12 +323,10 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	}
 	vote, round := approval.DecodeVote(e.Mutations[at].Value, e.Author, e.Time), approval.CurrentRound(state)
 	if round == nil || !round.CountsVotesOf(vote.Round) {
-		return &record.Reason{
-			Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew.",
-		}, nil
+		return record.NewReason(RoundClosed, i18n.T("desk.voteAfterEdit", "The record was edited before this vote arrived, and approval was requested again."), nil), nil
 	}
 	if !round.HasSeat(vote.Seat) {
-		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
+		return record.NewReason(RoundClosed, i18n.T("desk.voteAfterReassignment", "The approval was reassigned before this answer arrived."), nil), nil
 	}
 	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || d.awaitsApproval(state) {
@@ -344,9 +342,7 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 		notBegun && (vote.Yes || approval.Tally(round, append(votes, vote)).Outcome == agrees) {
 		return nil, nil
 	}
-	return &record.Reason{
-		Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count.",
-	}, nil
+	return record.NewReason(RoundClosed, i18n.T("desk.voteAfterDecision", "The approval was decided before this vote arrived, so the vote does not count."), nil), nil
 }
 
 // selfReportRefusal returns, if a mutation appends to a list that people may add to only in their own name, the message for refusing an

@@ -239,7 +239,7 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 			m.With = with
 		}
 		incident.FillSeen(&m)
-		if d.Transitions().MissingFields(machine, incident, &m, step.From, false) != "" {
+		if !d.Transitions().MissingFields(machine, incident, &m, step.From, false).IsZero() {
 			return nil, nil
 		}
 		steps = append(steps, m)

@@ -302,7 +302,7 @@ func (f *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 	}
 	steps := desk.SplitTransition(f.machine, m, path)
 	for i := range steps {
-		if f.desk.Transitions().MissingFields(f.machine, f.request, &steps[i], steps[i].From, false) != "" {
+		if !f.desk.Transitions().MissingFields(f.machine, f.request, &steps[i], steps[i].From, false).IsZero() {
 			return nil
 		}
 	}

@@ -1,0 +1,27 @@
+package api
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
+)
+
+// LanguageTag is a request field that accepts the tag of any language that Holdfast is translated into.
+type LanguageTag string
+
+// Schema implements huma.SchemaProvider.
+func (LanguageTag) Schema(huma.Registry) *huma.Schema { return languageSchema() }
+
+// languageSetting is like LanguageTag, and also accepts systemLanguage.
+type languageSetting string
+
+// Schema implements huma.SchemaProvider.
+func (languageSetting) Schema(huma.Registry) *huma.Schema { return languageSchema(systemLanguage) }
+
+// languageSchema returns the schema of a string that is one of the given values or a language's tag.
+func languageSchema(values ...any) *huma.Schema {
+	for _, language := range i18n.Languages() {
+		values = append(values, language.Tag)
+	}
+	return &huma.Schema{Type: huma.TypeString, Enum: values}
+}
