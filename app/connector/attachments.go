@@ -27,8 +27,6 @@ import (
 // missingFileWarning is how long a reply waits for its files before the assignee is told.
 const missingFileWarning = time.Hour
 
-const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
-
 // filesFor returns the files to attach to the mail for a notice: those of the reply that it announces. Other notices have none. An agent
 // who is notified of a reply on a ticket gets none either, and opens them in Holdfast.
 func (s *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
@@ -66,6 +64,7 @@ func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 			}
 		}
 	}
+	missingFile := connection.AttachmentMissing.String()
 	waited := s.Services.Now().Sub(notice.delivery.Created.At.Time())
 	if waited >= batchDelay && notice.delivery.Text(connection.FieldLastResponse) != missingFile {
 		return s.upsert(ctx, desk.Creation{
@@ -102,7 +101,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 	attached := map[record.ID]bool{}
 	for _, notice := range e {
 		if entryfile.Size(notice.files) > entryfile.BytesMax {
-			return &remote.Rejection{Response: "its files are larger than 25 MiB", Permanent: true}
+			return &remote.Rejection{Response: "the attachments are larger than 25 MiB", Permanent: true}
 		}
 		for _, file := range notice.files {
 			if attached[file.ID] {

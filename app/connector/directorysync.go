@@ -65,9 +65,8 @@ func (j *job) syncPeople(ctx context.Context) error {
 		return j.reportSuccess(ctx, run)
 	}
 	if run.Leavers.Count > max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
-		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(tooMany), connection.FieldLastResponse: nil,
+			connection.FieldError: record.Text(connection.TooManyLeavers.String()), connection.FieldLastResponse: nil,
 			connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
@@ -86,9 +85,8 @@ func (j *job) syncPeople(ctx context.Context) error {
 	}
 	run.Applied = true
 	if keptAdministrator {
-		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(stays), connection.FieldLastResponse: nil,
+			connection.FieldError: record.Text(connection.LastAdministratorLeft.String()), connection.FieldLastResponse: nil,
 			connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}

@@ -26,9 +26,6 @@ const (
 	firstRetry = 2 * time.Second
 )
 
-const unreadableMail = "" +
-	"A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder."
-
 // mailReader fetches the messages of one mailbox. It outlives its connections, so that each one makes progress even if the server
 // keeps cutting them.
 type mailReader struct {
@@ -95,8 +92,9 @@ func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error 
 	}
 	r.succeeded = true
 	return r.updateProgress(ctx, map[string]record.Value{
-		connection.FieldError: record.Text(unreadableMail), connection.FieldLastResponse: r.sanitiseResponse(r.unreadableList()),
-		connection.FieldPosition: connection.EncodePosition(r.bookmark),
+		connection.FieldError:        record.Text(connection.UnreadableMail.String()),
+		connection.FieldLastResponse: r.sanitiseResponse(r.unreadableList()),
+		connection.FieldPosition:     connection.EncodePosition(r.bookmark),
 	})
 }
 
@@ -182,7 +180,7 @@ func (r *mailReader) postpone(uid imap.UID, cause error) error {
 	case errors.Is(cause, remote.ErrUnreadable), fault.Is(cause, fault.Invalid):
 		return nil
 	case r.unreadable[uid] != "" && fault.Is(cause, fault.Unavailable): // it ends the connection each time
-		return fault.Wrap(errors.New(r.unreadable[uid]), fault.Unavailable, "connector.readFolder", unreadableMail)
+		return fault.Wrap(errors.New(r.unreadable[uid]), fault.Unavailable, "connector.readFolder", connection.UnreadableMail)
 	}
 	return cause
 }

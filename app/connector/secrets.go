@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -45,7 +46,7 @@ func (c *Connector) EncryptSecret(conn *record.State, secret string) (record.Val
 	var file bytes.Buffer
 	writer, err := age.Encrypt(&file, recipients...)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, "connector.Seal", "This device knows no sync node yet. Wait until it is up to date.")
+		return nil, fault.Wrap(err, fault.Unavailable, "connector.Seal", i18n.T("connector.noSyncNode", "This device has not connected to a sync node yet. Wait until it has synced, then try again."))
 	}
 	_, err = io.WriteString(writer, connection.SecretAudience(conn)+"\n"+secret)
 	err = cmp.Or(err, writer.Close())
@@ -58,7 +59,7 @@ func (c *Connector) Secret(conn *record.State) (string, error) {
 	const op = "connector.Secret"
 	stored, err := c.Store.Committed(connection.SecretID(conn.ID))
 	if err != nil || stored == nil {
-		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "Its secret is still missing."))
+		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, connection.SecretMissing))
 	}
 	var plain []byte
 	opened, err := age.Decrypt(bytes.NewReader(stored.Shown(connection.FieldSealed).AsNamed()[ciphertextKey].AsBytes()), c.Identity)
@@ -68,7 +69,7 @@ func (c *Connector) Secret(conn *record.State) (string, error) {
 	secret, audienceMatches := strings.CutPrefix(string(plain), connection.SecretAudience(conn)+"\n")
 	if err != nil || !audienceMatches {
 		return "", fault.New(
-			fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.",
+			fault.Forbidden, op, connection.SecretOutdated,
 		)
 	}
 	return secret, nil

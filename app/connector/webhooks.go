@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
@@ -48,8 +49,6 @@ func webhookPayload(state *record.State, edit *record.Edit, outcome *record.Outc
 	return string(body)
 }
 
-const goneMessage = "The address says that it is gone (410). Change the webhook to have it called again."
-
 // runWebhook sends due deliveries until one fails or ctx ends. After a 410 response it sends nothing until the webhook is edited.
 func (j *job) runWebhook(ctx context.Context) error {
 	secret, secretErr := j.Secret(j.connection)
@@ -60,8 +59,8 @@ func (j *job) runWebhook(ctx context.Context) error {
 	hook := remote.Webhook{URL: j.connection.Text(connection.FieldURL), Secret: secret, Trust: trust}
 	if before := j.progress(); before == nil || before.Changed.At < j.configuredAt {
 		err = j.reportSuccess(ctx, nil)
-	} else if before.Text(connection.FieldError) == goneMessage {
-		return fault.New(fault.NotFound, "connector.callWebhook", goneMessage)
+	} else if before.Text(connection.FieldError) == connection.WebhookGone {
+		return fault.New(fault.NotFound, "connector.callWebhook", i18n.Verbatim(connection.WebhookGone))
 	}
 	for err == nil && sleep(ctx, j.PollInterval) {
 		for _, delivery := range j.dueDeliveries(j.desk.CommittedRecords()) {
@@ -92,5 +91,5 @@ func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *re
 		sleep(ctx, min(rejection.RetryAfter, retryMax))
 		return err
 	}
-	return fault.Wrap(rejection, fault.NotFound, "connector.call", goneMessage)
+	return fault.Wrap(rejection, fault.NotFound, "connector.call", i18n.Verbatim(connection.WebhookGone))
 }

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/imports"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/inventory"
 )
 
@@ -34,7 +35,7 @@ func Agents(importAll ImportInventories) http.Handler {
 	slots := make(chan struct{}, concurrentAgentsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost {
-			http.Error(w, "Post an inventory of GLPI's agent to this address.", http.StatusMethodNotAllowed)
+			http.Error(w, "Send GLPI Agent inventories to this URL with POST.", http.StatusMethodNotAllowed)
 			return
 		}
 		select {
@@ -61,7 +62,7 @@ func Agents(importAll ImportInventories) http.Handler {
 func handleAgentRequest(r *http.Request, importAll ImportInventories) error {
 	raw, err := readDecompressedBody(r)
 	if err != nil {
-		return fault.Wrap(err, fault.Invalid, "gateway.Agents", "The inventory did not arrive whole. Send it again.")
+		return fault.Wrap(err, fault.Invalid, "gateway.Agents", i18n.T("gateway.inventoryIncomplete", "The inventory was not received completely. Send it again."))
 	}
 	if isContactRequest(raw) {
 		return nil

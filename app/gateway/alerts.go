@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
@@ -24,7 +25,7 @@ func Alerts(authenticate func(source, token string) (RecordAlerts, error)) http.
 	slots := make(chan struct{}, concurrentAlertsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost && r.Method != http.MethodPut {
-			http.Error(w, "Post alerts to this address.", http.StatusMethodNotAllowed)
+			http.Error(w, "Send alerts to this URL with POST.", http.StatusMethodNotAllowed)
 			return
 		}
 		store, err := authenticate(strings.Trim(strings.TrimPrefix(r.URL.Path, alert.IntakePath), "/"), requestToken(r))
@@ -52,11 +53,11 @@ func requestToken(r *http.Request) string {
 // response.
 func handleAlertRequest(w http.ResponseWriter, r *http.Request, store RecordAlerts) error {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		return fault.New(fault.Invalid, "gateway.Alerts", "Send the alert as application/json, not as multipart/form-data.")
+		return fault.New(fault.Invalid, "gateway.Alerts", i18n.T("gateway.multipartAlert", "Send the alert as application/json, not as multipart/form-data."))
 	}
 	body, err := io.ReadAll(io.LimitReader(r.Body, alert.MaxBodyBytes+1))
 	if err != nil {
-		return fault.Wrap(err, fault.Unavailable, "gateway.Alerts", "The call did not arrive whole. Send it again.")
+		return fault.Wrap(err, fault.Unavailable, "gateway.Alerts", i18n.T("gateway.requestIncomplete", "The request was not received completely. Send it again."))
 	}
 	signals, err := alert.Parse(body)
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/imports"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/inventory"
 )
 
@@ -45,7 +46,7 @@ func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 	}
 	if err != nil {
 		return nil, fault.Wrap(
-			err, diskfile.Code(err), "gateway.OpenFolder", "The folder "+path+" cannot be written. Name another one with --inventories.",
+			err, diskfile.Code(err), "gateway.OpenFolder", i18n.T("gateway.folderNotWritable", "The folder {{.path}} is not writable. Specify another folder with --inventories.", "path", path),
 		)
 	}
 	return &Folder{root: root, importAll: importAll}, nil

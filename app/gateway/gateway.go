@@ -23,6 +23,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/alert"
 )
@@ -90,13 +91,13 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 	var pair tls.Certificate
 	if c.Certificate != "" {
 		if pair, err = tls.LoadX509KeyPair(c.Certificate, c.Certificate); err != nil {
-			return nil, "", fault.Wrap(err, fault.Invalid, op, c.Certificate+" is no certificate with its key. Put both into one PEM file.")
+			return nil, "", fault.Wrap(err, fault.Invalid, op, i18n.T("gateway.invalidCertificate", "{{.path}} does not contain a certificate and its private key. Put both into one PEM file.", "path", c.Certificate))
 		}
 	}
 	if listener, err = net.Listen("tcp", c.Address); err != nil {
 		return nil, "", fault.Wrap(
 			err, fault.Unavailable, op,
-			"The address "+c.Address+" cannot be used. Give --gateway a free port of this computer, as HOST:PORT.",
+			i18n.T("gateway.cannotListen", "The gateway cannot listen on {{.address}}. Set --gateway to a free port on this computer, as HOST:PORT.", "address", c.Address),
 		)
 	}
 	listener = netutil.LimitListener(listener, connectionsMax)
@@ -157,7 +158,7 @@ func (g *Gateway) route(w http.ResponseWriter, r *http.Request) {
 	endpoint := g.config.Endpoints[name]
 	if endpoint == nil || !hmac.Equal([]byte(key), []byte(g.urlSecret(name))) {
 		w.Header().Set("Connection", "close")
-		http.Error(w, "There is nothing at this address. Holdfast prints the right ones when it starts.", http.StatusNotFound)
+		http.Error(w, "Not found. Holdfast prints the gateway's URLs when it starts.", http.StatusNotFound)
 		return
 	}
 	endpoint.ServeHTTP(w, r)

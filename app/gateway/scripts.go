@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Script is the access that a token grants: the API, acting as a person.
@@ -34,11 +35,11 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 		_, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 		switch script, err := authenticate(strings.TrimSpace(token)); {
 		case fault.Is(err, fault.Forbidden):
-			writeProblem(w, http.StatusUnauthorized, fault.Forbidden, fault.SentenceOf(err))
+			writeProblem(w, r, http.StatusUnauthorized, fault.Forbidden, fault.MessageOf(err))
 		case err != nil:
-			writeProblem(w, http.StatusServiceUnavailable, fault.CodeOf(err), fault.SentenceOf(err))
+			writeProblem(w, r, http.StatusServiceUnavailable, fault.CodeOf(err), fault.MessageOf(err))
 		case r.Method == http.MethodPost && !script.CanWrite:
-			writeProblem(w, http.StatusForbidden, fault.Forbidden, "This token may only read. Change that on its page.")
+			writeProblem(w, r, http.StatusForbidden, fault.Forbidden, i18n.T("gateway.readOnlyToken", "This API token is read-only. Change its permissions on the token's page."))
 		default:
 			script.Operations.ServeHTTP(w, r)
 		}
@@ -48,20 +49,21 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 			mux.HandleFunc(method+" "+api.Base+path, pass)
 		}
 	}
-	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		writeProblem(
-			w, http.StatusNotFound, fault.NotFound,
-			"The gateway has the operations on records only. The others answer on the device itself.",
+			w, r, http.StatusNotFound, fault.NotFound,
+			i18n.T("gateway.operationNotServed", "The gateway serves only the operations on records. Other operations are available on the device itself."),
 		)
 	})
 	return mux
 }
 
 // writeProblem writes an error response as application/problem+json.
-func writeProblem(w http.ResponseWriter, status int, code fault.Code, sentence string) {
+func writeProblem(w http.ResponseWriter, r *http.Request, status int, code fault.Code, message i18n.Text) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(api.Failure{
-		Status: status, Title: http.StatusText(status), Code: string(code), Op: "gateway.Scripts", Detail: sentence,
+		Status: status, Title: http.StatusText(status), Code: string(code), Op: "gateway.Scripts",
+		Detail: i18n.For(r.Header.Get("Accept-Language")).Text(message),
 	})
 }

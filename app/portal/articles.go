@@ -3,6 +3,7 @@ package portal
 import (
 	"cmp"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -43,7 +44,7 @@ func (v *visit) articleListPage() error {
 			rows = append(rows, v.newListRow(state))
 		}
 	}
-	return v.render("articles", v.Translate("Articles"), rows)
+	return v.render("articles", v.Localize(i18n.T("portal.articles", "Knowledge base")), rows)
 }
 
 // articlePage shows a published article with its attachments, or fails with errPageNotFound.

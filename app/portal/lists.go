@@ -35,7 +35,7 @@ type listRow struct {
 func (v *visit) newListRow(state *record.State) listRow {
 	row := listRow{
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
-		Status: v.Translate(v.services.StatusLabel(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
+		Status: v.Locale.Term(v.services.StatusLabel(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		row.Caller = v.services.Desk.NameOf(requester)
@@ -111,7 +111,7 @@ func (v *visit) homePage() (err error) {
 	if page.Lines, _, err = v.listTickets([]record.ID{v.person.ID}, 0, workflow.Open, workflow.Paused, workflow.Resolved); err != nil {
 		return err
 	}
-	return v.render("home", v.Translate("How can we help?"), page)
+	return v.render("home", v.Localize(i18n.T("portal.homeTitle", "How can we help?")), page)
 }
 
 // ticketListPage shows one page of the tickets of the visitor and their teams, including closed and merged ones.
@@ -123,16 +123,16 @@ func (v *visit) ticketListPage() error {
 	if err != nil {
 		return err
 	}
-	return v.render("tickets", v.Translate("Your tickets and your team's"), map[string]any{
+	return v.render("tickets", v.Localize(i18n.T("portal.ticketsTitle", "Your tickets and your team's tickets")), map[string]any{
 		"Lines": lines, "More": more, "Next": from + pageSize,
 	})
 }
 
 // statusPage shows the service status page in the visitor's language and time zone.
 func (v *visit) statusPage() error {
-	html, _, err := continuityapi.StatusHTML(v.services, i18n.For(v.Language), v.zone())
+	html, _, err := continuityapi.StatusHTML(v.services, v.Locale, v.zone())
 	if err != nil {
 		return err
 	}
-	return v.render("status", v.Translate("Status"), template.HTML(html))
+	return v.render("status", v.Localize(i18n.T("portal.status", "Status")), template.HTML(html))
 }

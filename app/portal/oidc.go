@@ -15,6 +15,7 @@ import (
 
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/connection"
@@ -51,9 +52,9 @@ func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Con
 func (v *visit) showProviderError(err error) error {
 	v.node.Log.Warn("single sign-on at the portal fails", "error", err)
 	if _, expired := errors.AsType[*oidc.TokenExpiredError](err); expired {
-		return v.rejectSignIn("The clock of this server seems to be wrong. Tell the service desk.")
+		return v.rejectSignIn(i18n.T("portal.serverClockWrong", "Sign-in failed because the server's clock appears to be wrong. Please contact the service desk."))
 	}
-	return v.rejectSignIn("Single sign-on did not work. Try again, or take another way.")
+	return v.rejectSignIn(i18n.T("portal.ssoFailed", "Single sign-on failed. Please try again or use another sign-in method."))
 }
 
 // redirectToProvider starts an OIDC sign-in: it stores a new state, nonce and PKCE verifier in a cookie and redirects to the provider.
@@ -83,7 +84,7 @@ func (v *visit) exchangeCode() (user claims, err error) {
 	pending := strings.Fields(v.signedCookie(providerCookie))
 	v.setSignedCookie(providerCookie, "", 0)
 	if len(pending) != 3 || pending[0] != v.FormValue("state") || v.FormValue("code") == "" {
-		return user, errors.New("it was refused, or not begun in this browser at the portal's address")
+		return user, errors.New("the sign-in was refused, or was not started in this browser at the portal's URL")
 	}
 	ctx, provider, client, err := v.discoverProvider()
 	if err != nil {
@@ -98,7 +99,7 @@ func (v *visit) exchangeCode() (user claims, err error) {
 		ClientID: client.ClientID, Now: func() time.Time { return v.services.Now().Add(-clockSkewMax) },
 	}).Verify(ctx, raw)
 	if err != nil || identity.Nonce != pending[1] {
-		return user, cmp.Or(err, errors.New("the token is that of another sign-in"))
+		return user, cmp.Or(err, errors.New("the token belongs to another sign-in"))
 	}
 	user.account = identity.Issuer + " " + identity.Subject
 	if err := identity.Claims(&user); err != nil || user.Email != "" {

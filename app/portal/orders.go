@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
@@ -26,7 +27,7 @@ func (v *visit) cataloguePage() error {
 		}
 	}
 	slices.SortFunc(offers, func(a, b offer) int { return cmp.Or(len(b.Forms)-len(a.Forms), cmp.Compare(a.Title, b.Title)) })
-	return v.render("catalogue", v.Translate("Order something"), offers)
+	return v.render("catalogue", v.Localize(i18n.T("portal.requestService", "Request a service")), offers)
 }
 
 // question is a form question with the visitor's current answer and its validation message.
@@ -34,15 +35,6 @@ type question struct {
 	catalogapi.FormQuestion
 	Name, Answer, Wrong string
 	Asked               bool
-}
-
-var validationMessages = map[string]string{
-	"missing":       "This needs an answer.",
-	"no_choice":     "Choose one of these.",
-	"no_number":     "Type a whole number.",
-	"out_of_bounds": "This number is too large or too small.",
-	"no_date":       "Choose a day.",
-	"too_long":      "This is too long.",
 }
 
 // orderPage shows a request form. It submits the order once all answers are valid and the visitor has seen the current price.
@@ -65,9 +57,9 @@ func (v *visit) orderPage() error {
 	case !v.r.PostForm.Has("send"):
 		clear(checked.Wrong)
 	case len(checked.Wrong) > 0:
-		v.ErrorMessage = "Nothing was sent yet. Look at the marked answers."
+		v.ErrorMessage = i18n.T("portal.correctAnswers", "Your request has not been submitted yet. Please correct the highlighted fields.")
 	case checked.Price != v.FormValue("price"):
-		v.ErrorMessage = "Nothing was sent yet. Look at the price, then send it."
+		v.ErrorMessage = i18n.T("portal.confirmPrice", "Your request has not been submitted yet. Please check the price and submit it again.")
 	default:
 		request, err := catalogapi.BuildRequest(v.services, service, chosen.Key, v.person.ID, answers)
 		if err != nil {
@@ -78,7 +70,8 @@ func (v *visit) orderPage() error {
 	var questions []question
 	for _, q := range chosen.Questions {
 		questions = append(questions, question{
-			q, "answer-" + q.Key, answers[q.Key], validationMessages[checked.Wrong[q.Key]], slices.Contains(checked.Asked, q.Key),
+			q, "answer-" + q.Key, answers[q.Key], v.Localize(catalogapi.AnswerErrorMessage(form.AnswerError(checked.Wrong[q.Key]))),
+			slices.Contains(checked.Asked, q.Key),
 		})
 	}
 	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Stands": checked})

@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"strings"
 
-	"holdfast/frontend"
-
 	"holdfast/app/connector"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/connection"
+	"holdfast/frontend"
 )
 
 // Config holds the dependencies of the portal.
@@ -71,7 +71,7 @@ const (
 	members        // members of the organisation
 )
 
-var errPageNotFound = fault.New(fault.NotFound, "portal", "There is no such page, or it is not for you.")
+var errPageNotFound = fault.New(fault.NotFound, "portal", i18n.T("portal.pageNotFound", "This page does not exist, or you do not have access to it."))
 
 // pageHandler wraps a page with the security headers, the access check, form parsing and error handling.
 func (p *portal) pageHandler(level access, handle func(*visit) error) http.HandlerFunc {
@@ -82,7 +82,7 @@ func (p *portal) pageHandler(level access, handle func(*visit) error) http.Handl
 		w.Header().Set("Cache-Control", "no-store")
 		v, err := p.newVisit(w, r)
 		if err != nil {
-			http.Error(w, fault.SentenceOf(err), http.StatusServiceUnavailable)
+			http.Error(w, i18n.For(r.Header.Get("Accept-Language")).Text(fault.MessageOf(err)), http.StatusServiceUnavailable)
 			return
 		}
 		switch {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 // linkLifetime is how long a sign-in link is valid. It is also the window in which attempts are counted.
@@ -47,9 +49,9 @@ func (v *visit) allowSignInAttempt(name string) bool {
 	now := v.services.Now()
 	if !v.portal.limiter.allow(ip, attemptsPerIPMax, now) ||
 		!v.portal.limiter.allow("name "+strings.ToLower(name), attemptsPerNameMax, now) {
-		v.ErrorMessage = "That was tried too often. Wait a quarter of an hour."
+		v.ErrorMessage = i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes.")
 	}
-	return v.ErrorMessage == ""
+	return v.ErrorMessage.IsZero()
 }
 
 // signInLinks holds the links that were mailed and not used yet. Restarting the node invalidates them.

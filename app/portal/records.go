@@ -199,7 +199,7 @@ func (v *visit) submitVote() error {
 		Round: round, Yes: v.FormValue("vote") == "yes", Reason: v.FormValue("reason"), Alone: page.Asked.Approval.Escalated,
 	}
 	if _, err := v.services.Desk.Approvals().Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
-		v.ErrorMessage = fault.SentenceOf(err)
+		v.ErrorMessage = fault.MessageOf(err)
 		return v.recordPage()
 	}
 	return v.redirect("?sent=1")

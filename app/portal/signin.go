@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/connector"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -16,7 +17,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-const unknownVisitor = "The service desk does not know you, or no longer. Ask there."
+var unknownVisitor = i18n.T("portal.noAccount", "We could not find an active account for you. Please contact the service desk.")
 
 // mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
@@ -40,11 +41,11 @@ func (v *visit) signInPage() error {
 	methods := struct{ Mail, Directory, Provider bool }{
 		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
 	}
-	return v.render("sign-in", v.Translate("Sign in"), methods)
+	return v.render("sign-in", v.Localize(i18n.T("portal.signIn", "Sign in")), methods)
 }
 
 // rejectSignIn shows the sign-in page again with an error message.
-func (v *visit) rejectSignIn(reason string) error {
+func (v *visit) rejectSignIn(reason i18n.Text) error {
 	v.ErrorMessage = reason
 	return v.signInPage()
 }
@@ -57,7 +58,7 @@ func (v *visit) requestSignInLink() error {
 	case err != nil || !v.canMailLinks():
 		return cmp.Or[error](err, errPageNotFound)
 	case address == "":
-		return v.rejectSignIn("Type your whole e-mail address.")
+		return v.rejectSignIn(i18n.T("portal.invalidEmail", "Please enter a valid email address."))
 	case !v.allowSignInAttempt(address):
 		return v.signInPage()
 	case person == nil && v.isOwnDomain(address), person != nil && identity.IsActive(person):
@@ -71,9 +72,9 @@ func (v *visit) requestSignInLink() error {
 
 // sendLink issues a single-use sign-in link, mails it to the address and shows the confirmation page.
 func (v *visit) sendLink(address string) error {
-	text := v.Translate("This link signs you in once, within 15 minutes. If you did not ask for it, do nothing.") +
+	text := v.Localize(i18n.T("portal.signInMail", "Use the link below to sign in. It is valid for 15 minutes and can be used once. If you did not request it, you can ignore this email.")) +
 		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.issue(address, v.services.Now()) + ">"
-	if err := v.node.SendNow(v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Translate("Sign in"), text); err != nil {
+	if err := v.node.SendNow(v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Localize(i18n.T("portal.signInSubject", "Your sign-in link")), text); err != nil {
 		return internalError(err)
 	}
 	return v.linkSentPage()
@@ -81,29 +82,31 @@ func (v *visit) sendLink(address string) error {
 
 // internalError wraps an error that is meant for administrators as fault.Unavailable, so that visitors see only a general message.
 func internalError(err error) error {
-	return fault.Wrap(err, fault.Unavailable, "portal", "A server that the portal needs fails.")
+	return fault.Wrap(err, fault.Unavailable, "portal", i18n.T("portal.dependencyFailed", "A server that the portal depends on is unavailable."))
 }
 
 // linkSentPage shows the page that tells the visitor to look for the sign-in link in their mail.
 func (v *visit) linkSentPage() error {
-	return v.render("link-sent", v.Translate("Look into your mail"), nil)
+	return v.render("link-sent", v.Localize(i18n.T("portal.linkSentTitle", "Check your email")), nil)
 }
 
 // linkPage asks for a click before it uses the link, because mail scanners open every link.
-func (v *visit) linkPage() error { return v.render("link", v.Translate("Sign in"), nil) }
+func (v *visit) linkPage() error {
+	return v.render("link", v.Localize(i18n.T("portal.signIn", "Sign in")), nil)
+}
 
 // signInByLink consumes a mailed link and starts a session for its address. If the link confirms an OIDC sign-in from this browser, it
 // also ties that account to the person.
 func (v *visit) signInByLink() error {
 	address, valid := v.portal.links.redeem(v.r.PathValue("token"), v.services.Now())
 	if !valid {
-		return v.rejectSignIn("This link was used, or has run out. Ask for a new one.")
+		return v.rejectSignIn(i18n.T("portal.linkExpired", "This link has expired or has already been used. Please request a new one."))
 	}
 	if account, claimed := strings.CutPrefix(v.signedCookie(claimCookie), address+" "); claimed {
 		return v.startSession(mail.Address{Email: address}, identity.FieldSignInID, account)
 	}
 	if !v.canMailLinks() {
-		return v.rejectSignIn("Open the link in the browser in which you began to sign in.")
+		return v.rejectSignIn(i18n.T("portal.linkOtherBrowser", "Please open the link in the browser in which you started signing in."))
 	}
 	return v.startSession(mail.Address{Email: address}, "", "")
 }
@@ -123,7 +126,7 @@ func (v *visit) signInByDirectory() error {
 		return internalError(err)
 	}
 	if entry == nil {
-		return v.rejectSignIn("The user name or the password is wrong.")
+		return v.rejectSignIn(i18n.T("portal.wrongPassword", "The user name or password is incorrect."))
 	}
 	user := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
 	return v.startSession(user, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))

@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -50,10 +51,10 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 	}
 	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
 	if len(files) > filesMax {
-		return nil, fault.New(fault.Invalid, "portal", "Go back and send at most 20 files at once.")
+		return nil, fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyFiles", "You can attach up to 20 files at a time. Please go back and remove some files."))
 	}
 	if !v.portal.limiter.allow(v.person.ID.String(), messagesMax, v.services.Now()) {
-		return nil, fault.New(fault.Invalid, "portal", "That was tried too often. Wait a quarter of an hour.")
+		return nil, fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."))
 	}
 	for _, sent := range files {
 		content, err := sent.Open()
@@ -70,14 +71,16 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 }
 
 // incidentPage shows the form for reporting an incident.
-func (v *visit) incidentPage() error { return v.render("report", v.Translate("Report a problem"), nil) }
+func (v *visit) incidentPage() error {
+	return v.render("report", v.Localize(i18n.T("portal.reportIssue", "Report an issue")), nil)
+}
 
 // submitIncident creates an incident from the form with the visitor as requester, or shows the form again if the title is empty or too
 // long.
 func (v *visit) submitIncident() error {
 	title := strings.Join(strings.Fields(v.FormValue("title")), " ")
 	if title == "" || utf8.RuneCountInString(title) > titleRunesMax {
-		v.ErrorMessage = "Say in one line what does not work."
+		v.ErrorMessage = i18n.T("portal.summaryRequired", "Please enter a summary of up to 200 characters.")
 		return v.incidentPage()
 	}
 	return v.createTicket(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
@@ -112,7 +115,7 @@ func (v *visit) submitReply() error {
 		state = current
 	}
 	if v.FormValue("text") == "" {
-		v.ErrorMessage = "Write something first."
+		v.ErrorMessage = i18n.T("portal.replyRequired", "Please enter a reply.")
 		return v.recordPage()
 	}
 	m, err := v.readMessage()

@@ -25,7 +25,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/integration/connection"
 )
 
@@ -40,9 +39,9 @@ type visit struct {
 	settings *record.State // the portal's connection record
 	person   *record.State // nil unless somebody is signed in
 
-	Language     string
+	Locale       i18n.Locale
 	Title        string
-	ErrorMessage string
+	ErrorMessage i18n.Text
 	Page         any
 }
 
@@ -64,7 +63,7 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	}
 	if v.settings == nil {
 		return nil, fault.New(
-			fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.",
+			fault.Unavailable, "portal", i18n.T("portal.notSetUp", "The self-service portal is not available. An administrator can set it up in Holdfast under Integrations."),
 		)
 	}
 	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
@@ -75,17 +74,14 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	return v, committed.Err()
 }
 
-// chooseLanguage sets German or English from the query, else the cookie, else Accept-Language. A choice in the query is saved in the
-// cookie.
+// chooseLanguage sets the language from the query, else the cookie, else Accept-Language, else English. A choice in the query is
+// saved in the cookie.
 func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
 	chosen := v.r.URL.Query().Get("language")
-	v.Language = "en"
-	if strings.HasPrefix(cmp.Or(chosen, v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language")), identity.German) {
-		v.Language = identity.German
-	}
+	v.Locale = i18n.For(chosen, v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language"), "en")
 	if chosen != "" {
-		v.setSignedCookie(languageCookie, v.Language, year)
+		v.setSignedCookie(languageCookie, v.Locale.Tag(), year)
 	}
 }
 
@@ -98,7 +94,7 @@ func (v *visit) readForm() error {
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, sizeMax)
 	err := cmp.Or(v.r.ParseForm(), v.r.ParseMultipartForm(sizeMax))
 	if err != nil && !errors.Is(err, http.ErrNotMultipart) || len(v.r.Form.Encode()) > formBytesMax {
-		return fault.New(fault.Invalid, "portal", "That is too much: files may have 25 MB together. Go back and send less.")
+		return fault.New(fault.Invalid, "portal", i18n.T("portal.submissionTooLarge", "Your message is too large. Attachments are limited to 25 MB in total. Please go back and shorten the text or remove some files."))
 	}
 	return nil
 }
@@ -106,7 +102,7 @@ func (v *visit) readForm() error {
 // render writes a page, with status 422 if an error message is set.
 func (v *visit) render(page, title string, content any) error {
 	status := http.StatusOK
-	if v.ErrorMessage != "" {
+	if !v.ErrorMessage.IsZero() {
 		status = http.StatusUnprocessableEntity
 	}
 	if v.records.Err() != nil {
@@ -133,13 +129,13 @@ func (v *visit) renderWithStatus(status int, page, title string, content any) er
 // renderError shows the error page: 404 or 400 with the error's message, and otherwise 503 with a general message, logging the cause.
 func (v *visit) renderError(err error) {
 	status := map[fault.Code]int{fault.NotFound: http.StatusNotFound, fault.Invalid: http.StatusBadRequest}[fault.CodeOf(err)]
-	if v.ErrorMessage = fault.SentenceOf(err); status == 0 {
+	if v.ErrorMessage = fault.MessageOf(err); status == 0 {
 		v.node.Log.Warn("a page of the portal fails", "page", v.r.Pattern, "error", err)
 		status, v.ErrorMessage = http.StatusServiceUnavailable,
-			"That does not work right now. Go back and try again later, or call the service desk."
+			i18n.T("portal.unavailable", "We cannot process your request at the moment. Please go back and try again later, or call the service desk.")
 	}
-	if v.renderWithStatus(status, "failed", v.Translate("That did not work"), nil) != nil {
-		http.Error(v.w, v.ErrorMessage, status)
+	if v.renderWithStatus(status, "failed", v.Localize(i18n.T("portal.errorTitle", "Something went wrong")), nil) != nil {
+		http.Error(v.w, v.Localize(v.ErrorMessage), status)
 	}
 }
 
@@ -203,14 +199,6 @@ func (v *visit) Welcome() template.HTML {
 	return v.RenderMarkdown(v.settings.Text(trait.FieldDescription))
 }
 
-// Translate returns one of the portal's texts in the visitor's language.
-func (v *visit) Translate(words string) string {
-	if v.Language == identity.German {
-		return cmp.Or(germanMessages[words], words)
-	}
-	return words
-}
-
 // RenderMarkdown converts Markdown to safe HTML, with image URLs that point to the portal.
 func (v *visit) RenderMarkdown(text string) template.HTML {
 	return template.HTML(strings.ReplaceAll(v.services.Markdown.HTML(text), `src="`+api.Base+"/", `src="`+connection.PortalPath))
@@ -227,5 +215,5 @@ func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), ran
 // FormatTime formats an instant in the time zone of the visitor's site.
 func (v *visit) FormatTime(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
-	return pdf.FormatTime(local, i18n.For(v.Language)) + " " + local.Location().String()
+	return v.Locale.DateTime(local) + " " + local.Location().String()
 }

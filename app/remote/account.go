@@ -63,7 +63,7 @@ func googleTokenSource(authority, user, keyFile string) func(context.Context) (*
 	return func(ctx context.Context) (*oauth2.Token, error) {
 		var key map[string]string
 		if json.Unmarshal([]byte(strings.TrimPrefix(keyFile, "\ufeff")), &key) != nil || key["private_key"] == "" {
-			return nil, fault.New(fault.Invalid, op, "Google's secret is the whole JSON key of a service account. Enter that.")
+			return nil, fault.New(fault.Invalid, op, invalidGoogleKey)
 		}
 		return (&jwt.Config{
 			TokenURL: authority + "/token", Email: key["client_email"], PrivateKey: []byte(key["private_key"]),
@@ -78,7 +78,7 @@ func (a *Account) fetchBearer(ctx context.Context) (xoauth2, error) {
 	token, err := a.Token(a.Trust.Context(ctx))
 	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is && answer.Response.StatusCode < http.StatusTooManyRequests {
 		return "", fault.Wrap(
-			err, fault.Forbidden, op, "The provider gives no token. Its secret may have run out, or the consent is missing.",
+			err, fault.Forbidden, op, tokenRefused,
 		)
 	}
 	if err != nil {

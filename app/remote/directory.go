@@ -88,7 +88,7 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	)
 	if err != nil {
 		return nil, fault.Wrap(
-			err, fault.Invalid, op, "The search fails. Check its base and filter, and how many entries the account may read.",
+			err, fault.Invalid, op, searchFailed,
 		)
 	}
 	return found.Entries, nil

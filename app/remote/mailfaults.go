@@ -74,12 +74,12 @@ func responseFault(err error, otherwise func(error) error) error {
 	switch backoff := parseBackoff(err.Error()); {
 	case backoff > 0:
 		return fault.Wrap(throttledError{err, backoff}, fault.Unavailable, op,
-			"The mail server is throttling this mailbox. Holdfast waits as long as the server asks, and then continues.")
+			mailboxThrottled)
 	case isIMAP && strings.Contains(fromIMAP.Text, "authenticated but not connected"):
 		return fault.Wrap(err, fault.Forbidden, op,
-			"The sign-in works, but the mailbox is not available over IMAP. Enable IMAP for it, and check the permissions on the mailbox.")
+			imapDisabled)
 	case isIMAP && fromIMAP.Code == imap.ResponseCodeUnavailable, isSMTP && fromSMTP.Temporary():
-		return fault.Wrap(err, fault.Unavailable, op, "The mail server is temporarily unavailable. Holdfast keeps trying.")
+		return fault.Wrap(err, fault.Unavailable, op, mailServerUnavailable)
 	case isIMAP, isSMTP:
 		return otherwise(err)
 	}
@@ -92,7 +92,7 @@ func signInFault(err error) error {
 		// Microsoft uses this status for a wrong password too, and then says so.
 		if enhancedStatus(err) == "5.7.139" && !strings.Contains(err.Error(), "credentials were incorrect") {
 			return fault.Wrap(err, fault.Forbidden, op,
-				"Microsoft 365 blocks this way of signing in. Enable Authenticated SMTP for the mailbox, and sign in with an app registration.")
+				smtpAuthBlocked)
 		}
 		return credentialsFault(err)
 	})
@@ -101,7 +101,7 @@ func signInFault(err error) error {
 // folderFault explains a failure to select the IMAP folder.
 func folderFault(err error) error {
 	return responseFault(err, func(err error) error {
-		return fault.Wrap(err, fault.NotFound, op, "The folder cannot be opened. Check its name, and the account's rights in the mailbox.")
+		return fault.Wrap(err, fault.NotFound, op, folderUnavailable)
 	})
 }
 
@@ -109,6 +109,6 @@ func folderFault(err error) error {
 func senderFault(err error) error {
 	return responseFault(err, func(err error) error {
 		return fault.Wrap(err, fault.Forbidden, op,
-			"The server takes no mail from this address. Check the secret, and that the account may send as it.")
+			senderRefused)
 	})
 }

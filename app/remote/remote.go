@@ -38,7 +38,7 @@ func NewTrust(certificates string) (Trust, error) {
 	}
 	if !roots.AppendCertsFromPEM([]byte(certificates)) {
 		return Trust{}, fault.New(
-			fault.Invalid, op, "The certificate to trust cannot be read. Paste it whole, with its BEGIN and END lines.",
+			fault.Invalid, op, invalidCertificate,
 		)
 	}
 	return Trust{roots}, nil
@@ -80,7 +80,7 @@ func (t Trust) dial(ctx context.Context, server, plain, secure, defaultPort stri
 	}
 	address, err := url.Parse(server)
 	if err != nil || address.Hostname() == "" {
-		return nil, fault.New(fault.Invalid, op, "Write the server as a name with a port, such as mail.example.org:993.")
+		return nil, fault.New(fault.Invalid, op, invalidServer)
 	}
 	implicitTLS := strings.HasSuffix(address.Scheme, "s")
 	if implicitTLS {
@@ -128,14 +128,14 @@ func NetworkFault(err error) error {
 	if failed, is := errors.AsType[*url.Error](err); is {
 		err = failed.Err // the URL may contain a token
 	}
-	sentence := "The server does not answer, or not as expected. Check its name and port."
+	message := serverUnreachable
 	if strings.Contains(err.Error(), "x509: ") { // the libraries pass it on as text
-		sentence = "The node does not trust the server's certificate. If it is your own, add it as the certificate to trust."
+		message = untrustedCertificate
 	}
-	return fault.Wrap(err, fault.Unavailable, op, sentence)
+	return fault.Wrap(err, fault.Unavailable, op, message)
 }
 
 // credentialsFault wraps a refused sign-in as fault.Forbidden, with the advice to check the user name and secret.
 func credentialsFault(err error) error {
-	return fault.Wrap(err, fault.Forbidden, op, "The server refuses the sign-in. Check the user name, and enter the secret again.")
+	return fault.Wrap(err, fault.Forbidden, op, signInRefused)
 }

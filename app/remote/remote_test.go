@@ -54,13 +54,13 @@ func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	} {
 		a.IMAP, a.SMTP, a.Folder, a.User, a.Trust = inbox.Address, outbox.Address, "INBOX", "help@n.example", trust
 		for _, step := range [][2]string{
-			{`{"token_type": "Bearer", "expires_in": 3599, "access_token": "run-out"}`, "refuses the sign-in"},
+			{`{"token_type": "Bearer", "expires_in": 3599, "access_token": "run-out"}`, "rejected the sign-in"},
 			{`{"token_type": "Bearer", "expires_in": 3599, "access_token": "` + remotetest.Password + `"}`, "<nil>"},
 			{
 				`{"error": "invalid_client", "error_description": "AADSTS7000222: The provided client secret keys are expired."}`,
-				"may have run out",
+				"may have expired",
 			},
-			{`{"error": "unauthorized_client"}`, "consent is missing"},
+			{`{"error": "unauthorized_client"}`, "consent may be missing"},
 		} {
 			answer.Store(step[0])
 			_, reading := a.OpenInbox(t.Context())

@@ -52,7 +52,7 @@ func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 	s := &Sender{conn: l}
 	err = l.withTimeout(stepTimeout, func() (err error) {
 		if plain && !l.local && l.port != "25" {
-			return fault.New(fault.Forbidden, op, "The server offers no TLS on this port. Try 587 or 465.")
+			return fault.New(fault.Forbidden, op, tlsUnavailable)
 		}
 		host, _ := os.Hostname()
 		name := helloName(host, a.Domain)
@@ -97,7 +97,7 @@ func (s *Sender) Send(message *mail.Outgoing) error {
 		return &Rejection{Response: "bad address", Status: "5.1.3", Permanent: true}
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
-		const tooLarge = "With its files the mail takes %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
+		const tooLarge = "With its attachments the email is %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
 		return &Rejection{
 			Response: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Permanent: true,
 		}

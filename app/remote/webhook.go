@@ -47,7 +47,7 @@ func signature(secret, id, timestamp string, body []byte) string {
 func (w Webhook) Call(ctx context.Context, id string, body []byte, now time.Time) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
 	if err != nil || !strings.HasPrefix(request.URL.Scheme, "http") {
-		return "", fault.New(fault.Invalid, op, "Write the whole address, beginning with https://.")
+		return "", fault.New(fault.Invalid, op, invalidWebhookURL)
 	}
 	timestamp := strconv.FormatInt(now.Unix(), 10)
 	request.Header.Set("Content-Type", "application/json")

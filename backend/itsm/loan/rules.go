@@ -1,6 +1,7 @@
 package loan
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -10,7 +11,7 @@ import (
 // it looks at that field only.
 func refuseNegativeDeposit(c *desk.GuardContext) (*record.Reason, error) {
 	if c.Edited[fieldDeposit].AsInteger() < 0 {
-		return desk.Invalid("A deposit cannot be negative. Enter the amount that the borrower paid."), nil
+		return desk.Invalid(i18n.T("loan.negativeDeposit", "A deposit cannot be negative. Enter the amount that the borrower paid.")), nil
 	}
 	return nil, nil
 }

@@ -65,19 +65,19 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await expect(page.getByText('One is stored.')).toBeVisible();
     expect(await accessibilityViolations(page, false)).toEqual([]);
     await expect((await signIn(browser, device.portal, '?ada@n.example')).getByRole('alert')).toContainText(
-      'does not know you',
+      'could not find an active account',
     );
 
     const eva = await signIn(browser, device.portal, 'eva@n.example');
     await fits(eva, 'How can we help?');
-    await eva.getByRole('link', { name: 'Report a problem' }).click();
-    await fits(eva, 'Report a problem');
-    await eva.getByLabel('What does not work?').fill('Scanner jams');
+    await eva.getByRole('link', { name: 'Report an issue' }).click();
+    await fits(eva, 'Report an issue');
+    await eva.getByLabel('Summary of the issue').fill('Scanner jams');
     await eva.reload();
     await eva
-      .getByLabel('Photos or files')
+      .getByLabel('Attachments')
       .setInputFiles({ name: 'log.txt', mimeType: 'text/plain', buffer: Buffer.from('E12') });
-    await eva.getByLabel('What does not work?').press('Enter');
+    await eva.getByLabel('Summary of the issue').press('Enter');
     await fits(eva, 'Scanner jams');
     const file = new URL((await eva.getByRole('link', { name: 'log.txt' }).getAttribute('href')) ?? '', device.portal)
       .href;
@@ -85,7 +85,7 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await eva.getByRole('link', { name: 'Status' }).click();
     await fits(eva, 'IT status');
 
-    await eva.getByRole('link', { name: 'Order' }).click();
+    await eva.getByRole('link', { name: 'Catalogue' }).click();
     await eva.getByRole('link', { name: 'An account for a new starter' }).click();
     await eva.getByLabel('Name of the new colleague').fill('Noor');
     await eva.getByLabel('First day').fill('2040-01-02');
@@ -93,11 +93,11 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await expect(eva.getByLabel('Last day')).toBeHidden();
     await eva.getByLabel('Kind of contract').selectOption('temporary');
     await expect(eva.getByLabel('Last day')).toBeVisible();
-    await eva.getByRole('button', { name: 'Send the order' }).click();
-    await expect(eva.getByLabel('Last day')).toHaveAccessibleDescription(/needs an answer/);
+    await eva.getByRole('button', { name: 'Submit request' }).click();
+    await expect(eva.getByLabel('Last day')).toHaveAccessibleDescription(/This field is required/);
     await fits(eva, /An account/);
     await eva.getByLabel('Last day').fill('2040-06-30');
-    await eva.getByRole('button', { name: 'Send the order' }).click();
+    await eva.getByRole('button', { name: 'Submit request' }).click();
     await fits(eva, 'Account for Noor');
 
     const ada = await signIn(browser, device.portal, 'ada@n.example');

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -85,12 +86,12 @@ type requestInput struct {
 }
 
 func (s routes) registerForms(router huma.API) {
-	api.Handle(router, http.MethodGet, "/forms", "list-forms", "What can be asked for with a service", s.listForms)
+	api.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
 	api.Handle(
-		router, http.MethodPost, "/forms/{key}/check", "check-form", "Which questions are asked, what is wrong, and what it costs",
+		router, http.MethodPost, "/forms/{key}/check", "check-form", "Validate a form's answers, and return the visible questions and the price",
 		s.checkForm,
 	)
-	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Ask for it", s.submitForm)
+	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Submit a request form", s.submitForm)
 }
 
 // listForms returns the request forms of the service in.Service, or none if it cannot be ordered.
@@ -158,7 +159,7 @@ func findForm(v *api.Services, op, key string) (*form.Form, error) {
 			return &forms[i], nil
 		}
 	}
-	return nil, fault.Newf(fault.NotFound, op, "There is no form called %q any more. Look at what the service offers now.", key)
+	return nil, fault.New(fault.NotFound, op, i18n.T("catalog.formNotFound", "The request form “{{.form}}” no longer exists. Choose one of the service's current forms.", "form", key))
 }
 
 func (s routes) checkForm(_ context.Context, in *answersInput) (*api.Body[FormState], error) {
@@ -228,7 +229,7 @@ func BuildRequest(
 		return desk.Creation{}, err
 	}
 	if !catalog.IsOrderable(service) || !offersForm(v, service, f) {
-		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
+		return desk.Creation{}, fault.New(fault.Conflict, op, i18n.T("catalog.formNotOffered", "This request is currently not available for the service. Contact the service owner."))
 	}
 	withRequester := maps.Clone(submitted)
 	if person := v.Ref(requester); person != nil && withRequester != nil && withRequester[form.RequesterKey] == "" {
@@ -237,8 +238,8 @@ func BuildRequest(
 	filled := f.Fill(withRequester)
 	for _, q := range f.Questions {
 		if filled.Errors[q.Key] != "" {
-			return desk.Creation{}, fault.Newf(
-				workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Errors[q.Key],
+			return desk.Creation{}, fault.New(
+				workflow.FieldMissing, op, i18n.T("catalog.invalidAnswer", "The request was not submitted. Check “{{.question}}”: {{.error}}", "question", q.Label, "error", AnswerErrorMessage(filled.Errors[q.Key])),
 			)
 		}
 	}
@@ -259,4 +260,16 @@ func BuildRequest(
 		}
 	}
 	return c, nil
+}
+
+// AnswerErrorMessage returns the message for the code of an invalid answer, or the empty text for no code.
+func AnswerErrorMessage(code form.AnswerError) i18n.Text {
+	return map[form.AnswerError]i18n.Text{
+		form.Missing:       i18n.T("catalog.answerMissing", "This field is required."),
+		form.NoChoice:     i18n.T("catalog.answerNoChoice", "Select one of the options."),
+		form.NoNumber:     i18n.T("catalog.answerNoNumber", "Enter a whole number."),
+		form.OutOfBounds: i18n.T("catalog.answerOutOfRange", "The number is outside the allowed range."),
+		form.NoDate:       i18n.T("catalog.answerNoDate", "Select a date."),
+		form.TooLong:      i18n.T("catalog.answerTooLong", "The text is too long."),
+	}[code]
 }

@@ -45,7 +45,7 @@ type TeamLoad struct {
 
 func (s routes) registerPortfolio(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired",
+		router, http.MethodGet, "/portfolio", "portfolio", "Get the service portfolio, grouped by stage",
 		api.WithReadContext(s.Server, api.Localized(getPortfolio)),
 	)
 }

@@ -120,7 +120,7 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 	for ticket, want := range map[string]bool{id: true, p.CreateIncident(t, apptest.Fields{"team": otherTeam}): false} {
 		clocks := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+ticket).Clocks
 		at := slices.IndexFunc(clocks, func(c ticketapi.SLAClock) bool { return c.Name == "agreement Network" })
-		if want != (at >= 0) || want && clocks[at].Label != "Connectivity" {
+		if want != (at >= 0) || want && clocks[at].Label.String() != "Connectivity" {
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}
 	}

@@ -42,7 +42,7 @@ func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
 	p.Set(t, id, "applies", true)
 	p.WaitForText(t, "/connections", `"applied":true`)
 	p.Set(t, id, "search_filter", "uid=nobody")
-	p.WaitForText(t, "/connections", "More than a tenth")
+	p.WaitForText(t, "/connections", "would deactivate more than 10%")
 	p.Set(t, id, "search_filter", "(&(uid=user7*)(!(uid=user7)))")
 	p.WaitForText(t, "/tickets", "Leaver: User 7")
 	p.WaitCommitted(t)

@@ -52,7 +52,7 @@ func portalLogin(t *testing.T, o *integrationtest.MailSite) func(address string)
 	browser := servePortal(t, o.App)
 	return func(address string) *visitor {
 		guest := browser()
-		guest.open("sign-in/mail", "email="+address, "If we know")
+		guest.open("sign-in/mail", "email="+address, "If your address is registered")
 		var link string
 		for _, m := range o.SMTP.Take(t) {
 			link += regexp.MustCompile(`sign-in/link/\w+`).FindString(m.Text)

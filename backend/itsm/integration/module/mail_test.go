@@ -51,7 +51,7 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 		t.Fatalf("%d tickets, the first %s", len(all), all[0].Text("status"))
 	}
 	for i, wanted := range map[int][]string{
-		0: {"Maren Okaför", "Zählerstände", `"quoted":"Von:`, "Automatic mail from", "j.lindqvist@kestrel.example did not arrive"},
+		0: {"Maren Okaför", "Zählerstände", `"quoted":"Von:`, "Automatic email from", "j.lindqvist@kestrel.example could not be delivered"},
 		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 others"},
 		9: {"original.eml"},
 	} {
@@ -79,7 +79,7 @@ func TestAConversationByMail(t *testing.T) {
 	p.Comment(t, id, "replies", "And since when?")
 	o.WaitForDeliveries(t, "waiting", 4)
 	o.Clock.Advance(time.Minute)
-	p.WaitForText(t, "/connections", "does not answer")
+	p.WaitForText(t, "/connections", "is not responding")
 	o.SMTP.Start(t)
 	out := o.Sent(t, 5)
 	if len(out) != 1 || out[0].Automatic || out[0].References[0] != mail.Read([]byte(question)).ID ||
@@ -108,7 +108,7 @@ func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 		t.Errorf("the export has the secret: %v", err)
 	}
 	o.Set(t, o.Mailbox, "imap_server", o.SMTP.Address)
-	o.WaitForText(t, "/connections", "given for another server")
+	o.WaitForText(t, "/connections", "entered for another server")
 }
 
 // BenchmarkMailBurst reads 1,000 mails from 1,000 senders from Dovecot.

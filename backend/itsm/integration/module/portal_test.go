@@ -64,13 +64,13 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	browser := servePortal(t, p)
 	guest, colleague, other := browser(), browser(), browser()
 	guest.open("report", "", "Sign in")
-	guest.open("sign-in/mail", "email=stranger@k.example", "If we know")
-	guest.open("sign-in/mail", "email=Eva@k.example", "If we know")
+	guest.open("sign-in/mail", "email=stranger@k.example", "If your address is registered")
+	guest.open("sign-in/mail", "email=Eva@k.example", "If your address is registered")
 	mails := o.SMTP.Take(t)
 	link := regexp.MustCompile(`sign-in/link/\w+`).FindString(mails[0].Text)
-	other.open(link, "", "Go on")
-	guest.open(link, "go", "What does not work?")
-	other.open(link, "go", "was used")
+	other.open(link, "", "Continue to the portal")
+	guest.open(link, "go", "Summary of the issue")
+	other.open(link, "go", "has already been used")
 	for range 2 {
 		guest.open("report", "once=1&title=<b>Scanner&text=<script>", "&lt;b&gt;Scanner", "&lt;script&gt;")
 	}
@@ -82,18 +82,18 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	p.Comment(t, id, "replies", "Which tray?")
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	seen := guest.open("records/"+id, "text=Tray+2", "Which tray?", "Tray 2", "In progress")
-	guest.open("articles", "", "no such page")
+	guest.open("articles", "", "page does not exist")
 
 	for _, wrong := range []string{"login=user1&password=", "login=user1&password=guess", "login=*1&password=" + remotetest.Password} {
-		colleague.open("sign-in/directory", wrong, "is wrong")
+		colleague.open("sign-in/directory", wrong, "is incorrect")
 	}
 	colleague.open("sign-in/directory", "login=user1&password="+remotetest.Password, "Colleague")
 	colleague.open("tickets", "", "Scanner", "Eva")
 	other.open("sign-in/directory", "login=user2&password="+remotetest.Password, "User 2")
 	p.WaitCommitted(t)
-	other.open("tickets", "", "Nothing yet")
-	other.open("records/"+id, "", "no such page")
-	other.open("records/"+id, "text=x", "no such page")
+	other.open("tickets", "", "No tickets yet")
+	other.open("records/"+id, "", "page does not exist")
+	other.open("records/"+id, "text=x", "page does not exist")
 	if seen += other.open("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") ||
 		len(mails) != 1 {
 		t.Errorf("%d links; it shows %s", len(mails), seen)
@@ -101,11 +101,11 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	for range 5 {
 		other.open("sign-in/directory", "login=user0&password=guess")
 	}
-	other.open("sign-in/directory", "login=user0&password="+remotetest.Password, "too often")
+	other.open("sign-in/directory", "login=user0&password="+remotetest.Password, "Too many attempts")
 	p.Set(t, eva, "active", false)
-	guest.open("records/"+id, "", "Mail me a link")
+	guest.open("records/"+id, "", "Send sign-in link")
 	o.Clock.Advance(9 * time.Hour)
-	colleague.open("", "", "Mail me a link")
+	colleague.open("", "", "Send sign-in link")
 }
 
 func TestPortalAcceptsTicketsWithoutQuorum(t *testing.T) {

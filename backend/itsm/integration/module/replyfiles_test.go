@@ -82,7 +82,7 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 	eva := signedInByMail(t, o, servePortal(t, p), "eva@k.example")
 	eva.open("records/"+id, "", guide+`/content">guide.txt`, `<img src="/portal/records/`+id+"/attachments/"+shot)
 	eva.open("records/"+id+"/attachments/"+guide+"/content", "", "Open it")
-	eva.open("records/"+id+"/attachments/"+secret+"/content", "", "no such page")
+	eva.open("records/"+id+"/attachments/"+secret+"/content", "", "page does not exist")
 }
 
 func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {
@@ -95,8 +95,8 @@ func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {
 	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+id+"/reply", apptest.Fields{"text": "Install this", "files": []string{late}})
 	o.WaitForDeliveries(t, "waiting", 1)
 	o.Clock.Advance(2 * time.Hour)
-	p.WaitForText(t, "/records/"+id+"/traffic", "has not reached the node yet")
-	p.WaitForText(t, "/tickets/"+id, "A reply has not been mailed yet")
+	p.WaitForText(t, "/records/"+id+"/traffic", "has not reached the sync node yet")
+	p.WaitForText(t, "/tickets/"+id, "A reply has not been emailed yet")
 	if early := o.SMTP.Take(t); len(early) > 0 {
 		t.Fatalf("it went out without its file: %+v", early[0])
 	}

@@ -1,9 +1,9 @@
 package service
 
 import (
-	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -11,11 +11,11 @@ import (
 
 // FileDelayNote returns the text, in a mailbox's language, which says that a reply is waiting for one of its files.
 func FileDelayNote(mailbox *record.State, file string) string {
-	return fmt.Sprintf(desk.InLanguage(mailbox,
-		"A reply has not been mailed yet, because its file %s has not reached the node. It goes out once the author's device has synced.",
-		"Eine Antwort wurde noch nicht gesendet, weil ihre Datei %s den Knoten nicht erreicht hat. "+
-			"Sie wird gesendet, sobald das Gerät, auf dem sie geschrieben wurde, synchronisiert ist.",
-	), file)
+	return desk.LocaleOf(mailbox).Text(i18n.T(
+		"integration.fileDelayNote",
+		"A reply has not been emailed yet, because its attachment {{.file}} has not reached the sync node. It will be sent once the author's device has synced.",
+		"file", file,
+	))
 }
 
 // HasNote reports whether a record has the note with this id.

@@ -2,13 +2,13 @@ package service
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
@@ -162,7 +162,7 @@ func (r *mailRouter) markBounced(person *record.State, address string) {
 
 // title returns the mail's subject, or a placeholder in the mailbox's language if it has none.
 func (r *mailRouter) title() string {
-	return cmp.Or(r.Subject, desk.InLanguage(r.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
+	return cmp.Or(r.Subject, desk.LocaleOf(r.Mailbox).Text(i18n.T("integration.noSubject", "Email without a subject")))
 }
 
 // entryID returns the id of the ticket, reply or note that a received mail becomes.
@@ -199,8 +199,9 @@ func (r *mailRouter) message(t thread) *ticketservice.Message {
 func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	if r.Partial {
 		m.Files = append(m.Files, r.Original)
-		m.Text += "\n\n" + desk.InLanguage(r.Mailbox,
-			"This mail could not be read whole. The original is attached.", "Diese Mail war nicht ganz lesbar. Das Original hängt an.")
+		m.Text += "\n\n" + desk.LocaleOf(r.Mailbox).Text(
+			i18n.T("integration.partlyRead", "This email could not be read completely. The original is attached."),
+		)
 	}
 }
 
@@ -235,11 +236,11 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	}
 	draft, err := ticketservice.CreationFromMessage(r.desk, c, m)
 	if r.err = cmp.Or(r.err, err); len(others) > maxMailWatchers {
-		format := desk.InLanguage(
-			r.Mailbox, "The mail went to %d others. Only the first %d get replies.",
-			"Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.",
-		)
-		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, r.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
+		note := desk.LocaleOf(r.Mailbox).Text(i18n.T(
+			"integration.tooManyRecipients", "The email had {{.recipients}} other recipients. Only the first {{.limit}} receive replies.",
+			"recipients", len(others), "limit", maxMailWatchers,
+		))
+		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, r.id, note)...)
 	}
 	if remark == nil {
 		return []record.Draft{draft}
@@ -266,7 +267,8 @@ func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 		return []record.Draft{AssigneeNote(about, entryID(r.id), strings.Join(lines, "\n"))}
 	}
 	body, below := r.SplitReply(true)
-	text := desk.InLanguage(r.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(r.From.Email) + ":\n\n" + body
+	heading := i18n.T("integration.automaticMail", "Automatic email from {{.address}}:", "address", markdown.Escape(r.From.Email))
+	text := desk.LocaleOf(r.Mailbox).Text(heading) + "\n\n" + body
 	return ticketservice.MessageEdits(r.desk, about, &ticketservice.Message{
 		ID: entryID(r.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: r.Stored,
 	})
@@ -274,8 +276,10 @@ func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 
 // BounceNote returns the text, in a mailbox's language, which says that a mail was not delivered.
 func BounceNote(mailbox *record.State, bounce mail.Bounce) string {
-	format := desk.InLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
-	return markdown.Escape(fmt.Sprintf(format, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
+	return markdown.Escape(desk.LocaleOf(mailbox).Text(i18n.T(
+		"integration.bounce", "The email to {{.address}} could not be delivered: {{.reason}}",
+		"address", bounce.Email, "reason", cmp.Or(bounce.Diagnosis, bounce.Status),
+	)))
 }
 
 // AssigneeNote returns the system edit that adds a note to a record and mentions its assignee.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -19,12 +20,12 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID
 	state := records.Get(connection.TokenRecord(token))
 	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
 		return actsAs, false, fault.New(
-			fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.",
+			fault.Forbidden, op, i18n.T("integration.invalidToken", "The API token is unknown or has expired. Create a token under Integrations, and send it as a bearer token."),
 		)
 	}
 	person := records.Get(state.Ref(connection.FieldActsAs))
 	if person == nil || !identity.IsActive(person) {
-		return actsAs, false, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
+		return actsAs, false, fault.New(fault.Forbidden, op, i18n.T("integration.tokenUserInactive", "The user that this API token acts as is inactive. Select another user on the token's page."))
 	}
 	return person.ID, state.Text(connection.FieldRights) == connection.ReadWrite, nil
 }

@@ -43,7 +43,7 @@ type ArticlesToReview struct {
 func (s routes) registerFeedback(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/articles/waiting", "waiting-articles",
-		"Your articles whose review is due or that readers said something of", s.listArticlesToReview,
+		"List the user's articles that are due for review or have unanswered feedback", s.listArticlesToReview,
 	)
 }
 

@@ -36,7 +36,7 @@ type SuggestedArticles struct {
 
 func (s routes) registerSuggestions(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.suggestArticles,
+		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Suggest published articles for a text", s.suggestArticles,
 	)
 }
 

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"strings"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 // parseAlertmanager parses version 4 of the Alertmanager webhook, and Grafana's, which has the same format.
@@ -20,7 +22,7 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 	}
 	if err := json.Unmarshal(body, &payload); err != nil {
 		return nil, invalidPayload(
-			err, "These alerts are not as Alertmanager writes them: labels are texts, and times as in 2026-12-08T09:14:07Z.",
+			err, i18n.T("monitoring.invalidAlertmanager", "The alerts are not in Alertmanager's format. Labels must be strings, and times must look like 2026-12-08T09:14:07Z."),
 		)
 	}
 	group := formatLabels(payload.GroupLabels) // the tool's own group key changes whenever its route is edited

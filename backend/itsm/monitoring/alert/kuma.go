@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strconv"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Uptime Kuma's heartbeat states. Its other states, pending and maintenance, are ignored.
@@ -32,7 +34,7 @@ func parseKuma(body []byte) ([]Signal, error) {
 		}
 	}
 	if err := json.Unmarshal(body, &payload); err != nil {
-		return nil, invalidPayload(err, "This is not as Uptime Kuma writes it. Choose its preset application/json.")
+		return nil, invalidPayload(err, i18n.T("monitoring.invalidKuma", "The request is not in Uptime Kuma's format. In Uptime Kuma, select the preset application/json."))
 	}
 	if payload.Heartbeat == nil {
 		s := Signal{Series: payload.Msg, Title: payload.Msg, Classification: Classification{Severity: Info}} // Kuma's test message

@@ -25,8 +25,8 @@ var payloads = map[string]string{
 	"\ufeff" + `{"Title": "Disk\nfull", "asset": "[::1]:22", "time": 1796721247}`: "open warning ::1 09:14:07 Disk full",
 
 	"title=Disk+full&state=RECOVERY": "clear warning  00:00:00 Disk full",
-	"title=Disk&state=gone":          "The state of an alert is open or clear",
-	`{"title": "Disk"`:               "This is no valid JSON",
+	"title=Disk&state=gone":          "The state of an alert must be open or clear",
+	`{"title": "Disk"`:               "The request is not valid JSON",
 	"":                               "An alert needs a title",
 }
 

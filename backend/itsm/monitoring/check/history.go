@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -14,6 +15,9 @@ const (
 	FieldCheck   = "of_check"
 	FieldResults = "looks"
 )
+
+// itemReason is the key of the translatable reason in FieldResults. Earlier releases neither write nor read it.
+const itemReason = "reason"
 
 // Outcomes of a probe.
 const (
@@ -26,7 +30,7 @@ const (
 type Result struct {
 	At                time.Time
 	Outcome           string
-	Reason            string // why the probe did not pass
+	Reason            i18n.Text // why the probe did not pass
 	Duration          time.Duration
 	CertificateExpiry time.Time // when the target's certificate expires; zero if none was seen
 }
@@ -68,11 +72,16 @@ func (h *History) Value() record.Value {
 	for i, hour := range h.Hours {
 		hours[i] = strconv.Itoa(hour)
 	}
-	return record.Named(map[string]record.Value{
-		"looked": record.Integer(h.Last.At.Unix()), trait.ItemText: record.Text(strings.TrimSpace(h.Last.Outcome + " " + h.Last.Reason)),
-		"took": record.Integer(h.Last.Duration.Milliseconds()), "certificate": record.Integer(h.Last.CertificateExpiry.Unix()),
+	named := map[string]record.Value{
+		"looked":       record.Integer(h.Last.At.Unix()),
+		trait.ItemText: record.Text(strings.TrimSpace(h.Last.Outcome + " " + h.Last.Reason.String())),
+		"took":         record.Integer(h.Last.Duration.Milliseconds()), "certificate": record.Integer(h.Last.CertificateExpiry.Unix()),
 		"hours": record.Text(strings.Join(hours, " ")),
-	})
+	}
+	if h.Last.Reason.ID() != "" {
+		named[itemReason] = record.Text(h.Last.Reason.Encode())
+	}
+	return record.Named(named)
 }
 
 // HistoryOf reads a history record. A nil record yields an empty history.
@@ -85,7 +94,8 @@ func HistoryOf(state *record.State) (h History) {
 		At: time.Unix(named["looked"].AsInteger(), 0).UTC(), CertificateExpiry: time.Unix(named["certificate"].AsInteger(), 0).UTC(),
 		Duration: time.Duration(named["took"].AsInteger()) * time.Millisecond,
 	}
-	h.Last.Outcome, h.Last.Reason, _ = strings.Cut(named[trait.ItemText].AsText(), " ")
+	outcome, reason, _ := strings.Cut(named[trait.ItemText].AsText(), " ")
+	h.Last.Outcome, h.Last.Reason = outcome, i18n.Decode(named[itemReason].AsText(), reason)
 	hours := strings.Fields(named["hours"].AsText())
 	for i := range min(len(hours), len(h.Hours)) {
 		h.Hours[i], _ = strconv.Atoi(hours[i]) // an unreadable number counts as no probe

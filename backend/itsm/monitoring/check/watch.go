@@ -47,7 +47,7 @@ func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 	if r.Outcome == Unknown {
 		return nil, true
 	}
-	signal := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Reason, Text: w.Target}
+	signal := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Reason.String(), Text: w.Target}
 	if !signal.Clear {
 		signal.Start = w.failingSince
 		return []alert.Signal{signal}, true
@@ -56,7 +56,7 @@ func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 	return []alert.Signal{signal, {
 		Series: w.certificateSeries(), Clear: r.CertificateExpiry.IsZero() || days >= w.CertificateDays, Text: w.Target,
 		Classification: alert.Classification{Severity: alert.Warning},
-		Title:          fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.CertificateExpiry.Format(time.DateOnly)),
+		Title:          fmt.Sprintf("%s: the certificate expires on %s", w.Title, r.CertificateExpiry.Format(time.DateOnly)),
 	}}, true
 }
 

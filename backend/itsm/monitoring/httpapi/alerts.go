@@ -44,11 +44,11 @@ const maxAlertsShown = 20
 
 func (s routes) registerAlerts(router huma.API) {
 	api.Handle(
-		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts",
+		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Generate a new token for an alert source",
 		api.WithReadContext(s.Server, createSourceToken),
 	)
 	api.Handle(
-		router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident",
+		router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "List an incident's alerts",
 		api.WithReadContext(s.Server, listIncidentAlerts),
 	)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/monitoring/check"
 )
@@ -30,7 +31,7 @@ type CheckView struct {
 type SiteCheckResult struct {
 	Site        string    `json:"site"`
 	Outcome     string    `json:"outcome" enum:"passed,failed,unknown,stale" doc:"stale: no result for two hours"`
-	Why         string    `json:"why"`
+	Why         i18n.Text `json:"why"`
 	At          time.Time `json:"at"`
 	Took        int64     `json:"took" doc:"in milliseconds"`
 	Certificate time.Time `json:"certificate,omitzero" doc:"when the certificate expires"`
@@ -38,7 +39,7 @@ type SiteCheckResult struct {
 }
 
 func (s routes) registerChecks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReadContext(s.Server, getCheckBoard))
+	api.Handle(router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results", api.WithReadContext(s.Server, getCheckBoard))
 }
 
 // getCheckBoard returns all availability checks with their results by site. Checks with any result other than passed come first.

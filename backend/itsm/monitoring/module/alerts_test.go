@@ -257,7 +257,7 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	if once, twice := checkAfter(0), checkAfter(time.Minute); len(once) != 0 || len(twice) != 1 {
 		t.Fatalf("%d incidents after one failure, %d after two", len(once), len(twice))
 	}
-	apptest.AssertContains(t, apptest.Get[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why, "status 502")
+	apptest.AssertContains(t, apptest.Get[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why.String(), "status 502")
 	status.Store(http.StatusOK)
 	if after := checkAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" ||
 		apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {

@@ -5,11 +5,11 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/monitoring/check"
 )
 
@@ -23,14 +23,14 @@ const (
 func (p Prober) probeHTTP(ctx context.Context, c check.Check) check.Result {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.Target, nil)
 	if err != nil || request.URL.Scheme != "http" && request.URL.Scheme != "https" || request.URL.Hostname() == "" {
-		return unknown("Write the whole address, with http:// or https:// in front.")
+		return unknown(i18n.T("monitoring.invalidURL", "Enter a full URL that starts with http:// or https://."))
 	}
 	request.Header.Set("User-Agent", "Holdfast check")
 	client := &http.Client{
 		Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: p.Roots}},
 		CheckRedirect: func(next *http.Request, before []*http.Request) error {
 			if len(before) >= maxRedirects {
-				return errors.New("redirects without an end")
+				return errors.New("too many redirects")
 			}
 			if !strings.EqualFold(next.URL.Hostname(), request.URL.Hostname()) {
 				return http.ErrUseLastResponse
@@ -53,7 +53,7 @@ func (p Prober) probeHTTP(ctx context.Context, c check.Check) check.Result {
 // evaluateResponse fails on a status of 400 or above, or if the first maxBodyBytes of the body lack the expected text.
 func evaluateResponse(response *http.Response, expected string) check.Result {
 	if response.StatusCode >= http.StatusBadRequest {
-		return failed(fmt.Sprintf("It answers with status %d.", response.StatusCode))
+		return failed(i18n.T("monitoring.httpStatus", "The server responded with status {{.status}}.", "status", response.StatusCode))
 	}
 	if expected == "" {
 		return outcomeOf(nil)

@@ -8,6 +8,7 @@ import (
 
 	probing "github.com/prometheus-community/pro-bing"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/monitoring/check"
 )
 
@@ -15,7 +16,7 @@ import (
 // then a raw socket. The result is unknown if neither is permitted.
 func probePing(ctx context.Context, c check.Check) check.Result {
 	if strings.ContainsAny(c.Target, ":/ ") && net.ParseIP(c.Target) == nil {
-		return unknown("Write the name alone, such as portal.example.org.")
+		return unknown(i18n.T("monitoring.invalidHost", "Enter only the host name, such as portal.example.org."))
 	}
 	addresses, err := net.DefaultResolver.LookupIPAddr(ctx, c.Target)
 	if err != nil {
@@ -36,5 +37,5 @@ func probePing(ctx context.Context, c check.Check) check.Result {
 			return failed(timeoutMessage)
 		}
 	}
-	return unknown("This node is not allowed to ping. Check a port by TCP instead.")
+	return unknown(i18n.T("monitoring.pingNotAllowed", "This node is not allowed to ping. Use a TCP check instead."))
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/monitoring/check"
 )
 
@@ -28,7 +29,7 @@ func (p Prober) Probe(ctx context.Context, c check.Check) check.Result {
 		check.HTTP: p.probeHTTP, check.TCP: probeTCP, check.DNS: probeDNS, check.Ping: probePing,
 	}[c.Method]
 	if run == nil {
-		return unknown("This node does not know the method. Update it.")
+		return unknown(i18n.T("monitoring.unknownMethod", "This node does not support the check's method. Update Holdfast on the node."))
 	}
 	began := time.Now()
 	result := run(ctx, c)
@@ -36,13 +37,17 @@ func (p Prober) Probe(ctx context.Context, c check.Check) check.Result {
 	return result
 }
 
-func unknown(reason string) check.Result { return check.Result{Outcome: check.Unknown, Reason: reason} }
+func unknown(reason i18n.Text) check.Result {
+	return check.Result{Outcome: check.Unknown, Reason: reason}
+}
 
-func failed(reason string) check.Result { return check.Result{Outcome: check.Failed, Reason: reason} }
+func failed(reason i18n.Text) check.Result {
+	return check.Result{Outcome: check.Failed, Reason: reason}
+}
 
-const (
-	timeoutMessage     = "Nothing answers in time."
-	missingTextMessage = "The answer lacks what it has to contain."
+var (
+	timeoutMessage     = i18n.T("monitoring.timeout", "The request timed out.")
+	missingTextMessage = i18n.T("monitoring.expectedTextMissing", "The response does not contain the expected text.")
 )
 
 // outcomeOf maps an error to a result with a fixed message, because network error texts vary between attempts and operating systems.
@@ -55,24 +60,24 @@ func outcomeOf(err error) check.Result {
 	case err == nil:
 		return check.Result{Outcome: check.Passed}
 	case unresolved && name.IsNotFound:
-		return failed("The name is not known.")
+		return failed(i18n.T("monitoring.hostNotFound", "The host name could not be resolved."))
 	case unresolved:
-		return failed("The name server does not answer.")
+		return failed(i18n.T("monitoring.dnsUnavailable", "The DNS server is not responding."))
 	case distrusted:
-		return failed("The certificate has run out, is for another name, or is not trusted by the node.")
+		return failed(i18n.T("monitoring.invalidCertificate", "The certificate has expired, is for another host name, or is not trusted by the node."))
 	case ofNetwork && network.Timeout():
 		return failed(timeoutMessage)
 	case ofOperation && operation.Op == "dial":
-		return failed("The connection is refused, or nothing leads there.")
+		return failed(i18n.T("monitoring.connectionFailed", "The connection was refused, or the host is unreachable."))
 	}
-	return failed("The answer breaks off, or cannot be understood.")
+	return failed(i18n.T("monitoring.invalidResponse", "The response was incomplete or invalid."))
 }
 
 // probeTCP passes if it can open a TCP connection to a target of the form "host:port". A malformed target yields an unknown result.
 func probeTCP(ctx context.Context, c check.Check) check.Result {
 	host, port, _ := net.SplitHostPort(c.Target) // both are empty on error
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" {
-		return unknown("Write the address as host and port, such as db1:5432.")
+		return unknown(i18n.T("monitoring.invalidHostPort", "Enter the address as host and port, such as db1:5432."))
 	}
 	connection, err := new(net.Dialer).DialContext(ctx, "tcp", c.Target)
 	if err == nil {
@@ -86,7 +91,7 @@ func probeTCP(ctx context.Context, c check.Check) check.Result {
 func probeDNS(ctx context.Context, c check.Check) check.Result {
 	name, server, chosen := strings.Cut(strings.ReplaceAll(c.Target, " ", ""), "@")
 	if name == "" || strings.ContainsAny(name, ":/") || net.ParseIP(name) != nil {
-		return unknown("Write the name alone, such as portal.example.org.")
+		return unknown(i18n.T("monitoring.invalidHost", "Enter only the host name, such as portal.example.org."))
 	}
 	resolver := net.DefaultResolver
 	if chosen {

@@ -46,18 +46,18 @@ func TestProbeOutcomes(t *testing.T) {
 	name := "portal.example.org. @" + nameServer(t)
 	for _, c := range []struct{ method, target, expected, want string }{
 		{check.HTTP, plain.URL + "/moved", "is well", "passed"},
-		{check.HTTP, plain.URL + "/elsewhere", "is well", "failed " + missingTextMessage},
-		{check.HTTP, plain.URL + "/nothing", "", "failed It answers with status 404."},
+		{check.HTTP, plain.URL + "/elsewhere", "is well", "failed " + missingTextMessage.String()},
+		{check.HTTP, plain.URL + "/nothing", "", "failed The server responded with status 404."},
 		{check.HTTP, secure.URL, "", "failed The certificate"},
 		{check.HTTP, "portal", "", "unknown"},
 		{check.TCP, plain.Listener.Addr().String(), "", "passed"},
-		{check.TCP, gone.Listener.Addr().String(), "", "failed The connection is refused"},
+		{check.TCP, gone.Listener.Addr().String(), "", "failed The connection was refused"},
 		{check.TCP, plain.URL, "", "unknown"},
 		{check.DNS, name, "192.0.2.7", "passed"},
-		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage},
+		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage.String()},
 	} {
 		if got := (Prober{}).Probe(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(
-			got.Outcome+" "+got.Reason, c.want,
+			got.Outcome+" "+got.Reason.String(), c.want,
 		) {
 			t.Errorf("%+v: %+v", c, got)
 		}

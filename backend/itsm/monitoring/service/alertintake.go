@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -37,7 +38,7 @@ func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.Sta
 	}
 	if !alert.IsTokenValid(alert.KindSource, state, token, env.Now()) {
 		return nil, fault.New(
-			fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.",
+			fault.Forbidden, op, i18n.T("monitoring.invalidToken", "The token is not valid for this alert source, or has expired. Generate a new token on the source's page."),
 		)
 	}
 	return state, nil

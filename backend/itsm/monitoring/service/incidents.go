@@ -177,7 +177,7 @@ func escalate(d *desk.Desk, incident, state *record.State) (mutations []record.M
 // resolves an incident that nobody has edited, and otherwise adds a note that mentions its editors and assignee. It returns none while
 // the incident, or one merged into it, has further alerts.
 func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCount int) ([]record.Mutation, error) {
-	const message = "All its alerts have cleared."
+	const message = "All alerts for this incident have cleared."
 	family, err := ticketservice.MergedFrom(d, incident)
 	family = append(family, incident)
 	var ids []string

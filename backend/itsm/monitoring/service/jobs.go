@@ -18,11 +18,11 @@ func Jobs() []scheduler.Job {
 		{
 			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false),
 			Debounce: correlationDelay,
-			Failure:  "alerts could not be made into incidents; it is tried again",
+			Failure:  "creating incidents from alerts failed; will retry",
 		},
 		{
 			Name: "checks", On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,
-			Failure: "what a check found could not be written down; it looks again",
+			Failure: "saving a check result failed; the check will run again",
 		},
 	}
 }

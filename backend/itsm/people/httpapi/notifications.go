@@ -42,11 +42,11 @@ const maxRecordsScanned = 100
 
 func (s routes) registerNotifications(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to",
+		router, http.MethodGet, "/notifications", "list-notifications", "List the user's notifications and notification preferences",
 		api.WithReadContext(s.Server, listNotifications),
 	)
 	api.Handle(
-		router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things",
+		router, http.MethodPut, "/notifications/wishes", "set-wishes", "Set the user's notification preferences",
 		api.WithReadContext(s.Server, putPreferences),
 	)
 }

@@ -13,6 +13,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -26,18 +27,18 @@ import (
 type OnCall struct {
 	Rotas    []RotaView  `json:"rotas"`
 	Gaps     []ShiftView `json:"gaps" doc:"periods in which nobody is on call"`
-	Overlaps []ShiftView `json:"overlaps" doc:"periods in which several rotas have somebody on call"`
+	Overlaps []ShiftView `json:"overlaps" doc:"periods in which several schedules have somebody on call"`
 }
 
 // RotaView is one rota.
 type RotaView struct {
 	Rota   api.RecordSummary `json:"rota"`
-	Zone   string            `json:"zone" doc:"the effective time zone; UTC if the rota's is unknown"`
+	Zone   string            `json:"zone" doc:"the effective time zone; UTC if the schedule's is unknown"`
 	Chain  []api.Ref         `json:"chain" doc:"the current escalation order"`
 	Shifts []ShiftView       `json:"shifts"`
 
 	Members   []api.Ref  `json:"members" doc:"the active ones in their order, as last edited"`
-	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the hand-over from which the last edit applies, while that lies ahead"`
+	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the future handover from which the last edit applies"`
 }
 
 // ShiftView is a time on call.
@@ -58,11 +59,11 @@ type rotationOrderInput struct {
 }
 
 func (s routes) registerOnCall(router huma.API) {
-	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReadContext(s.Server, getOnCall))
-	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
+	api.Handle(router, http.MethodGet, "/on-call", "on-call", "List the on-call schedules and their shifts", api.WithReadContext(s.Server, getOnCall))
+	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the rotation order of an on-call schedule",
 		api.WithReadContext(s.Server, setRotationOrder))
 	api.HandleDownload(
-		router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar",
+		router, OnCallCalendarPath, "on-call-calendar", "Download the shifts from one month ago to six months ahead", "text/calendar",
 		api.WithDocument(s.Server, onCallCalendar),
 	)
 }
@@ -117,7 +118,7 @@ func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrder
 	for i, id := range order {
 		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
 			return api.RecordView{}, fault.New(
-				fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.",
+				fault.Invalid, "api.setRotationOrder", i18n.T("people.invalidRotationOrder", "The rotation order can contain only members of the on-call schedule, and each member only once."),
 			)
 		}
 	}
@@ -158,6 +159,6 @@ func onCallCalendar(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, 
 		}
 	}
 	return api.Download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error {
-		return icalendar.Write(w, localizer.Translate("On call"), events)
+		return icalendar.Write(w, localizer.Text(i18n.T("people.onCallCalendar", "On-call")), events)
 	}), nil
 }

@@ -44,7 +44,7 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1",
 	})
 	var call string
-	for i, want := range []string{"ana@northlake.example}] You are called out", "ben@northlake.example}] Sie werden gerufen"} {
+	for i, want := range []string{"ana@northlake.example}] You are being paged", "ben@northlake.example}] Sie werden alarmiert"} {
 		o.Clock.Advance(time.Duration(i) * 16 * time.Minute)
 		waittest.For(t, "the page to be sent", func() (any, bool) {
 			count := o.CountDeliveries("sent")

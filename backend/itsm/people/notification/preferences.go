@@ -19,7 +19,7 @@ const (
 
 // Preferences are a person's notification preferences. The zero value delivers everything immediately.
 type Preferences struct {
-	Off        []string `json:"off" doc:"such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts"`
+	Off        []string `json:"off" doc:"such as mail:assigned. Channels: mail, system, window. Notification types: assigned, reply, mention, approval, clock, shifts"`
 	QuietFrom  string   `json:"quietFrom" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
 	QuietUntil string   `json:"quietUntil" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
 	Zone       string   `json:"zone" doc:"of the quiet hours, such as Europe/Berlin"`

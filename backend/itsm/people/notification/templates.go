@@ -1,12 +1,11 @@
 package notification
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
-	"holdfast/backend/engine/identity"
+	"holdfast/backend/core/i18n"
 )
 
 // Names of the mail templates that do not belong to an occasion.
@@ -22,67 +21,66 @@ const answerInNote = "answer_in_note"
 // Templates holds an organisation's custom mail texts, by language and occasion.
 type Templates map[string]map[string]string
 
-var defaultTemplates = map[string]struct{ english, german string }{
-	Receipt: {
-		"Thank you. We have your message under the number {number}.",
-		"Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen.",
-	},
-	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
-	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
-	Rejected: {"{number} was not approved:\n\n{text}", "{number} wurde nicht genehmigt:\n\n{text}"},
-	Survey: {
-		"How satisfied are you with how we handled {number}? Reply with a number from 1 (not at all) to 5 (very), and below it whatever you want to say.",
-		"Wie zufrieden sind Sie mit {number}? Antworten Sie mit einer Zahl von 1 (gar nicht) bis 5 (sehr), darunter gern mit ein paar Worten.",
-	},
-	Assigned:   {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
-	Reply:      {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
-	Mention:    {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
-	Approval:   {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
-	SLAWarning: {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
-	Shifts: {
-		"Your on-call shifts in “{title}” change from {text}. See Monitoring → On call in Holdfast for the new schedule.",
-		"Ihre Schichten in der Bereitschaft „{title}“ ändern sich ab {text}. Den neuen Plan finden Sie in Holdfast unter Bereitschaft.",
-	},
-	Page: {
-		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
-		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",
-	},
-	answerInNote: {
-		"{by} answered in an internal mail thread. The answer is saved as an internal note:\n\n{text}",
-		"{by} hat in einem internen Mailverlauf geantwortet. Die Antwort ist als interne Notiz gespeichert:\n\n{text}",
-	},
-	Footer: {"Reply to this mail to add something.", "Antworten Sie auf diese Mail, um etwas zu ergänzen."},
-	Link:   {"In the portal: {text}", "Im Portal: {text}"},
-	Digest: {"News on {text} records", "Neues zu {text} Einträgen"},
+// defaultTemplates returns the built-in mail texts by name, with their placeholders filled in.
+func defaultTemplates(p Placeholders) map[string]i18n.Text {
+	return map[string]i18n.Text{
+		Answer:       i18n.Verbatim(p.Text + "\n\n" + p.By),
+		Receipt:      i18n.T("notification.receipt", "Thank you for contacting us. We have logged your request as {{.number}} and will get back to you as soon as possible.", "number", p.Number),
+		Resolved:     i18n.T("notification.resolved", "Your ticket {{.number}} has been resolved:\n\n{{.text}}", "number", p.Number, "text", p.Text),
+		Rejected:     i18n.T("notification.rejected", "Unfortunately, your request {{.number}} was not approved:\n\n{{.text}}", "number", p.Number, "text", p.Text),
+		Survey:       i18n.T("notification.survey", "How satisfied are you with how we handled {{.number}}? Please reply with a number from 1 (very dissatisfied) to 5 (very satisfied) on the first line. You are welcome to add a comment below it.", "number", p.Number),
+		Assigned:     i18n.T("notification.assigned", "{{.number}} has been assigned to you.", "number", p.Number),
+		Reply:        i18n.T("notification.reply", "{{.by}} wrote:\n\n{{.text}}", "by", p.By, "text", p.Text),
+		Mention:      i18n.T("notification.mention", "{{.by}} mentioned you in an internal note:\n\n{{.text}}", "by", p.By, "text", p.Text),
+		Approval:     i18n.T("notification.approval", "{{.number}} is awaiting your approval.\n\n{{.text}}", "number", p.Number, "text", p.Text),
+		SLAWarning:   i18n.T("notification.slaWarning", "{{.number}} is at risk of breaching its SLA.", "number", p.Number),
+		Shifts:       i18n.T("notification.shifts", "Your on-call shifts in “{{.title}}” change from {{.text}}. See Monitoring → On-call in Holdfast for the new schedule.", "title", p.Title, "text", p.Text),
+		Page:         i18n.T("notification.page", "You are being paged because {{.number}} is unassigned. Assign it to yourself in Holdfast or by replying to this email. Otherwise the next person will be paged.\n\n{{.text}}", "number", p.Number, "text", p.Text),
+		answerInNote: i18n.T("notification.answerInNote", "{{.by}} replied in an internal email thread. The reply was saved as an internal note:\n\n{{.text}}", "by", p.By, "text", p.Text),
+		Footer:       i18n.T("notification.footer", "To add a comment, simply reply to this email."),
+		Link:         i18n.T("notification.link", "View in the self-service portal: {{.text}}", "text", p.Text),
+		Digest:       i18n.T("notification.digest", "Updates on {{.text}} records", "text", p.Text),
+	}
 }
 
 // CustomizableTemplates returns the names of the templates that an organisation can replace.
 func CustomizableTemplates() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(defaultTemplates)), func(name string) bool { return name == answerInNote })
+	names := slices.Sorted(maps.Keys(defaultTemplates(Placeholders{})))
+	return slices.DeleteFunc(names, func(name string) bool { return name == answerInNote })
 }
 
 // Placeholders are the values that a template can use, each written in lower case and in braces.
 type Placeholders struct{ Name, Number, Title, By, Text string }
 
-// Render returns the custom or default mail text for a type of notification, with its placeholders filled in. Any language other than
-// German means English.
-func (t Templates) Render(language, occasion string, f Placeholders) string {
-	text := cmp.Or(t["en"][occasion], defaultTemplates[occasion].english)
-	if language == identity.German {
-		text = cmp.Or(t[language][occasion], defaultTemplates[occasion].german)
+// Render returns the custom or default mail text for a type of notification, with its placeholders filled in. A language that Holdfast
+// is not translated into means English.
+func (t Templates) Render(language, occasion string, p Placeholders) string {
+	locale := i18n.For(language)
+	if custom := t[locale.Tag()][occasion]; custom != "" {
+		return strings.TrimSpace(p.fill(custom))
 	}
-	return strings.TrimSpace(
-		strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text),
-	)
+	return strings.TrimSpace(locale.Text(defaultTemplates(p)[occasion]))
 }
 
-// ValidateTemplate returns what is wrong with a custom template, or "" if it is valid.
-func ValidateTemplate(occasion, text string) string {
-	if strings.Contains(defaultTemplates[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
-		return "This needs {text}, which stands for what there is to tell."
+// fill replaces the placeholders of a custom template.
+func (p Placeholders) fill(template string) string {
+	return strings.NewReplacer("{name}", p.Name, "{number}", p.Number, "{title}", p.Title, "{by}", p.By, "{text}", p.Text).Replace(template)
+}
+
+// ValidateTemplate returns what is wrong with a custom template, or the empty text if it is valid.
+func ValidateTemplate(occasion, template string) i18n.Text {
+	const content = "{text}"
+	if strings.Contains(defaultTemplates(Placeholders{Text: content})[occasion].String(), content) && !strings.Contains(template, content) {
+		return i18n.T(
+			"notification.textMissing", "This template must contain {{.placeholder}}, which stands for the content of the notification.",
+			"placeholder", content,
+		)
 	}
-	if strings.Contains(Templates{"en": {occasion: text}}.Render("en", occasion, Placeholders{}), "{") {
-		return "A text can name {name}, {number}, {title}, {by} and {text}."
+	if strings.Contains(Placeholders{}.fill(template), "{") {
+		return i18n.T(
+			"notification.unknownPlaceholder", "A template can use only these placeholders: {{.placeholders}}.",
+			"placeholders", "{name}, {number}, {title}, {by}, {text}",
+		)
 	}
-	return ""
+	return i18n.Text{}
 }

@@ -51,8 +51,8 @@ func loadWording(l *config.Loader) notification.Templates {
 	defer l.Collect(d)
 	for _, language := range slices.Sorted(maps.Keys(wording)) {
 		for _, occasion := range slices.Sorted(maps.Keys(wording[language])) {
-			if problem := notification.ValidateTemplate(occasion, wording[language][occasion]); problem != "" {
-				d.AddProblem(language+"."+occasion, problem, nil)
+			if problem := notification.ValidateTemplate(occasion, wording[language][occasion]); !problem.IsZero() {
+				d.AddProblem(language+"."+occasion, problem.String(), nil)
 			}
 		}
 	}

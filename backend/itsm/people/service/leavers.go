@@ -86,7 +86,7 @@ func leaverAccess(s *desk.RecordCache, person record.ID) (lines string) {
 	}
 	for _, token := range s.Find(connection.KindToken, nil) {
 		if token.Ref(connection.FieldActsAs) == person {
-			lines += "- Script token: " + token.Text(trait.FieldTitle) +
+			lines += "- API token: " + token.Text(trait.FieldTitle) +
 				" (no longer works; archive it, or choose another person and renew it)\n"
 		}
 	}

@@ -1,13 +1,13 @@
 package service
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -76,10 +76,10 @@ func pagesOn(incident *record.State) (pages int, last time.Time) {
 // pageDraft returns the system edit that pages a person for a rota by adding a note to the incident. The note's id is derived from the
 // number of earlier pages, so that two leaders page only once.
 func pageDraft(incident, person, rotaRecord *record.State, earlierPages int) record.Draft {
-	text := fmt.Sprintf(
-		desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle),
-		rotaRecord.Text(trait.FieldTitle),
-	)
+	text := desk.LocaleOf(person).Text(i18n.T(
+		"people.paged", "{{.name}} has been paged ({{.schedule}}).",
+		"name", person.Text(identity.FieldTitle), "schedule", rotaRecord.Text(trait.FieldTitle),
+	))
 	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(earlierPages))), text, person.ID)
 	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemPaged: record.Ref(person.ID)})
 	return record.Draft{Space: incident.Space, Action: desk.ActionPage, Mutations: mutations}

@@ -5,13 +5,13 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
@@ -30,7 +30,7 @@ type ProblemCandidate struct {
 	Words     []string            `json:"words" doc:"the words that all their titles have in common"`
 	From      time.Time           `json:"from"`
 	To        time.Time           `json:"to"`
-	Reason    string              `json:"reason" doc:"why they are shown, in one sentence"`
+	Reason    i18n.Text           `json:"reason" doc:"why they are shown, in one sentence"`
 }
 
 // ProblemCandidates lists the groups, largest first.
@@ -87,18 +87,18 @@ type createProblemInput struct {
 
 func (s routes) registerProblems(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely",
+		router, http.MethodGet, "/problems/candidates", "problem-candidates", "List groups of similar incidents that may indicate a problem",
 		s.listCandidates,
 	)
 	api.Handle(
 		router, http.MethodGet, "/problems/known-errors", "known-errors",
-		"Problems with a workaround, by service and by what is being typed", s.listKnownErrors,
+		"List problems that have a workaround, by service and text", s.listKnownErrors,
 	)
 	api.Handle(
-		router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.createProblem,
+		router, http.MethodPost, "/problems/behind", "make-problem", "Create a problem from incidents and link them to it", s.createProblem,
 	)
 	api.Handle(
-		router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads",
+		router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Preview a problem's workaround and its recipients",
 		s.previewWorkaround,
 	)
 	api.Handle(
@@ -106,7 +106,7 @@ func (s routes) registerProblems(router huma.API) {
 		http.MethodPost,
 		"/problems/{id}/workaround",
 		"send-workaround",
-		"Tell the callers of all open incidents of a problem what helps, each once",
+		"Send the workaround to the requesters of a problem's open incidents, once each",
 		s.sendWorkaround,
 	)
 }
@@ -203,15 +203,30 @@ func candidateView(v *api.Services, group []problem.Report) ProblemCandidate {
 		view.Words = problem.CommonWords(view.Words, problem.Keywords(report.Title))
 	}
 	view.Words = append([]string{}, view.Words...)
-	view.Reason = strconv.Itoa(len(group)) + " incidents within a day"
-	if view.Service != nil {
-		view.Reason += " with " + view.Service.Title
-	}
-	if len(view.Words) > 0 {
-		view.Reason += " that all say “" + strings.Join(view.Words, " ") + "”"
-	}
-	view.Reason += "."
+	view.Reason = candidateReason(len(group), view.Service.TitleOrEmpty(), strings.Join(view.Words, " "))
 	return view
+}
+
+// candidateReason says what a group of incidents has in common. service and words may be empty.
+func candidateReason(incidents int, service, words string) i18n.Text {
+	switch {
+	case service != "" && words != "":
+		return i18n.N(
+			"problem.candidateServiceWords", incidents, "{{.count}} incident for {{.service}} within one day mentions “{{.words}}”.",
+			"{{.count}} incidents for {{.service}} within one day mention “{{.words}}”.", "service", service, "words", words,
+		)
+	case service != "":
+		return i18n.N(
+			"problem.candidateService", incidents, "{{.count}} incident for {{.service}} within one day.",
+			"{{.count}} incidents for {{.service}} within one day.", "service", service,
+		)
+	case words != "":
+		return i18n.N(
+			"problem.candidateWords", incidents, "{{.count}} incident within one day mentions “{{.words}}”.",
+			"{{.count}} incidents within one day mention “{{.words}}”.", "words", words,
+		)
+	}
+	return i18n.N("problem.candidate", incidents, "{{.count}} incident within one day.", "{{.count}} incidents within one day.")
 }
 
 // listKnownErrors returns the known errors whose title or symptoms resemble a text, best match first. With a service, it leaves out

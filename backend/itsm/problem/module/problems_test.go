@@ -30,7 +30,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	}
 	waittest.Equal(t, "the number of problem candidates", 1, func() int { return len(candidates()) })
 	found := candidates()[0]
-	if len(found.Incidents) != 2 || found.Reason != "2 incidents within a day with Remote access that all say “vpn drops”." {
+	if len(found.Incidents) != 2 || found.Reason.String() != "2 incidents for Remote access within one day mention “vpn drops”." {
 		t.Fatalf("proposed %+v", found)
 	}
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -57,7 +58,7 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 		return nil, err
 	}
 	if state.Kind != problem.Problem {
-		return nil, fault.New(fault.Invalid, op, "Only a problem has a workaround to send.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("problem.notAProblem", "A workaround can only be sent from a problem."))
 	}
 	recipients := &WorkaroundRecipients{
 		Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText())),
@@ -93,11 +94,11 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	case err != nil:
 		return 0, err
 	case recipients.Text == "":
-		return 0, fault.New(workflow.FieldMissing, op, "Nobody has written down a workaround yet. Fill in the field, then send it.")
+		return 0, fault.New(workflow.FieldMissing, op, i18n.T("problem.workaroundMissing", "This problem has no workaround yet. Enter a workaround, then send it."))
 	case len(recipients.To) == 0 && len(recipients.AlreadySent) > 0:
-		return 0, fault.New(fault.Invalid, op, "All callers were told this already. Change the workaround to tell them more.")
+		return 0, fault.New(fault.Invalid, op, i18n.T("problem.workaroundAlreadySent", "All requesters have already received this workaround. Edit it to send an update."))
 	case len(recipients.To) == 0:
-		return 0, fault.New(fault.Invalid, op, "No open incident is linked with this problem. Link those that it causes first.")
+		return 0, fault.New(fault.Invalid, op, i18n.T("problem.noOpenIncidents", "No open incidents are linked to this problem. Link the incidents that it causes first."))
 	}
 	drafts := make([]record.Draft, 0, len(recipients.To))
 	for _, incident := range recipients.To {
@@ -258,7 +259,7 @@ func CreateFromIncidents(
 ) (*record.State, error) {
 	const op = "desk.Behind"
 	if len(incidents) == 0 {
-		return nil, fault.New(fault.Invalid, op, "Name the incidents that the problem is to be made of.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("problem.incidentsMissing", "Select the incidents to create the problem from."))
 	}
 	creation := desk.Creation{Kind: problem.Problem, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
 	for i, id := range incidents {

@@ -122,8 +122,8 @@ func (b *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 		return b.localizer.Text(i18n.T("reporting.none", "None"))
 	case kindByDimension[d] != "":
 		return b.Ref(id).TitleOrEmpty()
-	case d == metrics.Clock:
-		return b.localizer.Term(cmp.Or(ticketapi.ClockLabels[key], key))
+	case d == metrics.Clock && !ticketapi.ClockLabels[key].IsZero():
+		return b.localizer.Text(ticketapi.ClockLabels[key])
 	case d == metrics.Age && key == metrics.OldestAgeBand:
 		return b.localizer.Text(i18n.T("reporting.overNinety", "over 90"))
 	case d == metrics.Category && b.q.Event == metrics.Spent && !costSourceLabels[key].IsZero():

@@ -143,7 +143,7 @@ func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	}
 	known := slices.Concat(b.Choices(ticket.Incident, d.Name()), b.Choices(ticket.Request, d.Name()))
 	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) ||
-		d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
+		d == metrics.Clock && !ticketapi.ClockLabels[word].IsZero() {
 		return []string{word}, nil
 	}
 	for _, key := range b.q.Keys(facts, d) {

@@ -34,9 +34,9 @@ type replyToChildrenInput struct {
 }
 
 func (s routes) registerChildTickets(router huma.API) {
-	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "The tickets that are part of one", s.listChildTickets)
+	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "List a ticket's child tickets", s.listChildTickets)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
-		"Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back", s.replyToChildren)
+		"Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it", s.replyToChildren)
 }
 
 // listChildTickets returns a ticket's children with their requesters and locations.

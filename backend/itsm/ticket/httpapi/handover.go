@@ -52,7 +52,7 @@ type AttentionList struct {
 
 type attentionInput struct {
 	Hours int    `query:"hours" default:"8" minimum:"1" maximum:"168" doc:"how long the next shift is, from now"`
-	Team  string `query:"team" doc:"the id of a team; left out: every ticket"`
+	Team  string `query:"team" doc:"the id of a team; omit it for all tickets"`
 }
 
 // The number of tickets of each category in a new note. The limits are separate, so that a backlog cannot crowd out deadlines that can
@@ -65,11 +65,11 @@ const (
 
 func (s routes) registerHandover(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here",
+		router, http.MethodGet, "/handovers", "list-handovers", "List the last shift's handover notes for the user's teams",
 		s.listHandovers,
 	)
 	api.Handle(router, http.MethodGet, "/handovers/attention", "list-attention",
-		"What is due, overdue or taken up again in the next shift, to begin a hand-over note with", s.listAttention)
+		"List the tickets that are overdue, or are due or come off hold in the next shift, for a handover note", s.listAttention)
 }
 
 // listHandovers returns the user's teams, and the open handover notes for those teams or for no team, newest first.

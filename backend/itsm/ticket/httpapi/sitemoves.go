@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -46,7 +47,7 @@ func (s routes) registerSiteMoves(router huma.API) {
 	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.listMoveTargets)
 	api.Handle(
 		router, http.MethodPost, "/tickets/{id}/move", "move-ticket",
-		"Move a ticket to another site; what is said here later goes after it", s.moveTicket,
+		"Move a ticket to another site; later replies and notes are forwarded to it", s.moveTicket,
 	)
 }
 
@@ -116,11 +117,10 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 		return nil, err
 	}
 	if !slices.ContainsFunc(targets, func(p MoveTarget) bool { return p.Code == in.Body.Site }) {
-		return nil, fault.Newf(
+		return nil, fault.New(
 			fault.Forbidden,
 			op,
-			"This device is not for the site %s, so it cannot move tickets there. An administrator can add the site to it.",
-			in.Body.Site,
+			i18n.T("ticket.moveSiteNotSynced", "This device does not sync the site {{.site}}, so it cannot move tickets there. Ask an administrator to add the site to this device.", "site", in.Body.Site),
 		)
 	}
 	if state, err = ticketservice.MoveTicket(ctx, v.Desk, v.Actor, state.ID, in.Body.Site); err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -24,9 +25,9 @@ type SLANotice struct {
 	ID     string     `json:"id" doc:"a stable id, so that clients do not notify twice"`
 	Record api.Ref    `json:"record"`
 	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
-	Label  string     `json:"label" doc:"the label of the SLA clock"`
+	Label  i18n.Text  `json:"label" doc:"the label of the SLA clock"`
 	Party  string     `json:"party,omitempty" doc:"for an agreement: the team or supplier"`
-	Step   string     `json:"step,omitempty" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
+	Step i18n.Text `json:"step,omitzero" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
 	At     time.Time  `json:"at" doc:"when the threshold was reached"`
 	Due    *time.Time `json:"due,omitempty"`
 }
@@ -41,7 +42,7 @@ const maxNoticeTickets = 100
 
 func (s routes) registerSLANotices(router huma.API) {
 	api.Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
-		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.listSLANotices)
+		"List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets", s.listSLANotices)
 }
 
 // listSLANotices returns the latest SLA warnings and breaches of the user's open tickets and of their teams' unassigned ones, earliest
@@ -96,7 +97,7 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 			continue
 		}
 		var newest *SLANotice
-		note := func(item *record.Item, step string) {
+		note := func(item *record.Item, step i18n.Text) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
 				newest = &SLANotice{
 					ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step,
@@ -107,14 +108,14 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 		for i := range reminders {
 			if r, ok := ticket.ParseReminder(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party &&
 				sameMillisecond(r.Start, c.Start) {
-				note(&reminders[i], r.Step)
+				note(&reminders[i], thresholdText(r))
 			}
 		}
 		for i := range breaches {
 			b, retracted, ok := ticket.ParseBreach(breaches[i].Value)
 			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party &&
 				sameMillisecond(b.Start, c.Start) {
-				note(&breaches[i], "")
+				note(&breaches[i], i18n.Text{})
 			}
 		}
 		if newest != nil {
@@ -126,16 +127,31 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 	return notices
 }
 
+// thresholdText returns the display text of a reminder's threshold, which is stored in the syntax of the configuration.
+func thresholdText(r ticket.Reminder) i18n.Text {
+threshold, err := sla.ParseReminder(sla.Metric(r.Metric), r.Step)
+minutes := int64(threshold.Offset.Abs() / time.Minute)
+switch {
+case err != nil:
+return i18n.Verbatim(r.Step)
+case threshold.Percent > 0:
+return i18n.T("ticket.thresholdPercent", "{{.percent}}%", "percent", threshold.Percent)
+case threshold.Offset < 0:
+return i18n.N("ticket.thresholdBefore", minutes, "{{.count}} minute before", "{{.count}} minutes before")
+}
+return i18n.N("ticket.thresholdAfter", minutes, "{{.count}} minute after", "{{.count}} minutes after")
+}
+
 // sameMillisecond compares two times at the precision with which records store them.
 func sameMillisecond(a, b time.Time) bool { return a.UnixMilli() == b.UnixMilli() }
 
 // describeSLAEntry returns the display text of an SLA reminder or breach.
 func describeSLAEntry(_ *api.Services, _ string, value record.Value) (string, bool) {
 	if reminder, ok := ticket.ParseReminder(value); ok {
-		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric], reminder.Metric) + ": " + reminder.Step, true
+		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric].String(), reminder.Metric) + ": " + reminder.Step, true
 	}
 	if breach, retracted, ok := ticket.ParseBreach(value); ok {
-		text := cmp.Or(breach.Party, ClockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
+		text := cmp.Or(breach.Party, ClockLabels[breach.Metric].String(), breach.Metric) + ": " + breach.Target
 		if retracted {
 			text = "✓ " + text
 		}

@@ -58,7 +58,7 @@ const (
 
 func (s routes) registerSLAPreview(router huma.API) {
 	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
-		"What the draft would change for open tickets, with one file as it is typed", s.previewSLAImpact)
+		"Preview how the draft configuration, with one unsaved file, would affect open tickets", s.previewSLAImpact)
 }
 
 func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {

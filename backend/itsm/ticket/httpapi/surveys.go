@@ -25,7 +25,7 @@ type ratingInput struct {
 
 func (s routes) registerSurveys(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket",
+		router, http.MethodGet, "/tickets/{id}/survey", "survey", "Get a ticket's satisfaction rating",
 		api.WithReadContext(s.Server, getSurvey),
 	)
 	api.Handle(

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
@@ -20,10 +21,10 @@ import (
 // SLAClock is one SLA clock with an explanation of its due time.
 type SLAClock struct {
 	Name    string     `json:"name"`
-	Label   string     `json:"label"`
+	Label   i18n.Text  `json:"label"`
 	Due     *time.Time `json:"due"`
 	State   string     `json:"state" enum:"running,paused,met,breached,cancelled"`
-	Explain string     `json:"explain"`
+	Explain i18n.Text  `json:"explain"`
 }
 
 // TicketView is a ticket with everything its page shows.
@@ -77,11 +78,11 @@ func (s routes) registerTickets(router huma.API) {
 			return s.ListPage(ctx, in, ticket.Incident, ticket.Request)
 		})
 	api.Handle(router, http.MethodGet, "/tickets/form", "ticket-form", "The form of a new ticket, with templates", s.ticketForm)
-	api.Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "One ticket with conversation, steps and clocks", s.getTicket)
+	api.Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs", s.getTicket)
 	api.Handle(
-		router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket,
+		router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Assign a ticket to the user; the first assignment to be committed wins", s.takeTicket,
 	)
-	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Write to the caller",
+	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Reply to the requester",
 		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
 			return s.addEntry(ctx, trait.FieldReplies, in)
 		})
@@ -230,13 +231,13 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		view := SLAClock{
 			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status),
-			Explain: clock.Deadline.Explanation.String(),
+			Explain: i18n.Verbatim(clock.Deadline.Explanation.String()),
 		}
 		if due := clock.Deadline.Due; !due.IsZero() {
 			view.Due = &due
 		}
 		if clock.Party != "" { // an agreement is labelled with its team or supplier
-			view.Name, view.Label = view.Name+" "+clock.Party, clock.PartyName
+			view.Name, view.Label = view.Name+" "+clock.Party, i18n.Verbatim(clock.PartyName)
 		}
 		if len(clock.Breaches) > 0 && clock.Status != sla.Paused {
 			view.State = "breached"
@@ -246,7 +247,7 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 	return clocks
 }
 
-// ClockLabels maps each SLA clock to its English label.
-var ClockLabels = map[string]string{
-	"first_response": "First response", "next_update": "Next update", "resolution": "Resolution", "approval": "Approval",
+// ClockLabels maps each SLA clock to its label.
+var ClockLabels = map[string]i18n.Text{
+	"first_response": i18n.T("ticket.slaFirstResponse", "First response"), "next_update": i18n.T("ticket.slaNextUpdate", "Next update"), "resolution": i18n.T("ticket.slaResolution", "Resolution"), "approval": i18n.T("ticket.slaApproval", "Approval"),
 }

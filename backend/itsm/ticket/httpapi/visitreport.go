@@ -3,12 +3,14 @@ package httpapi
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -23,7 +25,7 @@ const maxPhotos = 24
 func (s routes) registerVisitReport(router huma.API) {
 	api.HandleDownload(
 		router, "/records/{id}/visits/report", "visit-report",
-		"What was done for a record on site, with times, parts, photos and signatures", api.MediaPDF, s.visitReport,
+		"Download the visit report for a record, with times, parts, photos and signatures", api.MediaPDF, s.visitReport,
 	)
 }
 
@@ -43,21 +45,23 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 			day = *visitStart(&first)
 		}
 	}
-	p.Title(strings.TrimSpace(localizer.Translate("Visit report")+" "+v.NumberOf(state)), visits.Job.Title)
+	p.Title(strings.TrimSpace(localizer.Text(i18n.T("visit.report", "Visit report"))+" "+v.NumberOf(state)), visits.Job.Title)
 	p.Fields(jobFacts(&visits, localizer, day))
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
-		p.Heading(localizer.Translate("What was reported"))
+		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
 		p.Markdown(text, true)
 	}
 	printTimes(p, &visits, localizer, day)
 	printWork(v, p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
-		p.Heading(localizer.Translate("Parts used"))
-		table := pdf.Table{Headings: []string{localizer.Translate("Amount"), localizer.Translate("Part")}}
+		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
+		table := pdf.Table{Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))}}
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
-			if localizer.German {
-				amount = strings.Replace(amount, ".", ",", 1)
+			if value, err := strconv.ParseFloat(amount, 64); err == nil {
+				if _, decimals, isFraction := strings.Cut(amount, "."); isFraction {
+					amount = localizer.Number(value, len(decimals))
+				}
 			}
 			table.Rows = append(table.Rows, []string{amount, name})
 		}
@@ -81,20 +85,20 @@ func visitStart(view *VisitView) *time.Time {
 // jobFacts returns the header fields of a visit report: contact, location, parent record, assets and date. Empty ones are left out.
 func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.Field {
 	var facts []pdf.Field
-	add := func(name, value string) {
+	add := func(name i18n.Text, value string) {
 		if value != "" {
-			facts = append(facts, pdf.Field{Name: localizer.Translate(name), Value: value})
+			facts = append(facts, pdf.Field{Name: localizer.Text(name), Value: value})
 		}
 	}
 	job := &visits.Job
 	if job.Contact != nil {
-		add("Customer", job.Contact.Name)
-		add("Phone", job.Contact.Phone)
+		add(i18n.T("visit.customer", "Customer"), job.Contact.Name)
+		add(i18n.T("visit.phone", "Phone"), job.Contact.Phone)
 	}
-	add("Place", job.Place)
-	add("Address", strings.Join(strings.Fields(strings.ReplaceAll(job.Address, "\n", ", ")), " "))
+	add(i18n.T("visit.location", "Location"), job.Place)
+	add(i18n.T("visit.address", "Address"), strings.Join(strings.Fields(strings.ReplaceAll(job.Address, "\n", ", ")), " "))
 	if job.About != nil {
-		add("Belongs to", strings.TrimSpace(job.About.Number+" "+job.About.Title))
+		add(i18n.T("visit.parent", "Belongs to"), strings.TrimSpace(job.About.Number+" "+job.About.Title))
 	}
 	devices := make([]string, 0, len(visits.Devices))
 	for _, entry := range visits.Devices {
@@ -102,21 +106,21 @@ func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.F
 			devices = append(devices, entry.Device.Title)
 		}
 	}
-	add("Device", strings.Join(devices, ", "))
-	add("Date", localizer.Date(day))
+	add(i18n.T("visit.device", "Device"), strings.Join(devices, ", "))
+	add(i18n.T("visit.date", "Date"), localizer.Date(day))
 	return facts
 }
 
 // printTimes prints a table of each visit's times, travel and work, with a total row if there are several.
 func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day time.Time) {
-	p.Heading(localizer.Translate("Time on site"))
+	p.Heading(localizer.Text(i18n.T("visit.timeOnSite", "Time on site")))
 	if len(visits.Visits) == 0 {
-		p.Note(localizer.Translate("Nobody was there yet."))
+		p.Note(localizer.Text(i18n.T("visit.none", "No visits have been recorded yet.")))
 		return
 	}
 	table := pdf.Table{}
-	for _, heading := range []string{"Technician", "Set off", "Arrived", "Left", "Travel", "Work"} {
-		table.Headings = append(table.Headings, localizer.Translate(heading))
+	for _, heading := range []i18n.Text{i18n.T("visit.technician", "Technician"), i18n.T("visit.departed", "Departed"), i18n.T("visit.arrived", "Arrived"), i18n.T("visit.left", "Left"), i18n.T("visit.travelTime", "Travel time"), i18n.T("visit.workTime", "Work time")} {
+		table.Headings = append(table.Headings, localizer.Text(heading))
 	}
 	for i := range visits.Visits {
 		view := &visits.Visits[i]
@@ -127,7 +131,7 @@ func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day
 	}
 	if len(visits.Visits) > 1 {
 		table.Rows = append(table.Rows, []string{
-			localizer.Translate("Together"), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work),
+			localizer.Text(i18n.T("visit.total", "Total")), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work),
 		})
 	}
 	p.Table(table)
@@ -140,7 +144,7 @@ func printWork(v *api.Services, p *pdf.Document, state *record.State, visits *Jo
 	if len(described) == 0 && resolution == "" {
 		return
 	}
-	p.Heading(localizer.Translate("What was done"))
+	p.Heading(localizer.Text(i18n.T("visit.workPerformed", "Work performed")))
 	if len(described) == 0 {
 		p.Markdown(resolution, true)
 	}
@@ -169,7 +173,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 		}
 	}
 	if len(photos) > 0 {
-		p.Heading(localizer.Translate("Photos"))
+		p.Heading(localizer.Text(i18n.T("visit.photos", "Photos")))
 		p.Pictures(photos)
 	}
 }
@@ -178,7 +182,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
-			p.Heading(localizer.Translate("Signature"))
+			p.Heading(localizer.Text(i18n.T("visit.signature", "Signature")))
 		}
 		id, err := api.ParseID(signature.Item)
 		file, there := attachment.Find(state, id)
@@ -189,7 +193,7 @@ func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visi
 		if signature.Valid {
 			continue
 		}
-		p.Note(localizer.Translate("Times or parts were changed after this signature. Signed were:"))
+		p.Note(localizer.Text(i18n.T("visit.editedAfterSignature", "Times or parts were edited after this signature. The following was signed:")))
 		for _, line := range visit.ParseStatement(file.Signed) {
 			p.Note(signedLine(line, localizer))
 		}
@@ -204,11 +208,11 @@ func signedLine(line visit.StatementLine, localizer api.Localizer) string {
 	}
 	parts := []string{line.Technician, localizer.Date(day)}
 	for _, moment := range []struct {
-		word string
-		at   time.Time
-	}{{"Set off", line.SetOff}, {"Arrived", line.Arrived}, {"Left", line.Left}} {
+		label i18n.Text
+		at    time.Time
+	}{{i18n.T("visit.departed", "Departed"), line.SetOff}, {i18n.T("visit.arrived", "Arrived"), line.Arrived}, {i18n.T("visit.left", "Left"), line.Left}} {
 		if !moment.at.IsZero() {
-			parts = append(parts, localizer.Translate(moment.word)+" "+localizer.TimeOfDay(&moment.at, day))
+			parts = append(parts, localizer.Text(moment.label)+" "+localizer.TimeOfDay(&moment.at, day))
 		}
 	}
 	return strings.Join(append(parts, line.Parts...), " · ")

@@ -103,14 +103,14 @@ type dayInput struct {
 func (s routes) registerVisits(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/jobs", "list-jobs",
-		"The open tickets and tasks of whoever works here, as a technician goes to them today", s.listJobs,
+		"List the user's open tickets and tasks in the order of today's route", s.listJobs,
 	)
 	api.Handle(
 		router,
 		http.MethodGet,
 		"/records/{id}/visits",
 		"list-visits",
-		"Who was where for a record and for how long, with parts and signatures. A new visit is a record of the kind visit with the record in visit_for",
+		"List a record's visits with times, parts and signatures. To add one, create a record of the kind visit with the record in visit_for",
 		s.listVisits,
 	)
 }

@@ -27,7 +27,7 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 	longPause := regexp.MustCompile(`Paused.*\d+h\d+m`)
 	p.CommitMutations(t, id, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")}))
 	p.Clock.Advance(5 * time.Second)
-	if clock := resolutionClock(t, p, id); clock.State != "paused" || longPause.MatchString(clock.Explain) {
+	if clock := resolutionClock(t, p, id); clock.State != "paused" || longPause.MatchString(clock.Explain.String()) {
 		t.Errorf("on hold: %+v", clock)
 	}
 	p.CommitMutations(
@@ -35,7 +35,7 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 	)
 	p.Clock.Advance(40 * 24 * time.Hour)
 	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
-		if clock.State != "cancelled" || longPause.MatchString(clock.Explain) {
+		if clock.State != "cancelled" || longPause.MatchString(clock.Explain.String()) {
 			t.Errorf("cancelled: %+v", clock)
 		}
 	}

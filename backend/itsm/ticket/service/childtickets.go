@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -53,7 +54,7 @@ func ReplyToChildren(
 		return nil, err
 	}
 	if answer.Text = strings.TrimSpace(answer.Text); answer.Text == "" {
-		return nil, fault.New(workflow.FieldMissing, op, "Write down what the callers are to hear.")
+		return nil, fault.New(workflow.FieldMissing, op, i18n.T("ticket.childReplyMissing", "Enter a reply to the requesters."))
 	}
 	children, err := ChildTickets(d, parent)
 	if err != nil {
@@ -79,7 +80,7 @@ func ReplyToChildren(
 		intents = append(intents, intent)
 	}
 	if len(intents) == 0 {
-		return nil, fault.New(fault.Invalid, op, "None of the tickets that are part of this one is open any more.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("ticket.noOpenChildren", "This ticket has no open child tickets."))
 	}
 	return d.BulkEdit(ctx, actor, intents, dry)
 }

@@ -1,13 +1,14 @@
 package service
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 )
 
 // dueReasonRequired explains how to override the due time.
-const dueReasonRequired = "When the ticket is due follows from its service level. To set another time, say why in the same step."
+var dueReasonRequired = i18n.T("ticket.dueReasonRequired", "The due time is calculated from the SLA. To override it, enter a reason together with the new time.")
 
 // guardManualDueTime refuses a manual due time without a reason, unless the edit picks one of two conflicting values that have one.
 func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {
@@ -19,5 +20,5 @@ func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {
 	if err != nil || state != nil && desk.ResolvesConflict(state, edited, ticket.FieldDueOverride, ticket.FieldDueReason) {
 		return nil, err
 	}
-	return &record.Reason{Code: string(desk.ReasonMissing), Sentence: dueReasonRequired}, nil
+	return record.NewReason(desk.ReasonMissing, dueReasonRequired, nil), nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -83,27 +84,27 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		if err != nil || state == nil || other == nil || !ticket.IsTicket(state.Kind) {
 			return nil, err
 		}
-		refuse := func(sentence string) (*record.Reason, error) {
-			return &record.Reason{Code: string(NotMergeable), Sentence: sentence}, nil
+		refuse := func(message i18n.Text) (*record.Reason, error) {
+			return record.NewReason(NotMergeable, message, nil), nil
 		}
 		switch makesCycle, err := ticket.WouldCreateMergeCycle(r, state.ID, other.ID); {
 		case err != nil:
 			return nil, err
 		case makesCycle:
-			return refuse("These two are one already. Undo that merge first to have it the other way round.")
+			return refuse(i18n.T("ticket.mergeCycle", "These tickets are already merged. To merge them in the other direction, undo that merge first."))
 		case !ticket.IsTicket(other.Kind):
-			return refuse("Only a ticket can take in another ticket. Link the two instead.")
+			return refuse(i18n.T("ticket.mergeTargetNotTicket", "A ticket can only be merged into another ticket. Link the two records instead."))
 		case other.Archived:
-			return refuse("The ticket that would take it in is archived. Bring that one back first.")
+			return refuse(i18n.T("ticket.mergeTargetArchived", "The target ticket is archived. Restore it first."))
 		case sitemove.MovedTo(other) != "":
-			return refuse("The ticket that would take it in was moved to another site. Move this one there, then merge them.")
+			return refuse(i18n.T("ticket.mergeTargetMoved", "The target ticket was moved to another site. Move this ticket to that site, then merge the tickets."))
 		case other.Space != state.Space:
-			return refuse("The two tickets belong to different sites. Move one to the other's site, then merge them.")
+			return refuse(i18n.T("ticket.mergeAcrossSites", "The two tickets belong to different sites. Move one to the other's site, then merge them."))
 		}
 		if hides, err := hidesOpenTicket(d, r, state, other); err != nil {
 			return nil, err
 		} else if hides {
-			return refuse("An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.")
+			return refuse(i18n.T("ticket.mergeTargetClosed", "An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two."))
 		}
 	}
 	return nil, nil

@@ -3,11 +3,11 @@ package service
 import (
 	"cmp"
 	"context"
-	"fmt"
 
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -38,7 +38,7 @@ func IsRateable(d *desk.Desk, state *record.State) bool {
 // lead, or else the service's owner or the assignee.
 func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Message) (record.Draft, error) {
 	if !rating.Valid() || !IsRateable(d, state) {
-		return record.Draft{}, fault.New(fault.Invalid, "desk.Rating", "A ticket that is resolved takes a mark from 1 to 5.")
+		return record.Draft{}, fault.New(fault.Invalid, "desk.Rating", i18n.T("ticket.invalidRating", "Only resolved tickets can be rated, and the rating must be from 1 to 5."))
 	}
 	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: ticket.FieldRatings, Item: m.ID, Value: rating.Value()}
 	draft := m.ApplyTo(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)
@@ -50,7 +50,7 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 		cmp.Or(records.Get(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(desk.WithoutInactive(d.Views(), leads)...)
-	title := fmt.Sprintf(desk.InLanguage(records.Get(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
+	title := desk.LocaleOf(records.Get(lead)).Text(i18n.T("ticket.ratingFollowUp", "Follow up on a rating of {{.rating}} out of 5", "rating", rating.Mark))
 	followUp, _, err := d.CreationDraft(desk.Actor{}, desk.Creation{
 		ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(),
 		Fields: map[string]record.Value{
@@ -83,7 +83,7 @@ func Rate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.Sta
 // guardRating refuses to overwrite a ticket's rating unless mayRate allows it.
 func guardRating(c *desk.GuardContext) (*record.Reason, error) {
 	if c.Mutation.Field == ticket.FieldRatings && !mayRate(c.Records.Get(c.Mutation.Record), c.Author) {
-		return desk.Forbidden("This ticket already has a rating. Only the requester can change it."), nil
+		return desk.Forbidden(i18n.T("ticket.alreadyRated", "This ticket already has a rating. Only the requester can change it.")), nil
 	}
 	return nil, nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -52,11 +53,11 @@ func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.I
 	}
 	switch {
 	case !d.IsMovable(state.Kind):
-		return nil, fault.New(fault.Invalid, op, "Only tickets can be moved to another site.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("ticket.moveNotTicket", "Only tickets can be moved to another site."))
 	case state.Archived:
-		return nil, fault.New(fault.Conflict, op, "This ticket is archived. Bring it back first, then move it.")
+		return nil, fault.New(fault.Conflict, op, i18n.T("ticket.moveArchived", "This ticket is archived. Restore it before you move it."))
 	case state.Space.Site() == site || !desk.SiteCodePattern.MatchString(site):
-		return nil, fault.New(fault.Invalid, op, "Name another site to move the ticket to.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("ticket.moveSiteMissing", "Select a different site to move the ticket to."))
 	}
 	if sitemove.MovedTo(state) == site {
 		return state, nil // a repeated request
@@ -118,12 +119,10 @@ func moveEditsFor(
 	number := old.Shown(sitemove.FieldMovedAs).AsText()
 	switch {
 	case id == (record.ID{}):
-		return nil, fault.Newf(
+		return nil, fault.New(
 			fault.Conflict,
 			"desk.Onward",
-			"The ticket %s cannot arrive at %s: its place there is taken. It is whole where it was.",
-			old.Shown(trait.FieldNumber).AsText(),
-			sitemove.MovedTo(old),
+			i18n.T("ticket.moveIDInUse", "Ticket {{.number}} cannot be moved to {{.site}}, because another record there uses its ID. The ticket is intact at its original site.", "number", old.Shown(trait.FieldNumber).AsText(), "site", sitemove.MovedTo(old)),
 		)
 	case here == nil && (number == "" || recoverySettled):
 		draft, err := arrivalDraft(d, r, old, id)
@@ -282,14 +281,14 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 				return "", err
 			}
 			if local && definition.Name != task.FieldFor && definition.Name != task.FieldAfter {
-				fmt.Fprintf(&text, "\n- %s: %s, known at %s only", definition.Label, title, old.Space.Site())
+				fmt.Fprintf(&text, "\n- %s: %s, available only at %s", definition.Label, title, old.Space.Site())
 			}
 		}
 	}
 	if text.Len() == 0 {
 		return "", nil
 	}
-	return "Beside what the ticket shows, this stood in it at " + old.Space.Site() + ":\n" + text.String(), nil
+	return "Additional values that this ticket had at " + old.Space.Site() + ":\n" + text.String(), nil
 }
 
 // describeValue returns a value as text, and whether it refers to a record that only one site has.

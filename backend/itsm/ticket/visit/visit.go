@@ -82,7 +82,7 @@ func Sort(reports []Report) {
 }
 
 // Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
-// visit.
+// visit. The wording must not change, because the id of the note that holds the summary is derived from it.
 func (r Report) Summary(site string) string {
 	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.TravelMinutes(), r.WorkMinutes())}
 	for _, part := range r.Parts {

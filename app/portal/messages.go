@@ -1,0 +1,87 @@
+package portal
+
+import (
+	"fmt"
+	"slices"
+
+	"holdfast/backend/core/i18n"
+)
+
+// pageMessages are the messages that pages.html refers to by id.
+var pageMessages = []i18n.Text{
+	i18n.T("portal.skipToContent", "Skip to content"),
+	i18n.T("portal.navReport", "Report"),
+	i18n.T("portal.tickets", "Tickets"),
+	i18n.T("portal.navCatalogue", "Catalogue"),
+	i18n.T("portal.articles", "Knowledge base"),
+	i18n.T("portal.status", "Status"),
+	i18n.T("portal.submitted", "Thank you. We have received your submission."),
+	i18n.T("portal.signOut", "Sign out"),
+	i18n.T("portal.backToHome", "Back to the home page"),
+	i18n.T("portal.signInWithProvider", "Sign in with your work account"),
+	i18n.T("portal.userName", "User name"),
+	i18n.T("portal.password", "Password"),
+	i18n.T("portal.signIn", "Sign in"),
+	i18n.T("portal.withoutPassword", "Or sign in without a password:"),
+	i18n.T("portal.email", "Email address"),
+	i18n.T("portal.sendLink", "Send sign-in link"),
+	i18n.T("portal.noSignInMethod", "Sign-in has not been set up yet. An administrator needs to add an outgoing mailbox, a directory or an OIDC issuer."),
+	i18n.T("portal.linkSent", "If your address is registered with us, we have sent you a sign-in link. It is valid for 15 minutes."),
+	i18n.T("portal.continue", "Continue to the portal"),
+	i18n.T("portal.searchArticles", "Search the knowledge base"),
+	i18n.T("portal.search", "Search"),
+	i18n.T("portal.noTickets", "No tickets yet. Issues that you report and services that you request will appear here."),
+	i18n.T("portal.knownOutage", "Known issue:"),
+	i18n.T("portal.reportIssue", "Report an issue"),
+	i18n.T("portal.requestService", "Request a service"),
+	i18n.T("portal.awaitingApproval", "Awaiting your approval"),
+	i18n.T("portal.currentTickets", "Your current tickets"),
+	i18n.T("portal.olderTickets", "Show older tickets"),
+	i18n.T("portal.attachments", "Attachments (up to 25 MB in total)"),
+	i18n.T("portal.send", "Send"),
+	i18n.T("portal.summary", "Summary of the issue"),
+	i18n.T("portal.description", "What is happening, and since when? (optional)"),
+	i18n.T("portal.location", "Your location (optional)"),
+	i18n.T("portal.mergedTickets", "Merged into this ticket:"),
+	i18n.T("portal.approvers", "Requires approval from:"),
+	i18n.T("portal.provisionalNumber", "Your ticket has been saved under a provisional number. You can still use this number once the final one is assigned."),
+	i18n.T("portal.quotedText", "Signature and earlier emails"),
+	i18n.T("portal.outcome", "Outcome"),
+	i18n.T("portal.rating", "How satisfied are you with our service? (1 = very dissatisfied, 5 = very satisfied)"),
+	i18n.T("portal.recommend", "How likely are you to recommend us? (0 = not at all likely, 10 = extremely likely; optional)"),
+	i18n.T("portal.ratingComment", "Comments (optional)"),
+	i18n.T("portal.submitRating", "Submit rating"),
+	i18n.T("portal.rejectionReason", "Reason (required if you reject)"),
+	i18n.T("portal.approve", "Approve"),
+	i18n.T("portal.reject", "Reject"),
+	i18n.T("portal.reply", "Your reply"),
+	i18n.T("portal.emptyCatalogue", "There are no services in the catalogue yet."),
+	i18n.T("portal.contact", "Tell us what you need"),
+	i18n.T("portal.optional", "(optional)"),
+	i18n.T("portal.select", "Select…"),
+	i18n.T("portal.price", "Price:"),
+	i18n.T("portal.submitRequest", "Submit request"),
+	i18n.T("portal.noArticles", "No articles found."),
+}
+
+// T returns one of pageMessages in the visitor's language.
+func (v *visit) T(id string) (string, error) {
+	at := slices.IndexFunc(pageMessages, func(message i18n.Text) bool { return message.ID() == id })
+	if at < 0 {
+		return "", fmt.Errorf("unknown message %s", id)
+	}
+	return v.Localize(pageMessages[at]), nil
+}
+
+// Localize returns a text in the visitor's language.
+func (v *visit) Localize(text i18n.Text) string { return v.Locale.Text(text) }
+
+// UnitPrice returns the price of one unit of a quantity, in the visitor's language.
+func (v *visit) UnitPrice(price string) string {
+	return v.Localize(i18n.T("portal.unitPrice", "{{.price}} each", "price", price))
+}
+
+// OtherLanguages returns the languages that the visitor can switch to.
+func (v *visit) OtherLanguages() []i18n.Language {
+	return slices.DeleteFunc(i18n.Languages(), func(language i18n.Language) bool { return language.Tag == v.Locale.Tag() })
+}
