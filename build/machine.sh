@@ -136,12 +136,12 @@ install_frontend_modules() {
   printf '%s\n' "$lock" >"$stamp"
 }
 
-# build_frontend: builds frontend/dist if any source is newer than it.
+# build_frontend: builds frontend/dist if any source or translation is newer than it.
 build_frontend() {
   local page=frontend/dist/index.html
   install_frontend_modules || return 1
   if [ -e "$page" ] && [ -e frontend/node_modules/.holdfast-bundled ] &&
-    [ -z "$(find frontend -path frontend/node_modules -prune -o -path frontend/dist -prune -o -type f -newer "$page" -print -quit)" ]; then
+    [ -z "$(find frontend build/locales -path frontend/node_modules -prune -o -path frontend/dist -prune -o -type f -newer "$page" -print -quit)" ]; then
     return 0
   fi
   (cd frontend && npm run --silent build)

@@ -20,6 +20,12 @@ changed_frontend() {
   changed_files | sed -n 's|^frontend/||p' | grep -E "$1" | while read -r file; do [ ! -e "frontend/$file" ] || echo "$file"; done
 }
 
+# changed_locales PATTERN: prints the changed translation files that match and still exist, relative to frontend/.
+changed_locales() {
+  local file
+  changed_files | grep '^build/locales/' | grep -E "$1" | while read -r file; do [ ! -e "$file" ] || echo "../$file"; done
+}
+
 stage_quick_shape() {
   stage_format && go -C build/tools run ./importmap -root "$top" || return 1
   go -C build/tools test ./...
@@ -27,8 +33,8 @@ stage_quick_shape() {
 
 stage_quick_frontend() {
   local files
-  changed_files | grep '^frontend/' >/dev/null || return 0
-  mapfile -t files < <(changed_frontend '\.(tsx?|m?js|css|html|json)$')
+  changed_files | grep -E '^(frontend|build/locales)/' >/dev/null || return 0
+  mapfile -t files < <(changed_frontend '\.(tsx?|m?js|css|html|json)$'; changed_locales /interface/)
   npm_script types && cd frontend && npm exec --no -- oxlint || return 1
   [ ${#files[@]} -gt 0 ] || return 0
   npm exec --no -- prettier --check "${files[@]}"
@@ -44,7 +50,7 @@ stage_quick_go() {
 
 stage_quick_vitest() {
   local files
-  mapfile -t files < <(changed_frontend '^(src|test)/')
+  mapfile -t files < <(changed_frontend '^(src|test)/'; changed_locales '/(interface/|terms/|[^/]*terms\.json|language\.json)')
   [ ${#files[@]} -gt 0 ] || return 0
   install_frontend_modules && cd frontend && npm exec --no -- vitest related --run --passWithNoTests "${files[@]}"
 }

@@ -22,7 +22,7 @@ function noteBundled(): Plugin {
 export default defineConfig({
   plugins: [react(), noteBundled()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
-  server: { host: '127.0.0.1' },
+  server: { host: '127.0.0.1', fs: { allow: ['.', '../build/locales'] } },
   build: {
     outDir: 'dist',
     emptyOutDir: true,

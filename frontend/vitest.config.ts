@@ -10,6 +10,7 @@ export default defineConfig({
       '@': fileURLToPath(new URL('./src', import.meta.url)),
     },
   },
+  server: { fs: { allow: ['.', '../build/locales'] } },
   test: {
     environment: 'jsdom',
     setupFiles: ['./test/setup.ts'],

@@ -24,7 +24,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await configuration.save();
 
   await configuration.openFile('priorities.yaml');
-  await form.getByRole('combobox', { name: 'Impact low, Urgency high' }).click();
+  await form.getByRole('combobox', { name: 'Impact: Low, Urgency: High' }).click();
   await a.page.getByRole('option', { name: 'High', exact: true }).click();
   const priorities = configuration.text('priorities.yaml');
   await expect(priorities).toHaveValue(/# A row for each impact[^\n]*\nmatrix:\n.*\n.*\n +- \["2", "4", "5"\]/);

@@ -27,6 +27,7 @@ import { cssVariables, localisedTheme } from '@/ui/theme';
 import { kindConfigs } from './features';
 import { newRouter } from './routes';
 import { Toasts } from './Toasts';
+import { useResponseLanguage } from './useResponseLanguage';
 
 /** The root component. */
 export function App() {
@@ -45,6 +46,7 @@ function ThemedApp() {
   const [router] = useState(newRouter);
   const prefs = usePrefs();
   const language = languageOf(prefs);
+  useResponseLanguage(language);
   const { close, clear } = textsIn(language).common;
   const theme = useMemo(() => localisedTheme({ close, clear }), [close, clear]);
   useEffect(() => {

@@ -22,8 +22,8 @@ export function ConnectionBanner() {
       <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
       <RecordLink record={first.connection} />
       <span>
-        {messages.directions[first.direction]}: {t.errors.said('', first.trouble ?? '')}{' '}
-        {first.waiting > 0 && messages.waiting(first.waiting)}
+        {messages.directions[first.direction]}: {first.trouble ?? ''}{' '}
+        {first.waiting > 0 && messages.waiting({ count: first.waiting })}
       </span>
     </section>
   );

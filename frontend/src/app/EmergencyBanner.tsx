@@ -36,14 +36,14 @@ export function EmergencyBanner() {
       notified.current.add(key + body);
     };
     for (const { major, updateDue = '', over } of overdueUpdates)
-      notifyOnce(updateDue, major.title, t.majors.overdue(formatDurationMinutes(over)));
+      notifyOnce(updateDue, major.title, t.majorIncidents.overdue({ duration: formatDurationMinutes(over) }));
     for (const { event, yours } of events)
-      for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep(step));
+      for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep({ titles: step }));
   });
   const lines = [
     ...overdueUpdates.map((openMajor) => ({
       record: openMajor.major,
-      what: t.majors.one,
+      what: t.majorIncidents.one,
       more: <MajorIncidentDue incident={openMajor} />,
     })),
     ...events
@@ -52,7 +52,7 @@ export function EmergencyBanner() {
       .map(({ event, real, yours }) => ({
         record: event,
         what: real ? t.continuity.real : t.continuity.exercise,
-        more: yours[0] !== undefined && t.continuity.yourStep(yours[0]),
+        more: yours[0] !== undefined && t.continuity.yourStep({ titles: yours[0] }),
       })),
   ];
   return lines

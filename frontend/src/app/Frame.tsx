@@ -15,7 +15,7 @@ import { onWindowEvent } from '@/bridge/window';
 import { readStored, writeStored } from '@/lib/storage';
 import { useStore } from '@/lib/store';
 import { siteZone } from '@/lib/zone';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
 import { scaledMedia, zoomBy, zoomLevel, zoomShortcuts } from '@/state/zoom';
@@ -68,7 +68,7 @@ export function Frame() {
       <Sidebar collapsed={folded} toggle={narrow ? undefined : toggleFold} />
       <TopBar open={setOverlay} />
       <main id="content" className={classes.content} tabIndex={-1}>
-        <div className={classes.printedZone}>{t.frame.zone(siteZone())}</div>
+        <div className={classes.printedZone}>{t.frame.zone({ zone: siteZone().replaceAll('_', ' ') })}</div>
         <OutageBanner />
         <EmergencyBanner />
         <ConnectionBanner />
@@ -100,7 +100,6 @@ export function Frame() {
 /** Installs the window's key handler and registers the app-wide shortcuts, with the lowest precedence. */
 function useGlobalKeys(open: (overlay: Overlay) => void): void {
   const t = useText();
-  const language = useLanguage();
   const navigate = useNavigate();
   const undo = useUndo();
   const everywhere = (keys: string, label: string, run: () => void, more: Partial<Shortcut> = {}): Shortcut => ({
@@ -118,7 +117,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
           : [
               {
                 keys: `g ${entry.key}`,
-                label: entry.label[language],
+                label: entry.label(t),
                 group: 'go',
                 run: () => void navigate({ to: entry.to, search: entry.search ?? {} }),
               },
@@ -263,7 +262,6 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
 function NewMenu() {
   const t = useText();
   const navigate = useNavigate();
-  const language = useLanguage();
   const entries = useAllKinds().filter((kind) => kind.inNewMenu !== undefined && mayCreate(kind));
   return (
     <Menu position="bottom-end" width={220}>
@@ -271,14 +269,14 @@ function NewMenu() {
         <Button leftSection={<IconPlus size={16} stroke={1.5} aria-hidden />}>{t.frame.new}</Button>
       </Menu.Target>
       <Menu.Dropdown>
-        {entries.map(({ kind, singular, form, inNewMenu }, i) => (
+        {entries.map(({ kind, texts, form }, i) => (
           <Menu.Item
             key={kind}
             onClick={() => void navigate({ to: form?.to ?? '', search: form?.search ?? {} })}
             rightSection={i === 0 ? <Kbd>c</Kbd> : null}
           >
-            {singular[language]}
-            {typeof inNewMenu === 'object' && <div className="faint">{inNewMenu[language]}</div>}
+            {texts(t).singular}
+            {texts(t).menuHint !== undefined && <div className="faint">{texts(t).menuHint}</div>}
           </Menu.Item>
         ))}
       </Menu.Dropdown>
@@ -306,8 +304,8 @@ function ProfileMenu({ open }: { open: (overlay: Overlay) => void }) {
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>
-          {name !== '' && <div>{t.frame.signedInAs(name)}</div>}
-          {sync !== undefined && <div>{t.frame.deviceAt(sync.device.name, sync.device.site)}</div>}
+          {name !== '' && <div>{t.frame.signedInAs({ person: name })}</div>}
+          {sync !== undefined && <div>{t.frame.deviceAt({ device: sync.device.name, site: sync.device.site })}</div>}
         </Menu.Label>
         <Menu.Item onClick={() => void navigate({ to: '/settings' })}>{t.settings.title}</Menu.Item>
         <Menu.Item

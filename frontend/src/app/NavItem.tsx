@@ -1,15 +1,14 @@
 import { Tooltip } from '@mantine/core';
 import { Link, useRouterState } from '@tanstack/react-router';
-import { useLanguage } from '@/state/language';
 import type { NavEntry } from '@/records/feature';
+import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
 /** A sidebar link. In a collapsed sidebar it shows only the icon. */
 export function NavItem({ entry, collapsed }: { entry: NavEntry; collapsed: boolean }) {
-  const language = useLanguage();
   const path = useRouterState({ select: (state) => state.location.pathname });
   const active = path === entry.to || path.startsWith(`${entry.to}/`);
-  const label = entry.label[language];
+  const label = entry.label(useText());
   const { icon: EntryIcon, badge: Badge } = entry;
   return (
     <Tooltip label={label} position="right" disabled={!collapsed}>

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from '@tanstack/react-router';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
@@ -19,7 +20,7 @@ export function Notices() {
   return unread.map((notice) => (
     <section key={notice.name} className={classes.outage} aria-label={t.frame.notice.title}>
       <IconAlertTriangle size={16} stroke={1.5} aria-hidden />
-      <span>{t.errors.said(notice.name, notice.sentence)}</span>
+      <span>{errorMessage(t, notice.name, notice.sentence)}</span>
       <Link to="/sync">{t.frame.outage.more}</Link>
       <CloseButton
         size="sm"

@@ -17,7 +17,7 @@ export function NumberRedirect({ params }: ScreenProps) {
     <Loaded query={query} screen>
       {({ record }) =>
         record === undefined ? (
-          <Empty screen icon={IconSearch} title={t.help.notHere(number)} hint={t.help.notHereHint} />
+          <Empty screen icon={IconSearch} title={t.help.notHere({ number })} hint={t.help.notHereHint} />
         ) : (
           <Navigate to={pathOf(record)} replace />
         )

@@ -3,6 +3,7 @@ import { IconChevronDown, IconChevronRight, IconFolders } from '@tabler/icons-re
 import { useRouterState } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readStored, writeStored } from '@/lib/storage';
+import { listEntry } from '@/records/feature';
 import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './frame.module.css';
@@ -39,7 +40,7 @@ export function OtherKindsNav({ collapsed }: { collapsed: boolean }) {
         <ul className={collapsed ? undefined : classes.within}>
           {kinds.map((kind) => (
             <li key={kind.kind}>
-              <NavItem entry={{ ...kind.list, label: kind.plural, icon: kind.icon }} collapsed={collapsed} />
+              <NavItem entry={listEntry(kind)} collapsed={collapsed} />
             </li>
           ))}
         </ul>

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from '@tanstack/react-router';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -23,18 +24,20 @@ export function OutageBanner() {
   const since = parseInstant(data.since);
   const names = (data.peers ?? []).filter((peer) => peer.connected).map((peer) => peer.name);
   const words = [
-    since === null ? t.frame.outage.sinceUnknown : t.frame.outage.since(formatClockTime(since, now, language)),
-    names.length === 0 ? t.frame.outage.nobody : t.frame.outage.reachable(names.join(', ')),
-    ...(data.waiting > 0 ? [t.frame.outage.waiting(data.waiting)] : []),
+    since === null
+      ? t.frame.outage.sinceUnknown
+      : t.frame.outage.since({ time: formatClockTime(since, now, language) }),
+    names.length === 0 ? t.frame.outage.nobody : t.frame.outage.reachable({ names: names.join(', ') }),
+    ...(data.waiting > 0 ? [t.frame.outage.waiting({ count: data.waiting })] : []),
     t.frame.outage.undecided,
   ];
   return (
     <section className={classes.outage} aria-label={t.frame.outage.title}>
       <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
       <span>
-        {data.shutOut === true || data.inactive === true ? t.errors.said(data.state, data.sentence) : words.join(' ')}
+        {data.shutOut === true || data.inactive === true ? errorMessage(t, data.state, data.sentence) : words.join(' ')}
       </span>
-      <Link to="/continuity/cut-off">{t.cutOff.whatNow}</Link>
+      <Link to="/continuity/cut-off">{t.offline.whatNow}</Link>
       <Link to="/sync">{t.frame.outage.more}</Link>
       <CloseButton
         size="sm"

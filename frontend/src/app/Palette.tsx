@@ -171,7 +171,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     icon: (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
-    side: [t.common.word(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
+    side: [t.term(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
       .filter((part) => part !== undefined && part !== '')
       .join(' · '),
     run: openHit(hit),
@@ -199,7 +199,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     id: `new-${kind.kind}`,
     group: t.palette.commands,
     icon: IconPlus,
-    title: `${t.frame.new}: ${kind.singular[language]}`,
+    title: `${t.frame.new}: ${kind.texts(t).singular}`,
     run: () => {
       if (kind.typeAheadField !== undefined) typeAhead(kind.typeAheadField);
       if (kind.form !== undefined) go(kind.form.to, kind.form.search)();
@@ -265,7 +265,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       id: place.to + formatSearch(place.search ?? {}),
       group: t.palette.places,
       icon: place.icon,
-      title: place.label[language],
+      title: place.label(t),
       ...(place.key === undefined ? {} : { shortcut: `g ${place.key}` }),
       run: go(place.to, place.search),
     })),
@@ -273,7 +273,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       id: `list-${kind.kind}`,
       group: t.palette.places,
       icon: kind.icon,
-      title: kind.plural[language],
+      title: kind.texts(t).plural,
       run: go(kind.list.to, kind.list.search),
     })),
     ...(saved ?? []).map((view): Item => {
@@ -296,7 +296,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             id: 'all',
             group: t.palette.records,
             icon: IconSearch,
-            title: t.palette.allWith(typed.trim()),
+            title: t.palette.allWith({ query: typed.trim() }),
             run: go('/tickets', { view: 'all', q: typed.trim() }),
           },
         ];
@@ -308,7 +308,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             id: 'create',
             group: t.frame.new,
             icon: IconPlus,
-            title: t.palette.createFrom(typed.trim()),
+            title: t.palette.createFrom({ query: typed.trim() }),
             run: openNewTicket({ title: typed.trim() }),
           },
         ];
@@ -402,7 +402,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
             <ItemLine item={item} index={i} active={i === active} choose={choose} />
           </div>
         ))}
-        {items.length === 0 && <div className={classes.nothing}>{t.palette.nothing(typed)}</div>}
+        {items.length === 0 && <div className={classes.nothing}>{t.palette.nothing({ query: typed })}</div>}
       </div>
       <div className={classes.foot}>
         <span>{t.palette.hint}</span>

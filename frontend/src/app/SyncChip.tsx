@@ -14,7 +14,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { InitialSyncProgress, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { Catalogue } from '@/lib/i18n';
+import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -47,18 +47,18 @@ export function chipAppearance(
     return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
   if (status.decisions > 0)
-    return { tone: 'risk', icon: IconGitMerge, label: t.frame.chip.decisions(status.decisions) };
+    return { tone: 'risk', icon: IconGitMerge, label: t.frame.chip.decisions({ count: status.decisions }) };
   switch (status.state) {
     case 'cut_off':
       return {
         tone: 'risk',
         icon: IconAlertTriangle,
-        label: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince(since),
+        label: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince({ time: since }),
       };
     case 'paused':
       return { tone: 'quiet', icon: IconCloudOff, label: pausedLabel(t, status.waiting, since) };
     case 'waiting':
-      return { tone: 'quiet', icon: IconUpload, label: t.frame.chip.waiting(status.waiting) };
+      return { tone: 'quiet', icon: IconUpload, label: t.frame.chip.waiting({ count: status.waiting }) };
     case 'sharing':
       return {
         tone: 'quiet',
@@ -86,13 +86,15 @@ const isNumberingStopped = (status: SyncStatus): boolean =>
 const hasNoPeers = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
 
 function initialSyncLabel(t: Catalogue, { records, of }: InitialSyncProgress): string {
-  return records < of ? t.frame.chip.arriving(Math.floor((100 * records) / of)) : t.frame.chip.historyArriving;
+  return records < of
+    ? t.frame.chip.arriving({ percent: Math.floor((100 * records) / of) })
+    : t.frame.chip.historyArriving;
 }
 
 /** Says that sync is paused, since when (if `since` is not empty) and how many edits are not synced yet. */
 function pausedLabel(t: Catalogue, waiting: number, since: string): string {
-  const offline = since === '' ? t.frame.chip.paused : t.frame.chip.pausedSince(since);
-  return waiting > 0 ? `${offline} · ${t.frame.chip.waiting(waiting)}` : offline;
+  const offline = since === '' ? t.frame.chip.paused : t.frame.chip.pausedSince({ time: since });
+  return waiting > 0 ? `${offline} · ${t.frame.chip.waiting({ count: waiting })}` : offline;
 }
 
 /** The sync status indicator in the top bar. A click opens a summary of the Sync screen. */
@@ -112,7 +114,7 @@ export function SyncChip() {
         <UnstyledButton
           className={classes.chip ?? ''}
           data-tone={appearance.tone}
-          aria-label={t.frame.chip.label(appearance.label)}
+          aria-label={t.frame.chip.label({ state: appearance.label })}
           onClick={() => {
             setOpen(!open);
           }}
@@ -150,7 +152,7 @@ function SyncSummary({ status, close }: { status: SyncStatus; close: () => void 
       <p>
         {status.state === 'sharing' && hasNoPeers(status)
           ? t.frame.short.saving
-          : t.errors.said(status.state, status.sentence)}
+          : errorMessage(t, status.state, status.sentence)}
       </p>
       <dl>
         <dt>{t.frame.short.waiting}</dt>

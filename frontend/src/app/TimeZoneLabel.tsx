@@ -9,7 +9,7 @@ import classes from './frame.module.css';
 export function TimeZoneLabel() {
   const t = useText();
   const { data } = useQuery(queries.setup());
-  const name = t.frame.zone(siteZone());
+  const name = t.frame.zone({ zone: siteZone().replaceAll('_', ' ') });
   if (data?.site && data.site.zone === undefined)
     return (
       <Link className={classes.zone ?? ''} to="/people" search={{ kind: 'site' }} title={t.frame.zoneMissing}>

@@ -2,8 +2,8 @@ import { CloseButton, Portal, UnstyledButton } from '@mantine/core';
 import { IconAlertTriangle, IconCircleCheck, IconInfoCircle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import type { Catalogue } from '@/lib/i18n';
-import { type Remedy, remedyOf } from '@/lib/i18n/areas/faults';
+import { type Catalogue, errorMessage } from '@/lib/i18n';
+import { type Remedy, remedyOf } from '@/lib/i18n/faults';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { dismissToast, type Toast, toasts } from '@/state/toasts';
@@ -47,17 +47,17 @@ function remedyAction(t: Catalogue, entry: Toast, go: (path: string) => void): T
   const place = remedyPaths[remedy];
   if (place !== undefined)
     return {
-      label: t.remedies[remedy],
+      label: t.errorActions[remedy],
       run: () => {
         go(place);
       },
     };
   if (remedy === 'copy')
     return {
-      label: t.remedies.copy,
+      label: t.errorActions.copy,
       run: () => void navigator.clipboard.writeText(`${entry.message} (${entry.code ?? ''})`).catch(() => undefined),
     };
-  return { label: t.remedies.understood, run: () => {} };
+  return { label: t.errorActions.understood, run: () => {} };
 }
 
 /** One toast with its message, error code and action buttons. An error without an action gets the remedy for its code. */
@@ -75,13 +75,13 @@ function ToastMessage({ entry, navigate }: { entry: Toast; navigate: (path: stri
           {entry.message === '' ? (
             fallback
           ) : entry.ticket === undefined ? (
-            t.errors.said(entry.code ?? '', entry.message)
+            errorMessage(t, entry.code ?? '', entry.message)
           ) : (
             <TicketMessage ticket={entry.ticket} initialText={entry.message} />
           )}
         </div>
         {entry.code !== undefined && entry.code !== '' && (
-          <div className={classes.code}>{t.errors.code(entry.code)}</div>
+          <div className={classes.code}>{t.errors.code({ code: entry.code })}</div>
         )}
       </div>
       {[action, entry.secondaryAction].map(

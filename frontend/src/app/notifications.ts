@@ -34,7 +34,7 @@ export function useNotifications(): void {
       const title = [
         messages.occasions[first.occasion],
         first.by,
-        others.length > 0 && messages.several(others.length + 1),
+        others.length > 0 && messages.several({ count: others.length + 1 }),
       ]
         .filter(Boolean)
         .join(' · ');

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import type { SLANotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { notify } from '@/bridge/window';
+import { describeThreshold } from '@/lib/i18n';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
@@ -44,9 +45,9 @@ export function useSlaNotifications(): void {
       others.length === 0
         ? [
             `${record.number ?? ''} ${record.title}`.trim(),
-            t.levels.step(first.party ?? t.common.word(first.label), first.step ?? ''),
+            describeThreshold(t, first.party ?? t.term(first.label), first.step ?? ''),
           ]
-        : [t.levels.ticketsRunOut(others.length + 1), record.title];
+        : [t.sla.ticketsRunOut({ count: others.length + 1 }), record.title];
     if (!off.includes('window:clock')) toast({ tone: 'idle', message: `${title}: ${body}` });
     if (!off.includes('system:clock')) notify(first.id, title, body);
   }, [notices, t, settings, isPending]);

@@ -6000,7 +6000,7 @@ export interface components {
              * @description the language of the configuration, the starter pack and the sample organisation; defaults to English
              * @enum {string}
              */
-            language?: "en" | "de";
+            language?: string;
             name: string;
             /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
             passphrase?: string;
@@ -7021,7 +7021,7 @@ export interface components {
             /** @description of this computer, in which it is written anew each week */
             folder?: string;
             /** @enum {string} */
-            language?: "en" | "de";
+            language?: string;
             /** @description at least 12 characters; unchanged if omitted. It is not stored */
             passphrase?: string;
             /** @description an emergency role's id: only the plans in which it has a step */
@@ -8375,7 +8375,7 @@ export interface components {
             /** @enum {string} */
             density: "comfortable" | "compact";
             /** @enum {string} */
-            language: "system" | "en" | "de";
+            language: string;
             /** @description look for devices of the site on the local network */
             nearby: boolean;
             /** @enum {string} */
@@ -9873,7 +9873,7 @@ export interface operations {
                 /** @description the position of the first unused label on the sheet */
                 first?: number;
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -10015,7 +10015,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of the merge note */
-                language?: "en" | "de";
+                language?: string;
             };
             header?: never;
             path: {
@@ -10116,7 +10116,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -10154,7 +10154,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -10239,7 +10239,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -10835,7 +10835,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -11792,7 +11792,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -11923,7 +11923,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12021,7 +12021,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12061,7 +12061,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12130,7 +12130,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12167,7 +12167,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12204,7 +12204,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12374,7 +12374,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12412,7 +12412,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -12450,7 +12450,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -13228,7 +13228,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -13264,7 +13264,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -13559,7 +13559,7 @@ export interface operations {
     manual: {
         parameters: {
             query?: {
-                language?: "en" | "de";
+                language?: string;
                 /** @description only pages with all these words, the best first */
                 q?: string;
             };
@@ -13623,7 +13623,7 @@ export interface operations {
     "manual-page": {
         parameters: {
             query?: {
-                language?: "en" | "de";
+                language?: string;
             };
             header?: never;
             path: {
@@ -14001,7 +14001,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -14225,7 +14225,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -14265,7 +14265,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -14559,7 +14559,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -15016,7 +15016,7 @@ export interface operations {
                 /** @description the file name, and the heading of a PDF; defaults to the kind's name */
                 title?: string;
                 /** @description for pdf: the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description a field, with - before it for descending */
@@ -15358,7 +15358,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -15431,7 +15431,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -15641,7 +15641,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -15751,7 +15751,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16053,7 +16053,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16127,7 +16127,7 @@ export interface operations {
     "draft-release-notes": {
         parameters: {
             query?: {
-                language?: "en" | "de";
+                language?: string;
             };
             header?: never;
             path: {
@@ -16194,7 +16194,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16230,7 +16230,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16289,7 +16289,7 @@ export interface operations {
                 format?: "pdf" | "csv" | "xlsx";
                 title?: string;
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16340,7 +16340,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16378,7 +16378,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16420,7 +16420,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16456,7 +16456,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16492,7 +16492,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -16559,7 +16559,7 @@ export interface operations {
         parameters: {
             query: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
@@ -17914,7 +17914,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description the language of dates and built-in texts */
-                language?: "en" | "de";
+                language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */

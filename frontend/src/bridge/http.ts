@@ -148,6 +148,13 @@ interface UntypedOptions {
 /** TypeScript cannot resolve the client's types for a route that is still generic. The functions below check each call instead. */
 const request = client.request as (method: Method, route: string, init: object) => Promise<{ data?: unknown }>;
 
+let languageHeader: Record<string, string> = {};
+
+/** Sets the language in which the program writes the messages of all further responses. */
+export function setResponseLanguage(language: string): void {
+  languageHeader = { 'Accept-Language': language };
+}
+
 /** Sends a request and returns the parsed response body. Keepalive is dropped for a body that is too large for it. */
 async function call<T>(
   method: Method,
@@ -159,6 +166,7 @@ async function call<T>(
   const keepalive = options.keepalive === true && fitsKeepalive(body);
   const { data } = await request(method, route, {
     params: { path, query },
+    headers: languageHeader,
     body,
     signal,
     parseAs,

@@ -24,7 +24,7 @@ export function EraseButton(props: EraseButtonProps) {
   const [open, setOpen] = useState(false);
   const canErase = useQuery(queries.me()).data?.may['record.redact'] === true;
   if (!canErase) return null;
-  const label = t.removal.open(props.contentName);
+  const label = t.erasure.open({ name: props.contentName });
   return (
     <>
       <ActionIcon
@@ -42,7 +42,7 @@ export function EraseButton(props: EraseButtonProps) {
         onClose={() => {
           setOpen(false);
         }}
-        title={t.removal.title(props.contentName)}
+        title={t.erasure.title({ name: props.contentName })}
       >
         <EraseForm
           {...props}
@@ -64,18 +64,18 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
     event.preventDefault();
     api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
       close();
-      toast({ tone: 'good', message: t.removal.done });
+      toast({ tone: 'good', message: t.erasure.done });
       return client.invalidateQueries({ queryKey: keys.record(record) });
     }, toastError);
   };
   return (
     <form onSubmit={submit}>
-      <p>{t.removal.effect}</p>
-      <p className="muted">{t.removal.beyond}</p>
+      <p>{t.erasure.effect}</p>
+      <p className="muted">{t.erasure.beyond}</p>
       <TextInput
         mt="md"
-        label={t.removal.why}
-        description={t.removal.whyHint}
+        label={t.erasure.why}
+        description={t.erasure.whyHint}
         value={reason}
         maxLength={500}
         required
@@ -86,7 +86,7 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
       />
       <Group mt="lg">
         <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.removal.act}
+          {t.erasure.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -8,8 +8,8 @@ export function UpdateRequired({ record }: { record: RecordView }) {
   const t = useText();
   if (record.newer !== true) return null;
   return (
-    <Alert role="note" title={t.waiting.newerTitle} icon={<IconPackages size={18} stroke={1.5} />} variant="light">
-      {t.waiting.newer}
+    <Alert role="note" title={t.pendingEdits.newerTitle} icon={<IconPackages size={18} stroke={1.5} />} variant="light">
+      {t.pendingEdits.newer}
     </Alert>
   );
 }

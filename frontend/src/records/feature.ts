@@ -2,7 +2,7 @@ import type { Icon } from '@tabler/icons-react';
 import type { ComponentType } from 'react';
 import type { RecordDetail, Row } from '@/bridge/api.gen';
 import type { BulkTarget, Values } from '@/bridge/types';
-import type { LocalisedText } from '@/lib/i18n';
+import type { Catalogue, Message } from '@/lib/i18n';
 import type { ListDefaults } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
@@ -26,7 +26,7 @@ export interface RouteTarget {
 
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
 export interface NavEntry extends RouteTarget {
-  label: LocalisedText;
+  label: Message;
   icon: Icon;
   /** the letter after "g" */
   key?: string;
@@ -50,16 +50,28 @@ export interface ScreenRoute {
   show: ComponentType<ScreenProps>;
 }
 
+/** The messages of a record kind. Those of the built-in kinds are in the namespace `kinds`. */
+export interface KindTexts {
+  /** such as "Service" */
+  singular: string;
+  /** such as "Services" */
+  plural: string;
+  /** such as "New service" */
+  create: string;
+  /** such as "No services yet" */
+  emptyTitle: string;
+  /** the empty list's explanation of what these records are for or where they come from */
+  emptyHint?: string;
+  /** shown below the kind's name in the New menu */
+  menuHint?: string;
+}
+
 /** Configures how a record kind is displayed. The generic list, page and form are used unless the feature provides its own. */
 export interface KindConfig {
   /** the kind's name in the API */
   kind: string;
   icon: Icon;
-  /** the singular and plural labels, such as "Service" and "Services" */
-  singular: LocalisedText;
-  plural: LocalisedText;
-  /** the label "New service", for languages that inflect "new" */
-  newLabel?: LocalisedText;
+  texts: (t: Catalogue) => KindTexts;
   list: RouteTarget;
   /** the path of a record, containing $id; without $id, records have no page and link to the list */
   page: string;
@@ -77,16 +89,14 @@ export interface KindConfig {
   paired?: readonly string[];
   /** the filters that are always shown above the list, if they differ from the defaults */
   filters?: readonly string[];
-  /** adds the kind to the New menu, optionally with a hint */
-  inNewMenu?: true | LocalisedText;
+  /** adds the kind to the New menu */
+  inNewMenu?: true;
   /** the list's columns, in order */
   columns?: readonly string[];
   /** the list's initial view; the default is open records, most recently edited first */
   start?: ListDefaults;
   /** shows a state switcher above the list */
   byState?: true;
-  /** the empty list's explanation of what these records are for or where they come from */
-  empty?: LocalisedText;
   /** rendered above the list's filters, for example links to related lists */
   listHeader?: ComponentType;
   /** rendered before the title in each row */
@@ -128,4 +138,9 @@ export interface SectionProps {
 /** Returns the conventional list, record and form routes under a base path. */
 export function standardRoutes(path: string): Required<Pick<KindConfig, 'list' | 'page' | 'form'>> {
   return { list: { to: path }, page: `${path}/$id`, form: { to: `${path}/new` } };
+}
+
+/** Returns the navigation entry for the list of a kind. */
+export function listEntry({ list, texts, icon }: KindConfig): NavEntry {
+  return { ...list, label: (t) => texts(t).plural, icon };
 }

@@ -3,17 +3,23 @@ import { useQuery } from '@tanstack/react-query';
 import { createContext, use, useMemo } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { Catalogue, Language } from '@/lib/i18n';
-import { kindLabels } from '@/lib/i18n/kindLabels';
-import { standardRoutes, type KindConfig } from './feature';
+import { type Catalogue, fieldLabel, lookUp } from '@/lib/i18n';
+import { useText } from '@/state/language';
+import { type KindConfig, type KindTexts, standardRoutes } from './feature';
 
 /** The kind configurations of all features, collected by src/app/features.ts. */
 export const KindsContext = createContext<readonly KindConfig[]>([]);
 
 /** Returns the configuration for a kind that no feature registers, which uses the generic screens. */
 export function genericKindConfig(kind: string, label: string, plural = label): KindConfig {
-  const labels = kindLabels[kind] ?? { one: { en: label, de: label }, many: { en: plural, de: plural } };
-  return { kind, icon: IconFileText, singular: labels.one, plural: labels.many, ...standardRoutes(`/records/${kind}`) };
+  const texts = (t: Catalogue): KindTexts =>
+    lookUp<KindTexts>(t.kinds, kind) ?? {
+      singular: t.term(label),
+      plural: t.term(plural),
+      create: t.record.newOf({ kind: t.term(label) }),
+      emptyTitle: t.records.noneOf({ kinds: t.term(plural) }),
+    };
+  return { kind, icon: IconFileText, texts, ...standardRoutes(`/records/${kind}`) };
 }
 
 /** Returns the configuration that a feature registered for a kind. */
@@ -63,9 +69,12 @@ export function useKind(name: string): ResolvedKind {
   return found ?? { ...genericKindConfig(name, name), detail: undefined, generic: true };
 }
 
-/** Returns the label for creating a record of a kind, such as "New service". */
-export const newRecordLabel = (t: Catalogue, language: Language, { newLabel, singular }: KindConfig): string =>
-  newLabel?.[language] ?? t.record.newOf(singular[language]);
+/** Returns a function that finds the label of a field that is only known by its name, in whichever kind has it. */
+export function useFieldLabelByName(): (name: string) => string {
+  const t = useText();
+  const fields = useQuery(queries.kinds()).data?.flatMap((kind) => kind.fields) ?? [];
+  return (name) => fieldLabel(t, fields.find((field) => field.name === name)?.label ?? name.replaceAll('_', ' '));
+}
 
 /** Reports whether the user may create a record of a kind. True while loading, because the server enforces the permission. */
 export function mayCreate({ form, detail }: ResolvedKind): boolean {

@@ -32,8 +32,8 @@ export function useUndo(): () => void {
   });
   const describeField = (field: FieldView) => {
     const value = field.display ?? (typeof field.value === 'string' ? field.value : '');
-    const shown = sameValue(field.value, null) ? t.common.noValue : value.length > shownMax ? '' : t.common.word(value);
-    return t.undo.again(fieldLabel(t, field.name, field.label), shown);
+    const shown = sameValue(field.value, null) ? t.common.noValue : value.length > shownMax ? '' : t.term(value);
+    return [fieldLabel(t, field.label), shown].filter((part) => part !== '').join(': ');
   };
 
   const revert = async (entry: Undoable, isRedo: boolean) => {
@@ -41,11 +41,11 @@ export function useUndo(): () => void {
     for (const { record, field } of skipped) {
       toast({
         tone: 'idle',
-        message: t.undo.changedSince(
-          fieldLabel(t, field.name, field.label),
-          recordLabel(record),
-          field.by?.title ?? t.common.unknownPerson,
-        ),
+        message: t.undo.changedSince({
+          field: fieldLabel(t, field.label),
+          record: recordLabel(record),
+          person: field.by?.title ?? t.common.unknownPerson,
+        }),
         action: open(record),
       });
     }
@@ -63,20 +63,20 @@ export function useUndo(): () => void {
             },
           },
         };
-    const what = first.after
+    const values = first.after
       .filter((field) => !first.changes.some((change) => change.op === 'transition') || field.name === 'status')
       .map(describeField)
       .join(', ');
     const message =
       done.length > 1
-        ? t.undo.many(done.length, isRedo)
-        : (isRedo ? t.undo.redone : t.undo.undone)(what, recordLabel(first.record));
+        ? (isRedo ? t.undo.manyRedone : t.undo.manyUndone)({ count: done.length })
+        : (isRedo ? t.undo.redone : t.undo.undone)({ values, record: recordLabel(first.record) });
     toast({ tone: 'good', message, action: open(first.record), ...redo });
   };
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
     const { changed, refused, edits: undoEdits } = await undoBulkEdit(client, edits);
-    if (refused > 0) toast({ tone: 'idle', message: t.undo.manyKept(refused) });
+    if (refused > 0) toast({ tone: 'idle', message: t.undo.manyKept({ count: refused }) });
     if (changed === 0) return;
     if (isRedo) pushUndo({ action: entry.action, done: [], bulkEdits: undoEdits });
     const redo = {
@@ -85,7 +85,11 @@ export function useUndo(): () => void {
         revertBulk(entry, undoEdits, true).catch(toastError);
       },
     };
-    toast({ tone: 'good', message: t.undo.many(changed, isRedo), ...(isRedo ? {} : { action: redo }) });
+    toast({
+      tone: 'good',
+      message: (isRedo ? t.undo.manyRedone : t.undo.manyUndone)({ count: changed }),
+      ...(isRedo ? {} : { action: redo }),
+    });
   };
 
   /** Reports that an action cannot be undone. The record is fetched because its provisional number may have been replaced. */
@@ -93,7 +97,7 @@ export function useUndo(): () => void {
     const record = refOf(await api.record(id));
     toast({
       tone: 'idle',
-      message: t.undo.lasting(actionLabel(t, action), recordLabel(record)),
+      message: t.undo.lasting({ action: actionLabel(t, action), record: recordLabel(record) }),
       action: open(record),
     });
   };

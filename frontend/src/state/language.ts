@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react';
-import { type Catalogue, type Language, textsIn } from '@/lib/i18n';
+import { type Catalogue, type Language, sourceLanguage, textsIn } from '@/lib/i18n';
 
-export const LanguageContext = createContext<Language>('en');
+export const LanguageContext = createContext<Language>(sourceLanguage);
 
 /** The interface language, which also determines date and number formats. */
 export function useLanguage(): Language {

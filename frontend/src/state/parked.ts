@@ -82,10 +82,10 @@ export function useParkedActions(parked: ParkedEdit): ParkedActions {
   };
   return {
     retry: () => {
-      run(() => api.retryParked(parked.edit), t.waiting.againDone);
+      run(() => api.retryParked(parked.edit), t.pendingEdits.againDone);
     },
     saveAsNote: () => {
-      run(addNote, t.waiting.kept);
+      run(addNote, t.pendingEdits.kept);
     },
     busy,
   };

@@ -4,7 +4,7 @@ import { api } from '@/bridge/api';
 import type { Settings } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { type Language, systemLanguage } from '@/lib/i18n';
+import { type Language, matchLanguage } from '@/lib/i18n';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { toastError } from './toasts';
 
@@ -32,9 +32,9 @@ export function usePrefs(): Settings {
   return data ?? cachedPrefs();
 }
 
-/** Resolves the language setting, which may be `system`. */
+/** Resolves the language setting, which may be `system` or a language that this release lacks. */
 export function languageOf(prefs: Settings): Language {
-  return prefs.language === 'de' || prefs.language === 'en' ? prefs.language : systemLanguage(navigator.languages);
+  return matchLanguage([prefs.language, ...navigator.languages]);
 }
 
 /** Returns a function that applies settings at once and saves them. A failure is shown as a toast. */

@@ -15,8 +15,8 @@ export async function bookSupply(
     const { title, quantity, low } = await api.bookSupply(supply.id, body);
     await client.invalidateQueries();
     const say = low ? t.stock.runsLow : t.stock.booked;
-    if (quantity < 0) toast({ tone: 'idle', message: t.stock.overdrawn(title, -quantity) });
-    else toast({ tone: low ? 'idle' : 'good', message: say(title, quantity) });
+    if (quantity < 0) toast({ tone: 'idle', message: t.stock.overdrawn({ name: title, count: -quantity }) });
+    else toast({ tone: low ? 'idle' : 'good', message: say({ name: title, count: quantity }) });
     return true;
   } catch (error) {
     toastError(error);

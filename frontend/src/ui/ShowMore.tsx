@@ -35,10 +35,10 @@ export function ShowMore<T>({
   if (shown.length >= all) return null;
   return (
     <p className="muted" style={{ marginTop: 12 }}>
-      {t.common.shownOf(shown.length.toLocaleString(language), all.toLocaleString(language))}{' '}
+      {t.common.shownOf({ shown: shown.length.toLocaleString(language), total: all.toLocaleString(language) })}{' '}
       {!last && (
         <Button size="compact-sm" variant="default" onClick={showMore}>
-          {t.common.showNext(Math.min(step, all - shown.length).toLocaleString(language))}
+          {t.common.showNext({ count: Math.min(step, all - shown.length).toLocaleString(language) })}
         </Button>
       )}
     </p>

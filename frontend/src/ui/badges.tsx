@@ -91,7 +91,7 @@ export function StatusBadge({
     <ToneBadge
       tone={isNew ? 'idle' : tone}
       icon={phase === 'open' && !isNew && usageStyle === undefined ? IconLoader2 : icon}
-      label={phase === 'moved' ? t.moving.phase : phase === 'merged' ? t.merging.phase : t.common.word(label)}
+      label={phase === 'moved' ? t.siteTransfer.phase : phase === 'merged' ? t.ticketMerge.phase : t.term(label)}
       {...(filled === undefined ? {} : { filled })}
     />
   );
@@ -123,14 +123,12 @@ export function PriorityBadge({
   const t = useText();
   if (bare)
     return (
-      <span title={`${t.fields.priority}: ${t.common.word(label)}`}>
+      <span title={`${t.fields.priority}: ${t.term(label)}`}>
         <ToneBadge tone={tone} icon={icon} label="" />
-        <span className="srOnly">{`${t.fields.priority}: ${t.common.word(label)}`}</span>
+        <span className="srOnly">{`${t.fields.priority}: ${t.term(label)}`}</span>
       </span>
     );
-  return (
-    <ToneBadge tone={tone} icon={icon} label={t.common.word(label)} {...(filled === undefined ? {} : { filled })} />
-  );
+  return <ToneBadge tone={tone} icon={icon} label={t.term(label)} {...(filled === undefined ? {} : { filled })} />;
 }
 
 /** The first letters of a name's first and last word. */

@@ -1,6 +1,7 @@
 import { Button, Kbd, Skeleton } from '@mantine/core';
 import { IconAlertTriangle, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
+import { errorMessage } from '@/lib/i18n';
 import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
 import classes from './states.module.css';
@@ -44,7 +45,7 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
     <div className={classes.state} role="alert">
       <StateIcon className={classes.bad} size={32} stroke={1.5} aria-hidden />
       <Title className={classes.title}>{isUnreachable ? t.errors.unreachableTitle : t.errors.loadFailed}</Title>
-      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : t.errors.said(code, message)}</div>
+      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : errorMessage(t, code, message)}</div>
       {retry !== undefined && (
         <div className={classes.keys}>
           <Button variant="default" onClick={retry}>
@@ -63,7 +64,7 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
           )}
         </div>
       )}
-      <div className={classes.code}>{t.errors.code(code)}</div>
+      <div className={classes.code}>{t.errors.code({ code })}</div>
     </div>
   );
 }

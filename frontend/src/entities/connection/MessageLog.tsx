@@ -30,11 +30,11 @@ export function MessageLog({ record }: { record: { id: string } }) {
           <li key={line.record.id}>
             <div className={shared.wide}>
               {line.record.kind === 'mail' ? (
-                <RecordLink record={line.record}>{messages.from(line.who || '?')}</RecordLink>
+                <RecordLink record={line.record}>{messages.from({ sender: line.who || '?' })}</RecordLink>
               ) : line.who === '' ? (
                 'Webhook'
               ) : (
-                messages.to(line.who)
+                messages.to({ recipient: line.who })
               )}
               {line.about !== undefined && line.about.id !== record.id && (
                 <>
@@ -44,17 +44,18 @@ export function MessageLog({ record }: { record: { id: string } }) {
               )}
               <div className="muted">
                 {[
-                  t.errors.said('', line.answer ?? ''),
-                  line.nextTry !== undefined && messages.nextTry(formatDateTime(new Date(line.nextTry), language)),
+                  line.answer ?? '',
+                  line.nextTry !== undefined &&
+                    messages.nextTry({ time: formatDateTime(new Date(line.nextTry), language) }),
                 ]
                   .filter(Boolean)
                   .join(' · ')}
               </div>
             </div>
             {line.bad ? (
-              <ToneBadge tone="bad" icon={IconCircleX} label={t.common.word(line.outcome)} />
+              <ToneBadge tone="bad" icon={IconCircleX} label={t.term(line.outcome)} />
             ) : (
-              <span>{t.common.word(line.outcome)}</span>
+              <span>{t.term(line.outcome)}</span>
             )}
             <span className="muted">
               <RelativeTime at={line.at} />
@@ -82,7 +83,7 @@ export function Invitation({ line: { record, start, end } }: { line: TrafficLine
   };
   return (
     <Group gap="sm">
-      {t.connections.invitation(formatDateTime(new Date(start), language))}
+      {t.connections.invitation({ time: formatDateTime(new Date(start), language) })}
       {mayCreate(change) && (
         <Button size="compact-sm" variant="default" onClick={plan}>
           {t.connections.asChange}

@@ -16,7 +16,7 @@ export function ConfirmContact({ contact }: { contact: EmergencyContact }) {
   const hint =
     contact.stale || contact.confirmed === undefined
       ? t.continuity.ownPhoneHint
-      : t.continuity.confirmed(formatDate(new Date(contact.confirmed), language));
+      : t.continuity.confirmed({ date: formatDate(new Date(contact.confirmed), language) });
   return (
     <form
       onSubmit={(event) => {

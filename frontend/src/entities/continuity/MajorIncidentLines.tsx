@@ -20,7 +20,9 @@ export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incid
   const minutesOverdue = minutesPast(due, now);
   const tone = minutesOverdue >= 0 ? 'bad' : 'idle';
   if (reviewDue !== undefined)
-    return <ToneBadge tone={tone} icon={IconClock} label={t.majors.reviewDue(formatDate(due, language))} />;
+    return (
+      <ToneBadge tone={tone} icon={IconClock} label={t.majorIncidents.reviewDue({ date: formatDate(due, language) })} />
+    );
   if (updateDue === undefined) return null;
   return (
     <ToneBadge
@@ -28,8 +30,8 @@ export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incid
       icon={IconClock}
       label={
         minutesOverdue >= 0
-          ? t.majors.overdue(formatDurationMinutes(minutesOverdue))
-          : t.majors.updateDue(formatClockTime(due, now, language))
+          ? t.majorIncidents.overdue({ duration: formatDurationMinutes(minutesOverdue) })
+          : t.majorIncidents.updateDue({ time: formatClockTime(due, now, language) })
       }
     />
   );
@@ -45,9 +47,7 @@ export function MajorIncidentLines({ majors }: { majors: readonly OpenMajor[] })
     <li key={openMajor.major.id}>
       <span className="num muted">{numberOf(openMajor.major)}</span>
       <RecordLink record={openMajor.major} className={classes.wide ?? ''} />
-      {openMajor.reviewDue === undefined && (
-        <span className="muted">{t.common.word(openMajor.major.statusLabel ?? '')}</span>
-      )}
+      {openMajor.reviewDue === undefined && <span className="muted">{t.term(openMajor.major.statusLabel ?? '')}</span>}
       <MajorIncidentDue incident={openMajor} />
     </li>
   ));
@@ -66,7 +66,7 @@ export function ProposeMajorIncidentButton({ incident }: { incident: string }) {
         propose();
       }}
     >
-      {t.majors.propose}
+      {t.majorIncidents.propose}
     </Button>
   );
 }

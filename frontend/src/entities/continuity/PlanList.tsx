@@ -57,13 +57,14 @@ function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
   const due =
     readiness.due !== undefined &&
     readiness.exercised !== undefined &&
-    t.continuity.due(formatDate(new Date(readiness.due), language));
+    t.continuity.due({ date: formatDate(new Date(readiness.due), language) });
   const overdue = readiness.due !== undefined && new Date(readiness.due) < now;
   const facts = [
-    t.common.word(readiness.plan.statusLabel ?? ''),
+    t.term(readiness.plan.statusLabel ?? ''),
     readiness.site?.title,
-    t.continuity.takes(formatDurationMinutes(readiness.recovery)),
-    readiness.exercised !== undefined && t.continuity.exercised(formatDate(new Date(readiness.exercised), language)),
+    t.continuity.takes({ duration: formatDurationMinutes(readiness.recovery) }),
+    readiness.exercised !== undefined &&
+      t.continuity.exercised({ date: formatDate(new Date(readiness.exercised), language) }),
     !overdue && due,
   ];
   const warnings = [
@@ -71,8 +72,8 @@ function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
     overdue && due,
     readiness.rto > 0 &&
       readiness.recovery > readiness.rto &&
-      t.continuity.over(formatDurationMinutes(readiness.recovery - readiness.rto)),
-    readiness.findings > 0 && t.continuity.findings(readiness.findings),
+      t.continuity.over({ duration: formatDurationMinutes(readiness.recovery - readiness.rto) }),
+    readiness.findings > 0 && t.continuity.findings({ count: readiness.findings }),
   ].filter(Boolean);
   return (
     <Group gap="0 12px">

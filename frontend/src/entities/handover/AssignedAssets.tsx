@@ -56,7 +56,7 @@ export function AssignedAssets({ person }: { person: { id: string; title: string
                   }}
                 />
                 <RecordLink record={row} className={classes.what ?? ''} />
-                <span className="muted">{t.common.word(row.words['class'] ?? '')}</span>
+                <span className="muted">{t.term(row.words['class'] ?? '')}</span>
                 <span className="muted num">{row.words['asset_tag']}</span>
               </li>
             ))}

@@ -16,7 +16,9 @@ export function HandoverButton({ label, disabled = false, ...handover }: Handove
   const out = handover.direction === 'out';
   const [only] = handover.devices;
   const what =
-    handover.devices.length === 1 && only !== undefined ? only.title : t.stock.devices(handover.devices.length);
+    handover.devices.length === 1 && only !== undefined
+      ? only.title
+      : t.stock.devices({ count: handover.devices.length });
   const close = () => {
     setOpen(false);
   };
@@ -35,7 +37,7 @@ export function HandoverButton({ label, disabled = false, ...handover }: Handove
       <Dialog
         opened={open}
         onClose={close}
-        title={out ? t.stock.handOutTitle(what) : t.stock.takeBackTitle(what)}
+        title={out ? t.stock.handOutTitle({ name: what }) : t.stock.takeBackTitle({ name: what })}
         closeOnClickOutside={false}
       >
         {open && <HandoverForm {...handover} close={close} />}

@@ -23,7 +23,7 @@ export function Receipts({ filter }: { filter: string }) {
         {data.rows.map((row) => (
           <li key={row.id}>
             <span className={classes.what}>
-              {t.common.word(row.words['direction'] ?? '')}: {row.words['person']}
+              {t.term(row.words['direction'] ?? '')}: {row.words['person']}
             </span>
             <RecordLink record={row} className="muted ellipsis" />
             <RelativeTime at={row.createdAt} className="muted" />

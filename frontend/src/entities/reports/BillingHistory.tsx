@@ -11,7 +11,7 @@ import { MetricTable } from './MetricTable';
 /** Shows a record's prices or cost shares over time, with a button that turns the latest edit into a correction. */
 export function BillingHistory({ record, edits }: SectionProps) {
   const t = useText();
-  const messages = t.figures.billing;
+  const messages = t.reports.billing;
   const language = useLanguage();
   const inputs = useQuery(reportQueries.billingHistory(record.id, language)).data?.inputs ?? [];
   const dated = inputs.filter(({ versions }) => versions.some(({ from }) => from !== ''));
@@ -20,7 +20,7 @@ export function BillingHistory({ record, edits }: SectionProps) {
     <Section title={messages.title}>
       {dated.map(({ field, versions }) => {
         const date = record.fields.find(({ name }) => name === field);
-        const label = fieldLabel(t, field, field);
+        const label = fieldLabel(t, date?.label ?? field);
         const previous = versions.at(-2);
         const correct = () =>
           edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);
@@ -28,13 +28,13 @@ export function BillingHistory({ record, edits }: SectionProps) {
           <Stack key={field} gap="xs">
             <MetricTable
               label={label}
-              columns={[{ label }, { label: t.figures.value }]}
+              columns={[{ label }, { label: t.reports.value }]}
               rows={versions.map(({ from, text }) => ({
                 key: from,
                 cells: [from === '' ? messages.beginning : formatIsoDay(from, language), text],
               }))}
             />
-            <p className="muted">{messages.hint(label)}</p>
+            <p className="muted">{messages.hint({ field: label })}</p>
             {previous !== undefined && date?.readOnly !== true && (
               <Button size="compact-sm" variant="default" w="fit-content" onClick={() => void correct()}>
                 {messages.correct}

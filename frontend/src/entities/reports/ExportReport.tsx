@@ -16,7 +16,7 @@ export function ExportReport({ title, address }: { title: string; address: (form
       address(format),
     ])
       .then((path) => {
-        if (path !== null) toast({ tone: 'good', message: t.exchange.exported(path) });
+        if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
       })
       .catch(toastError);
   };

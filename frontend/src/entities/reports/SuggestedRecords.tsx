@@ -32,7 +32,7 @@ export function SuggestedRecords({
   if (proposals.length === 0 || !may) return null;
   return (
     <details className={classes.proposed} open>
-      <summary>{t.figures.proposals(proposals.length)}</summary>
+      <summary>{t.reports.proposals({ count: proposals.length })}</summary>
       <ul className={shared.lines}>
         {proposals.map((proposal) => (
           <li key={proposal.id}>
@@ -43,12 +43,12 @@ export function SuggestedRecords({
             <Button
               size="compact-sm"
               variant="default"
-              aria-label={`${t.figures.takeUp}: ${proposal.title}`}
+              aria-label={`${t.reports.takeUp}: ${proposal.title}`}
               onClick={() => {
                 creation.mutate(proposal);
               }}
             >
-              {t.figures.takeUp}
+              {t.reports.takeUp}
             </Button>
           </li>
         ))}

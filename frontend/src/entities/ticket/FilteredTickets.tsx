@@ -37,7 +37,7 @@ export function FilteredTickets({ title, emptyText, view, filter, actions, linke
         <>
           {total > shownMax && (
             <Link to="/tickets" search={{ ...(view === 'all' ? { view } : {}), ...filter }}>
-              {t.tickets.work.seeAll(total)}
+              {t.tickets.work.seeAll({ count: total })}
             </Link>
           )}{' '}
           {actions}

@@ -21,20 +21,20 @@ export function ShiftNotes() {
     if (me === null) return;
     await client.fetchQuery(queries.detail(id)); // so that undo knows the previous state
     const step = { op: 'transition', to: 'taken', from: 'waiting', with: { assignee: me.id } } as const;
-    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', message: t.handover.taken });
+    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', message: t.shiftHandover.taken });
   };
   return notes.map((note) => (
-    <section key={note.id} className={classes.note} aria-label={t.handover.from(note.by?.title ?? '')}>
+    <section key={note.id} className={classes.note} aria-label={t.shiftHandover.from({ person: note.by?.title ?? '' })}>
       <div className={classes.head}>
         <IconArrowsExchange size={18} stroke={1.5} aria-hidden />
-        <b>{t.handover.from(note.by?.title ?? '')}</b>
+        <b>{t.shiftHandover.from({ person: note.by?.title ?? '' })}</b>
         {note.team !== undefined && <span className="muted">{note.team.title}</span>}
         <span className="muted">
           <RelativeTime at={note.at} />
         </span>
         {note.pending && <PendingDot />}
         <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void accept(note.id)}>
-          {t.handover.take}
+          {t.shiftHandover.take}
         </Button>
       </div>
       <Html html={note.html} />

@@ -105,7 +105,7 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
             size={15}
             stroke={1.5}
             className={classes.risk ?? ''}
-            aria-label={t.tickets.rowConflicts(row.conflicts)}
+            aria-label={t.tickets.rowConflicts({ count: row.conflicts })}
           />
         )}
       </span>

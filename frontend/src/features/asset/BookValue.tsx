@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { fieldLabel } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
+import { useFieldLabelByName } from '@/records/kinds';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
@@ -12,6 +12,7 @@ import { Section } from '@/ui/page';
 export function BookValue({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
+  const labelByName = useFieldLabelByName();
   const { data } = useQuery(queries.assetValue(record.id));
   if (data === undefined || data.price === 0) return null;
   const c = t.contracts;
@@ -19,12 +20,12 @@ export function BookValue({ record }: SectionProps) {
   if (data.lacking.length > 0)
     return (
       <Section title={c.worth}>
-        <p className="muted">{c.worthLacks(data.lacking.map((name) => fieldLabel(t, name, name)).join(', '))}</p>
+        <p className="muted">{c.worthLacks({ fields: data.lacking.map(labelByName).join(', ') })}</p>
       </Section>
     );
   const metrics: MetricSummaryItem[] = [
     { label: data.left === undefined ? c.worthOf : c.worthLeft, value: amount(data.value) },
-    { label: c.price, value: amount(data.price), hint: c.writtenOver(data.months) },
+    { label: c.price, value: amount(data.price), hint: c.writtenOver({ months: data.months }) },
   ];
   if (data.soldFor !== undefined) metrics.push({ label: c.soldFor, value: amount(data.soldFor) });
   if (data.gain !== undefined && data.gain !== 0)

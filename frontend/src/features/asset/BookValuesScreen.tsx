@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { formatAmount } from '@/lib/money';
 import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
+import { exportWords } from '@/records/list/exportWords';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
 import { MetricTable } from '@/entities/reports/MetricTable';
@@ -15,7 +16,6 @@ import { ExportReport } from '@/entities/reports/ExportReport';
 import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { buildReaderLocale } from '@/records/pdf/readerLocale';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './asset.module.css';
 
@@ -32,7 +32,6 @@ export function BookValuesLink() {
 /** Reports the book values of all assets in a fiscal year, by class and per asset, with totals. */
 export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
-  const language = useLanguage();
   const requestedYear = Number(search['year']);
   const query = useQuery(queries.assetValues(Number.isInteger(requestedYear) ? requestedYear : 0));
   const kind = useKind('asset');
@@ -80,7 +79,7 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
                 format,
                 zone: siteZone(),
                 headings,
-                words: [...buildReaderLocale(t, language, kind.detail).words, `Total=${c.total}`],
+                words: [...exportWords(t, kind.detail), `Total=${c.total}`],
               })
             }
           />
@@ -119,7 +118,7 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
           rows={[
             ...list.classes.map((sum) => ({
               key: sum.class,
-              cells: [t.common.word(sum.label), sum.count.toLocaleString(language), ...amounts(sum)],
+              cells: [t.term(sum.label), sum.count.toLocaleString(language), ...amounts(sum)],
             })),
             { key: 'total', isTotal: true as const, cells: total },
           ]}
@@ -127,7 +126,11 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
       </Section>
       <Section
         title={c.oneByOne}
-        hint={list.assets.length < list.total.count ? c.shownOf(list.assets.length, list.total.count) : undefined}
+        hint={
+          list.assets.length < list.total.count
+            ? c.shownOf({ shown: list.assets.length, total: list.total.count })
+            : undefined
+        }
       >
         <MetricTable
           label={c.values}

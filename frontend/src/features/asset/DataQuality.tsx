@@ -25,7 +25,7 @@ export function DataQualityLink() {
   if (data === undefined || data.total === 0) return null;
   return (
     <Link to="/assets/tidy" className="muted">
-      {t.stock.tidyCount(data.total)}
+      {t.stock.tidyCount({ count: data.total })}
     </Link>
   );
 }
@@ -75,7 +75,7 @@ function InconsistentDates({ issue: { bought, warranty } }: { issue: DataQuality
   const language = useLanguage();
   if (bought === undefined || warranty === undefined) return null;
   const day = (at: string) => formatDate(storedDateToInstant(new Date(at)), language);
-  return <span className="muted">{t.stock.misdated(day(bought), day(warranty))}</span>;
+  return <span className="muted">{t.stock.misdated({ purchaseDate: day(bought), warrantyEnd: day(warranty) })}</span>;
 }
 
 const fixes: Record<'retired' | 'warranty', Mutation[]> = {

@@ -58,7 +58,7 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
               {!readOnly && (
                 <ActionIcon
                   size={24}
-                  aria-label={t.contracts.remove(program)}
+                  aria-label={t.contracts.remove({ name: program })}
                   onClick={() => void edits.save('edit', [{ op: 'remove', field: 'software', value: entry }])}
                 >
                   <IconX size={14} stroke={1.5} />
@@ -68,7 +68,9 @@ export function InstalledSoftware({ record, edits }: SectionProps) {
           );
         })}
       </ul>
-      {matches.length > shown.length && <p className="faint">{t.contracts.more(matches.length - shown.length)}</p>}
+      {matches.length > shown.length && (
+        <p className="faint">{t.contracts.more({ count: matches.length - shown.length })}</p>
+      )}
       {!readOnly && (
         <form className={classes.adding} onSubmit={(event) => void add(event)}>
           <TextInput

@@ -1,10 +1,10 @@
 import { Button, Select } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
 import type { BulkActionProps } from '@/records/feature';
-import { buildReaderLocale } from '@/records/pdf/readerLocale';
 import { savePdf } from '@/records/pdf/savePdf';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './asset.module.css';
@@ -32,7 +32,7 @@ export function PrintLabelsButton({ target, count }: BulkActionProps) {
       >
         {t.stock.labels}
       </Button>
-      <Dialog opened={open} onClose={close} title={t.stock.labelsTitle(count)} size="sm">
+      <Dialog opened={open} onClose={close} title={t.stock.labelsTitle({ count })} size="sm">
         <LabelSheetForm target={target} close={close} />
       </Dialog>
     </>
@@ -53,7 +53,7 @@ function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; 
     await savePdf(
       t,
       t.stock.labels.replace(/\s?…$/, ''),
-      api.labelsUrl({ ...buildReaderLocale(t, language), ...selection, sheet, first }),
+      api.labelsUrl({ language, zone: siteZone(), ...selection, sheet, first }),
     );
     close();
   };

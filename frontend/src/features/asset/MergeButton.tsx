@@ -21,7 +21,7 @@ export function MergeButton({ asset, into }: { asset: AssetRef; into: AssetRef }
     try {
       await api.mergeAsset(asset.id, into.id, language);
       await client.invalidateQueries();
-      toast({ tone: 'good', message: t.stock.merged(asset.title, into.title) });
+      toast({ tone: 'good', message: t.stock.merged({ archived: asset.title, kept: into.title }) });
     } catch (error) {
       toastError(error);
     } finally {
@@ -30,7 +30,7 @@ export function MergeButton({ asset, into }: { asset: AssetRef; into: AssetRef }
   };
   return (
     <Button variant="default" size="compact-sm" loading={busy} onClick={() => void merge()}>
-      {t.stock.mergeInto(into.title)}
+      {t.stock.mergeInto({ name: into.title })}
     </Button>
   );
 }

@@ -12,15 +12,9 @@ import { DataQualityScreen, DataQualityLink } from './DataQuality';
 const assets: KindConfig = {
   kind: 'asset',
   icon: IconDevices,
-  singular: { en: 'Asset', de: 'Asset' },
-  plural: { en: 'Assets', de: 'Assets' },
-  newLabel: { en: 'New asset', de: 'Neues Asset' },
-  empty: {
-    en: 'Devices, servers and programs stand here, with who has them and what hangs on them. A table of them can be imported.',
-    de: 'Hier stehen Geräte, Server und Programme, mit denen, die sie haben, und dem, was daran hängt. Eine Tabelle davon lässt sich importieren.',
-  },
+  texts: (t) => t.kinds.asset,
   ...standardRoutes('/assets'),
-  inNewMenu: { en: 'A device, a server, a program', de: 'Ein Gerät, ein Server, ein Programm' },
+  inNewMenu: true,
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
   filters: ['status', 'class', 'location', 'user'],
   listActions: AssetListLinks,
@@ -32,7 +26,7 @@ const assets: KindConfig = {
 
 export const asset: Feature = {
   kinds: [assets],
-  navEntries: [{ to: '/assets', label: assets.plural, icon: IconDevices, key: 'a' }],
+  navEntries: [{ to: '/assets', label: (t) => t.navigation.assets, icon: IconDevices, key: 'a' }],
   screens: [
     { path: '/assets/values', show: BookValuesScreen },
     { path: '/assets/tidy', show: DataQualityScreen },

@@ -113,7 +113,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         });
         discardDraft();
         void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({ tone: 'good', message: t.requests.sent(created.title) });
+        toast({ tone: 'good', message: t.requests.sent({ title: created.title }) });
         await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
     } catch (error) {
@@ -152,7 +152,10 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
           const errorCode = check?.wrong[question.key];
           const errorMessages = {
             ...t.requests.wrong,
-            out_of_bounds: t.requests.bounds(question.min ?? 0, question.max),
+            out_of_bounds:
+              question.max === undefined
+                ? t.requests.atLeast({ minimum: question.min ?? 0 })
+                : t.requests.between({ minimum: question.min ?? 0, maximum: question.max }),
           };
           return (
             <div key={question.key} data-question={question.key}>
@@ -177,7 +180,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
           </span>
           {approvers.length > 0 && (
             <span className="muted">
-              {t.requests.decides(approvers.map((approver) => t.common.word(approver)).join(', '))}
+              {t.requests.decides({ approvers: approvers.map((approver) => t.term(approver)).join(', ') })}
             </span>
           )}
         </div>

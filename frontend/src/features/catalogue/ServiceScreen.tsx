@@ -5,12 +5,12 @@ import type { ServiceView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { useRecordEdits } from '@/state/edits';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
 import { DependencySummary } from '@/records/dependencies/DependencySummary';
 import { ToneBadge } from '@/ui/badges';
-import { newRecordLabel, useKind } from '@/records/kinds';
+import { useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
@@ -70,7 +70,7 @@ function ServicePage({ service }: { service: ServiceView }) {
               next={service.next ?? []}
               edits={edits}
               label={(to, name) =>
-                to === 'live' ? t.catalogue.goLive : to === 'retired' ? t.catalogue.retire : t.common.word(name)
+                to === 'live' ? t.catalogue.goLive : to === 'retired' ? t.catalogue.retire : t.term(name)
               }
             />
           )}
@@ -115,12 +115,17 @@ function GoLiveChecklist({ service }: { service: ServiceView }) {
       {service.gate.ready ? (
         <ToneBadge tone="good" icon={IconCircleCheck} label={t.catalogue.gateReady} />
       ) : (
-        <ToneBadge wrap tone="risk" icon={IconAlertTriangle} label={t.catalogue.gateMissing(missing.length)} />
+        <ToneBadge
+          wrap
+          tone="risk"
+          icon={IconAlertTriangle}
+          label={t.catalogue.gateMissing({ count: missing.length })}
+        />
       )}
       {missing.length > 0 && (
         <ul>
           {missing.map((requirement) => (
-            <li key={requirement.id}>{fieldLabel(t, requirement.id, requirement.name)}</li>
+            <li key={requirement.id}>{fieldLabel(t, requirement.name)}</li>
           ))}
         </ul>
       )}
@@ -147,7 +152,7 @@ const createFields = [
 /** The form for a new catalogue service, which opens the service after creating it. */
 export function NewServiceScreen() {
   const t = useText();
-  const title = newRecordLabel(t, useLanguage(), useKind('service'));
+  const title = useKind('service').texts(t).create;
   const navigate = useNavigate();
   return (
     <Page title={title} narrow>

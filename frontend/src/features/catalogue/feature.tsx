@@ -1,4 +1,5 @@
 import { IconLayoutGrid } from '@tabler/icons-react';
+import type { Catalogue } from '@/lib/i18n';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { RequestScreen } from './RequestItems';
@@ -8,22 +9,16 @@ import { NewServiceScreen, ServiceScreen } from './ServiceScreen';
 const services: KindConfig = {
   kind: 'service',
   icon: IconLayoutGrid,
-  singular: { en: 'Service', de: 'Service' },
-  plural: { en: 'Services', de: 'Services' },
-  newLabel: { en: 'New service', de: 'Neuer Service' },
+  texts: (t) => t.kinds.service,
   ...standardRoutes('/catalogue'),
   inNewMenu: true,
   columns: ['number', 'title', 'stage', 'category', 'owner', 'team', 'changedAt'],
   start: { view: 'all', sort: 'title', as: 'cards' },
   byState: true,
   card: ServiceCard,
-  empty: {
-    en: 'Describe the first service that people can ask you for.',
-    de: 'Beschreiben Sie den ersten Service, um den man Sie bitten kann.',
-  },
 };
 
-const catalogueLabel = { en: 'Catalogue', de: 'Katalog' };
+const catalogueLabel = (t: Catalogue) => t.navigation.catalogue;
 
 export const catalogue: Feature = {
   kinds: [services],

@@ -68,7 +68,9 @@ function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNoti
         }}
       />
       <span className="muted">
-        {names.length === 0 ? t.changes.noticeNobody : t.changes.noticeGoes(notice.people.length, names.join(', '))}
+        {names.length === 0
+          ? t.changes.noticeNobody
+          : t.changes.noticeGoes({ count: notice.people.length, names: names.join(', ') })}
       </span>
       <Group gap="xs">
         <Button

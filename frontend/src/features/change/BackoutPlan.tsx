@@ -19,7 +19,7 @@ export function BackoutPlan({ record, edits }: SectionProps) {
       color="red"
       variant="light"
       icon={<IconArrowBackUp size={18} />}
-      title={t.changes.failed(failed.map((task) => task.title))}
+      title={t.changes.failed({ tasks: failed.map((task) => task.title).join('; ') })}
     >
       {plan === '' ? <p>{t.changes.noWayBack}</p> : <Html html={plan} />}
       <Button

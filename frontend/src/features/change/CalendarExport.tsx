@@ -15,7 +15,7 @@ export function CalendarExport() {
   const save = async () => {
     const saveOptions = { title: t.changes.saveCalendar, name: 'changes.ics', kind: 'iCalendar', extensions: ['ics'] };
     const savedPath = await saveDownloads(saveOptions, [api.changeCalendarUrl()]);
-    if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
+    if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
     close();
   };
   return (

@@ -15,13 +15,13 @@ export function ChangeOutcome({ record }: SectionProps) {
   return (
     <>
       {data.reviewBy !== undefined && (
-        <strong>{t.changes.reviewBy(formatDateOrTime(new Date(data.reviewBy), language))}</strong>
+        <strong>{t.changes.reviewBy({ date: formatDateOrTime(new Date(data.reviewBy), language) })}</strong>
       )}
-      {data.caused > 0 && <div>{t.changes.caused(data.caused)}</div>}
+      {data.caused > 0 && <div>{t.changes.caused({ count: data.caused })}</div>}
       {data.suspects.length > 0 && (
         <Section title={t.changes.suspects} hint={t.changes.suspectsHint}>
           <SuggestedCauses id={record.id} linkType="causes" proposed={data.suspects} />
-          {data.more > 0 && <span className="muted">{t.changes.moreSuspects(data.more)}</span>}
+          {data.more > 0 && <span className="muted">{t.changes.moreSuspects({ count: data.more })}</span>}
         </Section>
       )}
     </>

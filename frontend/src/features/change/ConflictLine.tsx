@@ -5,11 +5,14 @@ import { numberOf, RecordLink } from '@/records/links';
 /** Describes one schedule conflict, with a link to the other change if there is one. */
 export function ConflictLine({ conflict }: { conflict: ScheduleConflict }) {
   const t = useText();
-  const reason = t.changes.reason(conflict.kind, {
-    minutes: conflict.minutes,
+  const reason = t.changes.conflictReasons[conflict.kind]({
+    duration:
+      conflict.minutes >= 120
+        ? t.durations.hours({ count: Math.round(conflict.minutes / 60) })
+        : t.durations.minutes({ count: conflict.minutes }),
     asset: conflict.asset?.title ?? '',
-    touches: conflict.touches?.title ?? '',
-    label: conflict.label ?? '',
+    relatedAsset: conflict.touches?.title ?? '',
+    period: conflict.label ?? '',
   });
   return (
     <>

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { labelOf } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
@@ -37,25 +38,30 @@ export function RiskAssessment({ record }: SectionProps) {
       <summary>
         <strong>{t.changes.risk}</strong>{' '}
         <span className="muted">
-          {data.risk === '' ? t.changes.riskOpen : t.changes.bands(data.risk)}
-          {data.score !== null && ` · ${t.changes.score(data.score, data.sum, data.most)}`}
-          {data.condition !== '' && ` · ${t.common.word(data.condition)}`}
-          {unanswered > 0 && ` · ${t.changes.questionsOpen(unanswered)}`}
+          {data.risk === '' ? t.changes.riskOpen : labelOf(t.changes.bands, data.risk)}
+          {data.score !== null && ` · ${t.changes.score({ score: data.score, points: data.sum, maximum: data.most })}`}
+          {data.condition !== '' && ` · ${t.term(data.condition)}`}
+          {unanswered > 0 && ` · ${t.changes.questionsOpen({ count: unanswered })}`}
         </span>
       </summary>
       <div className={classes.questions}>
         {data.questions.map((question) => (
           <Select
             key={question.key}
-            label={t.common.word(question.label)}
+            label={t.term(question.label)}
             placeholder={t.changes.choose}
             data={question.answers.map((answer, index) => ({
               value: String(index),
-              label: `${t.common.word(answer)} (+${String(index * question.weight)})`,
+              label: `${t.term(answer)} (+${String(index * question.weight)})`,
               disabled: index < (question.past?.least ?? 0),
             }))}
             description={
-              question.past && t.changes.past(question.past.successful, question.past.done, question.past.by)
+              question.past &&
+              t.changes.past({
+                successful: question.past.successful,
+                total: question.past.done,
+                scope: question.past.by,
+              })
             }
             inputWrapperOrder={['label', 'input', 'description']}
             value={question.answer === null ? null : String(question.answer)}

@@ -202,7 +202,7 @@ function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
                 t.changes.fits
               ) : (
                 <strong>
-                  {landing.conflicts.length > 1 && `${t.changes.inTheWay(landing.conflicts.length)} · `}
+                  {landing.conflicts.length > 1 && `${t.changes.inTheWay({ count: landing.conflicts.length })} · `}
                   <ConflictLine conflict={conflict} />
                 </strong>
               )}
@@ -212,9 +212,9 @@ function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
           ) : (
             [
               `${numberOf(hovered)} ${hovered.title}`,
-              t.common.word(hovered.statusLabel ?? ''),
+              t.term(hovered.statusLabel ?? ''),
               time.formatRange(new Date(hovered.start), new Date(hovered.end)),
-              ...(hovered.clashes > 0 ? [t.changes.inTheWay(hovered.clashes)] : []),
+              ...(hovered.clashes > 0 ? [t.changes.inTheWay({ count: hovered.clashes })] : []),
             ].join(' · ')
           )}
         </p>

@@ -38,7 +38,7 @@ export function ScheduleConflicts({ record, edits }: SectionProps) {
       </ul>
       {free !== null && (
         <p>
-          {t.changes.free(formatDateOrTime(new Date(free), language))}{' '}
+          {t.changes.free({ time: formatDateOrTime(new Date(free), language) })}{' '}
           {start?.readOnly !== true && (
             <Button size="compact-xs" variant="light" onClick={() => void moveToFreeSlot()}>
               {t.changes.moveThere}

@@ -9,7 +9,7 @@ export function SuccessRate() {
   if (data === undefined || data.done === 0) return null;
   return (
     <span className="muted" title={t.changes.successHint}>
-      {t.changes.success(data.successful, data.done)}
+      {t.changes.success({ successful: data.successful, total: data.done })}
     </span>
   );
 }

@@ -13,15 +13,9 @@ import { BackoutPlan } from './BackoutPlan';
 const changes: KindConfig = {
   kind: 'change',
   icon: IconReplace,
-  singular: { en: 'Change', de: 'Änderung' },
-  plural: { en: 'Changes', de: 'Änderungen' },
-  newLabel: { en: 'New change', de: 'Neue Änderung' },
-  empty: {
-    en: 'Plan here what is to become different, so that everybody knows when, and what it may disturb.',
-    de: 'Planen Sie hier, was anders werden soll, damit alle wissen, wann, und was es stören kann.',
-  },
+  texts: (t) => t.kinds.change,
   ...standardRoutes('/changes'),
-  inNewMenu: { en: 'Something is to become different', de: 'Etwas soll anders werden' },
+  inNewMenu: true,
   columns: ['number', 'title', 'status', 'type', 'risk', 'start', 'implementer'],
   formFields: [
     'title',
@@ -50,6 +44,6 @@ const changes: KindConfig = {
 
 export const change: Feature = {
   kinds: [changes],
-  navEntries: [{ to: '/changes', label: { en: 'Changes', de: 'Änderungen' }, icon: IconReplace, key: 'h' }],
+  navEntries: [{ to: '/changes', label: (t) => t.navigation.changes, icon: IconReplace, key: 'h' }],
   screens: [{ path: '/changes/schedule', show: ScheduleScreen }, ...recordScreens(changes)],
 };

@@ -63,7 +63,7 @@ export function useReschedule(rows: readonly ScheduleRow[], length: number, step
       ...mutationsFor(start, start, planned.start),
       ...mutationsFor(end, end, planned.end),
     ]);
-    toastWithUndo(t, t.changes.moved(title), undo);
+    toastWithUndo(t, t.changes.moved({ title }), undo);
     await checkConflicts(id, planned);
   };
   // Saves are queued so that each key press starts from the result of the previous one.

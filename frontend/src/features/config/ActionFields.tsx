@@ -32,7 +32,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
           allowDeselect={false}
           data={[
             { value: '', label: t.automation.stays },
-            ...detail.states.map((state) => ({ value: state.key, label: t.common.word(state.label) })),
+            ...detail.states.map((state) => ({ value: state.key, label: t.term(state.label) })),
           ]}
           onChange={(next) => {
             setAction('status', next ?? '');

@@ -55,7 +55,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
         value={chosen.length === 0 ? defaultKinds : chosen}
         data={kinds
           .filter((kind) => kind.traits.includes('staged'))
-          .map((kind) => ({ value: kind.name, label: t.common.word(kind.many) }))}
+          .map((kind) => ({ value: kind.name, label: t.term(kind.many) }))}
         onChange={(next) => {
           set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}
@@ -81,7 +81,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
             label={t.automation.after}
             visible
             value={formatTarget(getString(value, 'after'), german)}
-            error={t.levels.targetBad}
+            error={t.sla.targetBad}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null || duration === '') return false;
@@ -91,9 +91,9 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
           />
           <Select
             size="xs"
-            label={t.levels.calendar}
+            label={t.sla.calendar}
             value={getString(value, 'calendar')}
-            data={[{ value: '', label: t.levels.always }, ...calendars]}
+            data={[{ value: '', label: t.sla.always }, ...calendars]}
             allowDeselect={false}
             onChange={(next) => {
               set('calendar', next ?? '');
@@ -165,7 +165,7 @@ function Conditions({
       <p className={classes.hint}>{hint}</p>
       {names.map((field) => {
         const definition = detail.fields.find((item) => item.name === field);
-        const label = fieldLabel(t, field, definition?.label ?? field);
+        const label = fieldLabel(t, definition?.label ?? field);
         const choices = definition?.choices ?? [];
         const values = getStrings(conditions, field);
         const shared = {
@@ -184,7 +184,7 @@ function Conditions({
                 {...shared}
                 placeholder={values.length === 0 ? t.automation.choose : ''}
                 data={[
-                  ...choices.map((item) => ({ value: item.key, label: t.common.word(item.label) })),
+                  ...choices.map((item) => ({ value: item.key, label: t.term(item.label) })),
                   { value: noValue, label: t.automation.nothing },
                 ]}
               />

@@ -40,14 +40,14 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
     <>
       <div className={classes.pair}>
         <CommitInput
-          label={t.levels.name}
+          label={t.sla.name}
           visible
           value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
-          label={t.levels.zone}
+          label={t.sla.zone}
           searchable
           allowDeselect={false}
           value={zone}
@@ -57,17 +57,17 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
           }}
         />
       </div>
-      <section className={classes.section} aria-label={t.levels.week}>
-        <h3 className={classes.title}>{t.levels.week}</h3>
-        <p className={classes.hint}>{t.levels.weekHint}</p>
+      <section className={classes.section} aria-label={t.sla.week}>
+        <h3 className={classes.title}>{t.sla.week}</h3>
+        <p className={classes.hint}>{t.sla.weekHint}</p>
         {days.map((day) => (
           <div key={day} className={classes.day}>
-            <span>{t.levels.days[day]}</span>
+            <span>{t.sla.days[day]}</span>
             <CommitInput
-              label={t.levels.days[day]}
+              label={t.sla.days[day]}
               value={formatHours(week, day)}
-              placeholder={t.levels.closed}
-              error={t.levels.hoursBad}
+              placeholder={t.sla.closed}
+              error={t.sla.hoursBad}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;
@@ -80,7 +80,7 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
       </section>
       <ExceptionDates value={value} change={change} />
       <YearlyClosures value={value} change={change} />
-      <NextOccurrences title={t.levels.opens} spans={nextOpenings} zone={zone} />
+      <NextOccurrences title={t.sla.opens} spans={nextOpenings} zone={zone} />
     </>
   );
 }
@@ -96,28 +96,28 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
     });
   };
   return (
-    <section className={classes.section} aria-label={t.levels.special}>
-      <h3 className={classes.title}>{t.levels.special}</h3>
+    <section className={classes.section} aria-label={t.sla.special}>
+      <h3 className={classes.title}>{t.sla.special}</h3>
       {list.map((exception, i) => {
         const itemName = `${getString(exception, 'date')} ${getString(exception, 'name')}`.trim();
         return (
           <div key={`${getString(exception, 'date')}-${String(i)}`} className={classes.special}>
             <CommitInput
-              label={`${t.levels.date}: ${itemName}`}
+              label={`${t.sla.date}: ${itemName}`}
               type="date"
               value={getString(exception, 'date')}
               commit={(text) => (text === '' ? false : void edit(i, 'date', text))}
             />
             <CommitInput
-              label={`${t.levels.day}: ${itemName}`}
+              label={`${t.sla.day}: ${itemName}`}
               value={getString(exception, 'name')}
               commit={(text) => (text === '' ? false : void edit(i, 'name', text))}
             />
             <CommitInput
-              label={`${t.levels.hours}: ${itemName}`}
+              label={`${t.sla.hours}: ${itemName}`}
               value={formatHours(exception, 'windows')}
-              placeholder={t.levels.closed}
-              error={t.levels.hoursBad}
+              placeholder={t.sla.closed}
+              error={t.sla.hoursBad}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;
@@ -164,7 +164,7 @@ function RemoveItemButton({
       variant="subtle"
       color="gray"
       size={24}
-      aria-label={t.levels.remove(itemName)}
+      aria-label={t.sla.remove({ name: itemName })}
       onClick={() => {
         change((current) =>
           withValue(
@@ -188,8 +188,8 @@ function NewExceptionRow({ add }: { add: (date: string, name: string) => void })
   const [resetKey, setResetKey] = useState(0);
   return (
     <div className={classes.fresh} key={resetKey}>
-      <CommitInput label={t.levels.date} type="date" value={date} commit={(text) => void setDate(text)} />
-      <CommitInput label={t.levels.day} placeholder={t.levels.day} value={name} commit={(text) => void setName(text)} />
+      <CommitInput label={t.sla.date} type="date" value={date} commit={(text) => void setDate(text)} />
+      <CommitInput label={t.sla.day} placeholder={t.sla.day} value={name} commit={(text) => void setName(text)} />
       <Button
         size="compact-xs"
         variant="default"
@@ -202,7 +202,7 @@ function NewExceptionRow({ add }: { add: (date: string, name: string) => void })
           setResetKey(resetKey + 1);
         }}
       >
-        {t.levels.add}
+        {t.sla.add}
       </Button>
     </div>
   );
@@ -213,8 +213,8 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
   const t = useText();
   const list = getMappings(value, 'closures');
   return (
-    <section className={classes.section} aria-label={t.levels.yearly}>
-      <h3 className={classes.title}>{t.levels.yearly}</h3>
+    <section className={classes.section} aria-label={t.sla.yearly}>
+      <h3 className={classes.title}>{t.sla.yearly}</h3>
       {list.map((closure, i) => {
         const itemName = getString(closure, 'name');
         const entry = (name: string, label: string, isValid: (text: string) => boolean, errorText: string) => (
@@ -234,9 +234,9 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
         );
         return (
           <div key={`${itemName}-${String(i)}`} className={classes.closure}>
-            {entry('from', t.levels.from, (text) => monthDayPattern.test(text), t.levels.monthDay)}
-            {entry('to', t.levels.to, (text) => monthDayPattern.test(text), t.levels.monthDay)}
-            {entry('name', t.levels.day, (text) => text !== '', t.levels.day)}
+            {entry('from', t.sla.from, (text) => monthDayPattern.test(text), t.sla.monthDay)}
+            {entry('to', t.sla.to, (text) => monthDayPattern.test(text), t.sla.monthDay)}
+            {entry('name', t.sla.day, (text) => text !== '', t.sla.day)}
             <RemoveItemButton itemName={itemName} name="closures" at={i} change={change} />
           </div>
         );
@@ -249,11 +249,11 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
           onClick={() => {
             change((current) => ({
               ...current,
-              closures: [...getMappings(current, 'closures'), { from: '12-31', to: '12-31', name: t.levels.closed }],
+              closures: [...getMappings(current, 'closures'), { from: '12-31', to: '12-31', name: t.sla.closed }],
             }));
           }}
         >
-          {t.levels.add}
+          {t.sla.add}
         </Button>
       </div>
     </section>

@@ -2,7 +2,7 @@ import { Button, Checkbox, Select, Textarea } from '@mantine/core';
 import { useRef, useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
@@ -20,7 +20,6 @@ export function fieldsForStatus(kind: KindDetail | undefined, status: string, fi
 /** Edits a canned response and the status, tags and fields that are set when it is sent. */
 export function CannedResponseForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const language = useLanguage();
   const kinds = useAllKinds().filter((candidate) => candidate.detail?.traits.includes('discussed') === true);
   const kind = getString(value, 'kind');
   // A response for all kinds uses the incident workflow, since most conversations are on incidents.
@@ -41,12 +40,12 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
         />
         <Select
           size="xs"
-          label={t.levels.kind}
+          label={t.sla.kind}
           allowDeselect={false}
           value={kind}
           data={[
             { value: '', label: t.editors.everyKind },
-            ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.plural[language] })),
+            ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.texts(t).plural })),
           ]}
           onChange={(next) => {
             set('kind', next ?? '');
@@ -72,7 +71,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
             value={status}
             data={[
               { value: '', label: t.editors.staysAsItIs },
-              ...(detail?.states ?? []).map((state) => ({ value: state.key, label: t.common.word(state.label) })),
+              ...(detail?.states ?? []).map((state) => ({ value: state.key, label: t.term(state.label) })),
             ]}
             onChange={(next) => {
               set('status', next ?? '');
@@ -116,7 +115,7 @@ interface FieldValueProps {
 function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   const t = useText();
   const field = kind?.fields.find((candidate) => candidate.name === name || candidate.name === `own_${name}`);
-  const label = fieldLabel(t, name, field?.label ?? name);
+  const label = fieldLabel(t, field?.label ?? name);
   const choices = field?.choices ?? [];
   if (choices.length === 0)
     return <CommitInput label={label} visible value={value} commit={(text) => void commit(text)} />;
@@ -126,7 +125,7 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
       label={label}
       clearable
       value={value === '' ? null : value}
-      data={choices.map((choice) => ({ value: choice.key, label: t.common.word(choice.label) }))}
+      data={choices.map((choice) => ({ value: choice.key, label: t.term(choice.label) }))}
       onChange={(next) => {
         commit(next ?? '');
       }}

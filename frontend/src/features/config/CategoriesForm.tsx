@@ -23,7 +23,7 @@ export function CategoriesForm({ value, change }: { value: Mapping; change: Upda
       hint={t.editors.categoriesHint}
       items={getMappings(value, 'categories')}
       columns={[
-        { name: 'label', label: t.levels.name },
+        { name: 'label', label: t.sla.name },
         { name: 'subcategories', label: t.editors.subcategories, optional: true, several: true },
       ]}
       addLabel={t.editors.newCategory}

@@ -127,13 +127,13 @@ function PublicationStatus({ state }: { state: ConfigStatus }) {
   return (
     <div className={classes.status}>
       <span className="muted">
-        {by !== '' && t.config.publishedBy(by)} <RelativeTime at={state.publishedAt} />{' '}
+        {by !== '' && t.config.publishedBy({ person: by })} <RelativeTime at={state.publishedAt} />{' '}
         <span className="faint mono" title={state.commit}>
           {state.commit.slice(0, 10)}
         </span>
       </span>
       <span className={state.draft.changed > 0 ? classes.draft : 'muted'}>
-        {state.draft.changed > 0 ? t.config.draft(state.draft.changed) : t.config.noDraft}
+        {state.draft.changed > 0 ? t.config.draft({ count: state.draft.changed }) : t.config.noDraft}
       </span>
       {state.draft.waiting === true && (
         <span className={classes.draft} role="status">

@@ -61,7 +61,7 @@ function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
       <h3>
         <span className="mono">{file.path}</span>{' '}
         <span className="muted">
-          {status} · {t.config.lines(added, removed)}
+          {status} · {t.config.lines({ added, removed })}
         </span>
       </h3>
       <div className={classes.diffScroll}>
@@ -95,7 +95,7 @@ function CollapsedLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }
             setOpen(true);
           }}
         >
-          {t.config.unchanged(lines.length)}
+          {t.config.unchanged({ count: lines.length })}
         </button>
       </td>
     </tr>

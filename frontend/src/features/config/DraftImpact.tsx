@@ -36,21 +36,27 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
   const language = useLanguage();
   const examples = effects?.examples ?? [];
   return (
-    <section className={classes.section} aria-label={t.levels.effects}>
-      <h3 className={classes.title}>{t.levels.effects}</h3>
+    <section className={classes.section} aria-label={t.sla.effects}>
+      <h3 className={classes.title}>{t.sla.effects}</h3>
       {emptyHint !== '' && <p className={classes.hint}>{emptyHint}</p>}
-      {emptyHint === '' && (broken || query.isError) && <p className={classes.hint}>{t.levels.effectsWrong}</p>}
+      {emptyHint === '' && (broken || query.isError) && <p className={classes.hint}>{t.sla.effectsWrong}</p>}
       {effects !== undefined && !broken && (
         <p role="status">
           {effects.earlier + effects.later === 0
-            ? t.levels.effectsNone(effects.tickets)
-            : t.levels.effectsSome(effects.earlier, effects.later)}{' '}
-          {effects.overdue > 0 && <b className={classes.overdue}>{t.levels.effectsOverdue(effects.overdue)}</b>}{' '}
-          {effects.left > 0 && t.levels.effectsLeft(effects.left)}
+            ? t.sla.effectsNone({ count: effects.tickets })
+            : t.sla.effectsSome({ earlier: effects.earlier, later: effects.later })}{' '}
+          {effects.overdue > 0 && <b className={classes.overdue}>{t.sla.effectsOverdue({ count: effects.overdue })}</b>}{' '}
+          {effects.left > 0 && t.sla.effectsLeft({ count: effects.left })}
         </p>
       )}
       {past?.kept !== undefined && past.would !== undefined && !broken && (
-        <p>{t.figures.past(past.tickets, past.kept.toLocaleString(language), past.would.toLocaleString(language))}</p>
+        <p>
+          {t.reports.past({
+            count: past.tickets,
+            currentPercent: past.kept.toLocaleString(language),
+            draftPercent: past.would.toLocaleString(language),
+          })}
+        </p>
       )}
       {effects !== undefined && effects.left + (past?.left ?? 0) > 0 && !broken && (
         <div className={classes.actions}>
@@ -62,7 +68,7 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
               setFullScanText(text);
             }}
           >
-            {t.levels.lookAtAll(effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0))}
+            {t.sla.lookAtAll({ count: effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0) })}
           </Button>
         </div>
       )}
@@ -71,8 +77,8 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
           <thead>
             <tr>
               <th scope="col">{t.tickets.titleColumn}</th>
-              <th scope="col">{t.levels.now}</th>
-              <th scope="col">{t.levels.then}</th>
+              <th scope="col">{t.sla.now}</th>
+              <th scope="col">{t.sla.then}</th>
             </tr>
           </thead>
           <tbody>
@@ -81,8 +87,8 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
                 <td>
                   <span className="faint">{example.number}</span> {example.title}
                 </td>
-                <td>{example.before === null ? t.levels.never : <RelativeTime at={example.before} />}</td>
-                <td>{example.after === null ? t.levels.never : <RelativeTime at={example.after} />}</td>
+                <td>{example.before === null ? t.sla.never : <RelativeTime at={example.before} />}</td>
+                <td>{example.after === null ? t.sla.never : <RelativeTime at={example.after} />}</td>
               </tr>
             ))}
           </tbody>

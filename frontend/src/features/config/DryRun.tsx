@@ -20,7 +20,7 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>
       <h3 className={classes.title}>{t.automation.rehearsal}</h3>
-      <p className={classes.hint}>{invalid ? t.levels.effectsWrong : t.automation.rehearsalHint}</p>
+      <p className={classes.hint}>{invalid ? t.sla.effectsWrong : t.automation.rehearsalHint}</p>
       <div className={classes.actions}>
         <Button
           size="compact-xs"
@@ -42,13 +42,14 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
               run.mutate(true);
             }}
           >
-            {t.levels.lookAtAll(result.records + result.left)}
+            {t.sla.lookAtAll({ count: result.records + result.left })}
           </Button>
         )}
       </div>
       {result !== undefined && (
         <p role="status">
-          {t.automation.met(result.met, result.records)} {result.left > 0 && t.automation.left(result.left)}
+          {t.automation.met({ matched: result.met, total: result.records })}{' '}
+          {result.left > 0 && t.automation.left({ count: result.left })}
         </p>
       )}
       {result !== undefined && result.examples.length > 0 && (
@@ -61,7 +62,7 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
                     <span className="faint">{example.number}</span> {example.title}
                   </Link>
                 </td>
-                <td>{example.times > 1 && t.automation.times(example.times)}</td>
+                <td>{example.times > 1 && t.automation.times({ count: example.times })}</td>
                 <td>
                   <RelativeTime at={example.at} />
                 </td>

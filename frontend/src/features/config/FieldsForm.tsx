@@ -1,5 +1,5 @@
 import { Checkbox, MultiSelect, Select } from '@mantine/core';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
@@ -20,10 +20,9 @@ import { choicesFromLabels, newCustomField, isCustomFieldType, customFieldTypes,
 /** Edits a set of custom fields and the kinds of record that get them. */
 export function FieldsForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const language = useLanguage();
   const kinds = useAllKinds()
     .filter((item) => item.detail?.may.create === true)
-    .map((item) => ({ value: item.kind, label: item.plural[language] }));
+    .map((item) => ({ value: item.kind, label: item.texts(t).plural }));
   const chosen = getStrings(value, 'kinds');
   const fields = getMappings(value, 'fields');
   const set = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {
@@ -104,13 +103,13 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
     <>
       <div className={classes.pair} role="group" aria-label={fieldName}>
         <CommitInput
-          label={`${t.levels.name}: ${fieldName}`}
+          label={`${t.sla.name}: ${fieldName}`}
           value={fieldName}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
-          aria-label={t.editors.holds(fieldName)}
+          aria-label={t.editors.holds({ field: fieldName })}
           allowDeselect={false}
           value={type}
           data={customFieldTypes.map((item) => ({ value: item, label: t.editors.ownTypes[item] }))}

@@ -96,7 +96,7 @@ function FileSchema({ path }: { path: string }) {
   return (
     <details className={classes.schema}>
       <summary>{t.config.schema}</summary>
-      <p>{t.errors.said('', data.means)}</p>
+      <p>{data.means}</p>
       {data.outline !== '' && <pre className="mono">{data.outline}</pre>}
     </details>
   );
@@ -146,13 +146,10 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
   };
   const errorsByLine = new Map<number, string>();
   for (const { line, what } of problems)
-    errorsByLine.set(
-      line,
-      [errorsByLine.get(line), t.config.found(what)].filter((message) => message !== undefined).join(' '),
-    );
+    errorsByLine.set(line, [errorsByLine.get(line), what].filter((message) => message !== undefined).join(' '));
   const code = (
     <CodeField
-      label={t.config.editorLabel(file.path)}
+      label={t.config.editorLabel({ path: file.path })}
       describedBy={keysId}
       text={text}
       onChange={write}

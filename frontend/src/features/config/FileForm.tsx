@@ -141,13 +141,13 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
   const readable = Object.keys(form.value).length > 0 || text.trim() === '';
   const problems = form.problems ?? [];
   return (
-    <div className={classes.form} role="group" aria-label={t.levels.form}>
-      {!readable && <p className={classes.hint}>{t.levels.unreadable}</p>}
+    <div className={classes.form} role="group" aria-label={t.sla.form}>
+      {!readable && <p className={classes.hint}>{t.sla.unreadable}</p>}
       {readable && <definition.show path={path} form={form} change={change} open={open} />}
       {readable && definition.due === undefined && problems.length > 0 && text.trim() !== '' && (
         <ul className={classes.wrong} aria-label={t.editors.wrong}>
           {problems.map((problem) => (
-            <li key={`${String(problem.line)} ${problem.what}`}>{t.config.found(problem.what)}</li>
+            <li key={`${String(problem.line)} ${problem.what}`}>{problem.what}</li>
           ))}
         </ul>
       )}
@@ -158,7 +158,7 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
           invalid={problems.length > 0}
           emptyHint={
             text.trim() === ''
-              ? t.levels.begin[
+              ? t.sla.begin[
                   path.split('/')[0] === 'calendars' ? 'calendar' : path.split('/')[0] === 'sla' ? 'promises' : 'manner'
                 ]
               : ''

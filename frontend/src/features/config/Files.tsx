@@ -106,7 +106,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
                   variant="subtle"
                   color="gray"
                   size={24}
-                  aria-label={t.config.newFileIn(folder)}
+                  aria-label={t.config.newFileIn({ folder })}
                   onClick={() => {
                     setNewPath(`${folder}/`);
                   }}
@@ -143,7 +143,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
                 }}
               >
                 <span className="mono">{pattern.replace(/\*.*$/, '')}</span>
-                <span>{t.errors.said('', means)}</span>
+                <span>{means}</span>
               </button>
             ))}
           </details>
@@ -188,7 +188,7 @@ function FileTreeItem({
         {problemCount > 0 && (
           <span className={classes.wrong}>
             <IconAlertTriangle size={13} stroke={2} aria-hidden />
-            <span className="srOnly">{t.config.problems(problemCount)}</span>
+            <span className="srOnly">{t.config.problems({ count: problemCount })}</span>
           </span>
         )}
         {unsaved ? (

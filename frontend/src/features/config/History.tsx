@@ -86,7 +86,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
   });
   const summary = (
     <>
-      <b>{t.config.wrote(commit.message)}</b>
+      <b>{commit.message}</b>
       <span className="muted">
         {commit.author} · <RelativeTime at={commit.at} /> · <span className="mono">{commit.hash.slice(0, 10)}</span>
         {!commit.published && <span className={classes.changed}> {t.config.notPublished}</span>}
@@ -100,7 +100,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
         type="button"
         className={classes.commitFacts}
         aria-pressed={shown}
-        aria-label={`${t.config.showChanges}: ${t.config.wrote(commit.message)}`}
+        aria-label={`${t.config.showChanges}: ${commit.message}`}
         onClick={() => {
           compare({ from: before, to: commit.hash });
         }}
@@ -111,7 +111,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
         <ConfirmButton
           label={t.config.revert}
           message={t.config.revertSure}
-          objectName={t.config.wrote(commit.message)}
+          objectName={commit.message}
           variant="subtle"
           onConfirm={() => {
             revert.mutate();
@@ -135,7 +135,7 @@ function VersionPicker({ state, commits, compared, choose }: VersionPickerProps)
   const language = useLanguage();
   const versionLabel = (commit: ConfigCommit) => {
     const at = parseInstant(commit.at);
-    return `${t.config.wrote(commit.message)} · ${at === null ? '' : formatDateTime(at, language)} · ${commit.hash.slice(0, 7)}`;
+    return `${commit.message} · ${at === null ? '' : formatDateTime(at, language)} · ${commit.hash.slice(0, 7)}`;
   };
   const versions = commits.map((commit) => ({ value: commit.hash, label: versionLabel(commit) }));
   const from = compared?.from ?? state.commit;

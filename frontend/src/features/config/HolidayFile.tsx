@@ -42,7 +42,7 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
       <FileButton accept=".ics,text/calendar" onChange={(file) => void loadFile(file)}>
         {(props) => (
           <Button {...props} size="compact-xs" variant="default">
-            {t.levels.holidays}
+            {t.sla.holidays}
           </Button>
         )}
       </FileButton>
@@ -51,16 +51,16 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
         onClose={() => {
           setParsed(null);
         }}
-        title={t.levels.holidaysTitle}
+        title={t.sla.holidaysTitle}
       >
         <div className={classes.choose}>
-          <p className={classes.hint}>{t.levels.holidaysHint}</p>
+          <p className={classes.hint}>{t.sla.holidaysHint}</p>
           {groups.map((group) => {
             const days = (parsed?.days ?? []).filter((day) => day.group === group);
             return (
               <Checkbox
                 key={group}
-                label={t.levels.allOf(group, days.length)}
+                label={t.sla.allOf({ group: group === '' ? t.sla.otherHolidays : group, days: days.length })}
                 description={[...new Set(days.map((day) => day.name))].join(', ')}
                 checked={chosen.has(group)}
                 onChange={(event) => {
@@ -72,12 +72,14 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
               />
             );
           })}
-          {parsed !== null && parsed.left > 0 && <p className={classes.hint}>{t.levels.holidaysLeft(parsed.left)}</p>}
+          {parsed !== null && parsed.left > 0 && (
+            <p className={classes.hint}>{t.sla.holidaysLeft({ count: parsed.left })}</p>
+          )}
           {parsed?.lastYear !== undefined && (
-            <p className={classes.hint}>{t.levels.holidaysThrough(parsed.lastYear)}</p>
+            <p className={classes.hint}>{t.sla.holidaysThrough({ year: parsed.lastYear })}</p>
           )}
           {selectedDays.length > 0 && selectedDays.every((day) => !day.yearly && day.to < today) && (
-            <p role="alert">{t.levels.holidaysPast}</p>
+            <p role="alert">{t.sla.holidaysPast}</p>
           )}
           <Row gap={8}>
             <Button
@@ -87,7 +89,7 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
                 setParsed(null);
               }}
             >
-              {t.levels.take(selectedDays.length)}
+              {t.sla.take({ count: selectedDays.length })}
             </Button>
           </Row>
         </div>

@@ -47,7 +47,7 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
         value={chosen.length === 0 ? defaultKinds : chosen}
         data={kinds
           .filter((kind) => kind.traits.includes('staged'))
-          .map((kind) => ({ value: kind.name, label: t.common.word(kind.many) }))}
+          .map((kind) => ({ value: kind.name, label: t.term(kind.many) }))}
         onChange={(next) => {
           set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}

@@ -86,7 +86,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
   return (
     <span className={classes.tools}>
       <IconButton
-        label={t.editors.up(itemName)}
+        label={t.editors.up({ name: itemName })}
         disabled={at === 0}
         Icon={IconArrowUp}
         run={() => {
@@ -94,7 +94,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
         }}
       />
       <IconButton
-        label={t.editors.down(itemName)}
+        label={t.editors.down({ name: itemName })}
         disabled={at === count - 1}
         Icon={IconArrowDown}
         run={() => {
@@ -102,7 +102,7 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
         }}
       />
       <IconButton
-        label={t.levels.remove(itemName)}
+        label={t.sla.remove({ name: itemName })}
         disabled={count <= minItems}
         Icon={IconX}
         run={() => {
@@ -157,7 +157,7 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
         variant="default"
         leftSection={<IconPlus size={12} stroke={1.5} aria-hidden />}
       >
-        {t.levels.add}
+        {t.sla.add}
       </Button>
     </form>
   );

@@ -45,7 +45,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   return (
     <>
       <CommitInput
-        label={t.levels.name}
+        label={t.sla.name}
         visible
         value={getString(value, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
@@ -104,7 +104,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         searchable
         label={t.periods.only.classes}
         value={getStrings(value, 'classes')}
-        data={assetClasses.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
+        data={assetClasses.map((item) => ({ value: item.key, label: t.term(item.label) }))}
         onChange={(chosen) => {
           set('classes', chosen);
         }}
@@ -139,7 +139,8 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
     const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: getString(value, 'zone') });
     setOmittedFrom(omitted?.from);
     edit((known) => [...known.filter((item) => !times.some(({ from }) => from === item['from'])), ...times]);
-    if (foreign !== undefined) toast({ tone: 'idle', message: t.periods.foreign(foreign, zone) });
+    if (foreign !== undefined)
+      toast({ tone: 'idle', message: t.periods.foreign({ unknownZone: foreign, siteZone: zone }) });
   };
   return (
     <section className={classes.section} aria-label={t.periods.once}>
@@ -155,7 +156,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
             />
           ))}
           <CloseButton
-            aria-label={t.levels.remove(getString(time, 'from'))}
+            aria-label={t.sla.remove({ name: getString(time, 'from') })}
             onClick={() => {
               edit((times) => times.filter((_, i) => i !== at));
             }}
@@ -170,7 +171,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
             edit((times) => [...times, { from: `${today} 00:00`, to: today }]);
           }}
         >
-          {t.levels.add}
+          {t.sla.add}
         </Button>
         <FileButton accept=".ics,text/calendar" onChange={(file) => void importCalendar(file).catch(toastError)}>
           {(props) => (
@@ -180,7 +181,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
           )}
         </FileButton>
       </Row>
-      {omittedFrom !== undefined && <p role="alert">{t.periods.omitted(omittedFrom)}</p>}
+      {omittedFrom !== undefined && <p role="alert">{t.periods.omitted({ date: omittedFrom })}</p>}
     </section>
   );
 }

@@ -56,14 +56,14 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
     <>
       <div className={classes.pair}>
         <CommitInput
-          label={t.levels.name}
+          label={t.sla.name}
           visible
           value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
-          label={t.levels.kind}
+          label={t.sla.kind}
           allowDeselect={false}
           value={getString(value, 'kind')}
           data={[
@@ -76,9 +76,9 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
         />
         <Select
           size="xs"
-          label={t.levels.calendar}
+          label={t.sla.calendar}
           value={getString(value, 'calendar')}
-          data={[{ value: '', label: t.levels.always }, ...calendars]}
+          data={[{ value: '', label: t.sla.always }, ...calendars]}
           allowDeselect={false}
           onChange={(next) => {
             set('calendar', next ?? '');
@@ -86,10 +86,10 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
         />
         <Select
           size="xs"
-          label={t.levels.onChange}
+          label={t.sla.onChange}
           allowDeselect={false}
           value={getString(value, 'on_change') === '' ? 'retroactive' : getString(value, 'on_change')}
-          data={Object.entries(t.levels.change).map(([key, label]) => ({ value: key, label }))}
+          data={Object.entries(t.sla.change).map(([key, label]) => ({ value: key, label }))}
           onChange={(next) => {
             if (next !== null) set('on_change', next);
           }}
@@ -97,40 +97,40 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
       </div>
       <Checkbox
         size="xs"
-        label={t.levels.standard}
+        label={t.sla.standard}
         checked={value['default'] === true}
         onChange={(event) => {
           set('default', event.currentTarget.checked);
         }}
       />
-      <section className={classes.section} aria-label={t.levels.promises}>
-        <h3 className={classes.title}>{t.levels.promises}</h3>
-        <p className={classes.hint}>{t.levels.promisesHint}</p>
+      <section className={classes.section} aria-label={t.sla.promises}>
+        <h3 className={classes.title}>{t.sla.promises}</h3>
+        <p className={classes.hint}>{t.sla.promisesHint}</p>
         <table className={classes.promises}>
           <thead>
             <tr>
-              <th scope="col">{t.levels.priority}</th>
+              <th scope="col">{t.sla.priority}</th>
               {timers.map(([name, label]) => (
                 <th key={name} scope="col">
-                  {t.levels[label]}
+                  {t.sla[label]}
                 </th>
               ))}
-              <th scope="col">{t.levels.calendar}</th>
+              <th scope="col">{t.sla.calendar}</th>
             </tr>
           </thead>
           <tbody>
             {priorities.map(({ key, label }) => {
               const priorityTargets = targets.find((row) => getString(row, 'priority') === key) ?? {};
-              const priorityLabel = t.common.word(label);
+              const priorityLabel = t.term(label);
               return (
                 <tr key={key}>
                   <th scope="row">{priorityLabel}</th>
                   {timers.map(([name, column]) => (
                     <td key={name}>
                       <CommitInput
-                        label={`${t.levels[column]}, ${priorityLabel}`}
+                        label={`${t.sla[column]}, ${priorityLabel}`}
                         value={formatTarget(getString(priorityTargets, name), german)}
-                        error={t.levels.targetBad}
+                        error={t.sla.targetBad}
                         commit={(text) => {
                           const duration = parseTarget(text);
                           if (duration === null) return false;
@@ -143,12 +143,12 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                   <td>
                     <Select
                       size="xs"
-                      aria-label={`${t.levels.calendar}, ${priorityLabel}`}
+                      aria-label={`${t.sla.calendar}, ${priorityLabel}`}
                       allowDeselect={false}
                       value={getString(priorityTargets, 'calendar')}
                       data={[
-                        { value: '', label: t.levels.likeAbove },
-                        { value: 'none', label: t.levels.always },
+                        { value: '', label: t.sla.likeAbove },
+                        { value: 'none', label: t.sla.always },
                         ...calendars,
                       ]}
                       onChange={(next) => {
@@ -169,7 +169,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
               open(optionsPath);
             }}
           >
-            {t.levels.beyond}
+            {t.sla.beyond}
           </Button>
         </div>
       </section>

@@ -40,7 +40,7 @@ export function AddField({
       value={null}
       data={selectableFields(detail, filled)
         .filter((field) => !taken.includes(field.name))
-        .map((field) => ({ value: field.name, label: fieldLabel(t, field.name, field.label) }))}
+        .map((field) => ({ value: field.name, label: fieldLabel(t, field.label) }))}
       onChange={(name) => {
         if (name !== null) add(name);
       }}
@@ -52,7 +52,7 @@ export function AddField({
 export function RemoveButton({ itemName, onClick }: { itemName: string; onClick: () => void }) {
   const t = useText();
   return (
-    <ActionIcon size={24} aria-label={t.levels.remove(itemName)} onClick={onClick}>
+    <ActionIcon size={24} aria-label={t.sla.remove({ name: itemName })} onClick={onClick}>
       <IconX size={14} stroke={1.5} aria-hidden />
     </ActionIcon>
   );
@@ -81,7 +81,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
     <>
       {names.map((field) => {
         const definition = detail.fields.find((item) => item.name === field);
-        const label = fieldLabel(t, field, definition?.label ?? field);
+        const label = fieldLabel(t, definition?.label ?? field);
         const choices = definition?.choices ?? [];
         return (
           <div key={field} className={classes.condition}>
@@ -92,7 +92,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
                 aria-label={label}
                 placeholder={t.automation.choose}
                 value={getString(fields, field) === '' ? null : getString(fields, field)}
-                data={choices.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
+                data={choices.map((item) => ({ value: item.key, label: t.term(item.label) }))}
                 onChange={(next) => {
                   setField(field, next ?? '');
                 }}

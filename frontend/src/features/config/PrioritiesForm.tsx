@@ -27,7 +27,7 @@ export function PrioritiesForm({ value, change }: { value: Mapping; change: Upda
           hint={t.editors.seriousFirst}
           items={getMappings(value, scale)}
           columns={[
-            { name: 'label', label: t.levels.name },
+            { name: 'label', label: t.sla.name },
             { name: 'means', label: t.editors.means, optional: true },
           ]}
           addLabel={t.editors.newStep}
@@ -59,7 +59,7 @@ function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue
   const urgencies = getMappings(value, 'urgencies');
   const priorities = getMappings(value, 'priorities').map((level) => ({
     value: getString(level, 'key'),
-    label: t.common.word(getString(level, 'label')),
+    label: t.term(getString(level, 'label')),
   }));
   const rows = getMatrix(value);
   return (
@@ -72,14 +72,14 @@ function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue
             <td />
             {urgencies.map((urgency) => (
               <th key={getString(urgency, 'key')} scope="col">
-                {t.editors.urgency(t.common.word(getString(urgency, 'label')))}
+                {t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
           {impacts.map((impact, i) => {
-            const row = t.editors.impact(t.common.word(getString(impact, 'label')));
+            const row = t.editors.impact({ label: t.term(getString(impact, 'label')) });
             return (
               <tr key={getString(impact, 'key')}>
                 <th scope="row">{row}</th>
@@ -87,7 +87,7 @@ function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue
                   <td key={getString(urgency, 'key')}>
                     <Select
                       size="xs"
-                      aria-label={`${row}, ${t.editors.urgency(t.common.word(getString(urgency, 'label')))}`}
+                      aria-label={`${row}, ${t.editors.urgency({ label: t.term(getString(urgency, 'label')) })}`}
                       allowDeselect={false}
                       data={priorities}
                       value={rows[i]?.[j] ?? null}

@@ -13,7 +13,7 @@ export function ProblemList({ problems, open }: { problems: readonly ConfigProbl
       findings={problems}
       tone="bad"
       icon={IconAlertTriangle}
-      title={t.config.problems(problems.length)}
+      title={t.config.problems({ count: problems.length })}
       hint={t.config.problemsHint}
       open={open}
     />
@@ -28,7 +28,7 @@ export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[
       findings={notices}
       tone="idle"
       icon={IconInfoCircle}
-      title={t.config.notices(notices.length)}
+      title={t.config.notices({ count: notices.length })}
       hint={t.config.noticesHint}
       open={open}
     />
@@ -61,16 +61,16 @@ function Findings({ findings, tone, icon: Picture, title, hint, open }: Findings
               onClick={() => {
                 open(finding.file, finding.line);
               }}
-              aria-label={t.config.jump(finding.file, finding.line)}
+              aria-label={t.config.jump({ file: finding.file, line: finding.line })}
             >
-              {finding.file}, {t.config.line(finding.line)}
+              {finding.file}, {t.config.line({ count: finding.line })}
             </button>
             <span>
-              {t.config.found(finding.what)}
-              {finding.meant !== undefined && <b> {t.config.meant(finding.meant)}</b>}
+              {finding.what}
+              {finding.meant !== undefined && <b> {t.config.meant({ suggestion: finding.meant })}</b>}
             </span>
             {finding.allowed !== undefined && finding.allowed !== '' && (
-              <span className={classes.allowed}>{t.config.allowed(finding.allowed)}</span>
+              <span className={classes.allowed}>{t.config.allowed({ values: finding.allowed })}</span>
             )}
           </li>
         ))}

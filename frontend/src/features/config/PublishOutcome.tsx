@@ -46,10 +46,12 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
                     open(problem.file, problem.line);
                   }}
                 >
-                  {problem.file}, {t.config.line(problem.line)}
+                  {problem.file}, {t.config.line({ count: problem.line })}
                 </button>{' '}
-                {t.config.found(problem.what)}
-                {problem.allowed !== undefined && problem.allowed !== '' && ` ${t.config.allowed(problem.allowed)}`}
+                {problem.what}
+                {problem.allowed !== undefined &&
+                  problem.allowed !== '' &&
+                  ` ${t.config.allowed({ values: problem.allowed })}`}
               </li>
             ))}
           </ul>

@@ -15,7 +15,7 @@ export function RecurrenceDays({ value, set }: { value: Mapping; set: (name: str
           size="xs"
           label={t.recurring.days}
           value={getStrings(value, 'days')}
-          data={Object.entries(t.levels.days).map(([key, label]) => ({ value: key, label }))}
+          data={Object.entries(t.sla.days).map(([key, label]) => ({ value: key, label }))}
           onChange={(next) => {
             set('days', next);
           }}

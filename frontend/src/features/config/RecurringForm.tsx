@@ -39,19 +39,19 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
     <>
       <div className={classes.pair}>
         <CommitInput
-          label={t.levels.name}
+          label={t.sla.name}
           visible
           value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
-          label={t.levels.kind}
+          label={t.sla.kind}
           allowDeselect={false}
           value={kind}
           data={kinds
             .filter((option) => option.traits.includes('staged'))
-            .map((option) => ({ value: option.name, label: t.common.word(option.label) }))}
+            .map((option) => ({ value: option.name, label: t.term(option.label) }))}
           onChange={(next) => {
             set('kind', next === 'request' ? '' : next);
           }}
@@ -92,7 +92,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
         />
         <Select
           size="xs"
-          label={t.levels.calendar}
+          label={t.sla.calendar}
           placeholder={t.automation.choose}
           value={getString(value, 'calendar') === '' ? null : getString(value, 'calendar')}
           data={calendars}

@@ -3,9 +3,9 @@ import { IconListCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { Html } from '@/records/Html';
-import { buildReaderLocale } from '@/records/pdf/readerLocale';
 import { savePdf } from '@/records/pdf/savePdf';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
@@ -66,14 +66,10 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
                   variant="default"
                   size="compact-sm"
                   onClick={() =>
-                    void savePdf(
-                      t,
-                      open.title,
-                      api.runbookPdfUrl({ ...buildReaderLocale(t, language), path: open.path }),
-                    )
+                    void savePdf(t, open.title, api.runbookPdfUrl({ language, zone: siteZone(), path: open.path }))
                   }
                 >
-                  {t.papers.save}
+                  {t.pdf.save}
                 </Button>
                 <Button
                   variant="default"

@@ -37,11 +37,11 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
   };
   return (
     <>
-      <section className={classes.section} aria-label={t.levels.manner}>
-        <h3 className={classes.title}>{t.levels.manner}</h3>
+      <section className={classes.section} aria-label={t.sla.manner}>
+        <h3 className={classes.title}>{t.sla.manner}</h3>
         <Checkbox
           size="xs"
-          label={t.levels.keepInformed}
+          label={t.sla.keepInformed}
           checked={value['keep_informed'] === true}
           onChange={(event) => {
             set('keep_informed', event.currentTarget.checked);
@@ -50,20 +50,20 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
         <div className={classes.pair}>
           <Select
             size="xs"
-            label={t.levels.reopened}
+            label={t.sla.reopened}
             allowDeselect={false}
             value={getString(value, 'when_reopened') === '' ? 'goes on' : getString(value, 'when_reopened')}
-            data={Object.entries(t.levels.reopenedAs).map(([key, label]) => ({ value: key, label }))}
+            data={Object.entries(t.sla.reopenedAs).map(([key, label]) => ({ value: key, label }))}
             onChange={(next) => {
               set('when_reopened', next === 'goes on' ? '' : next);
             }}
           />
           <CommitInput
-            label={t.levels.decision}
+            label={t.sla.decision}
             visible
             value={formatTarget(getString(value, 'approval'), german)}
-            placeholder={t.levels.decisionHint}
-            error={t.levels.targetBad}
+            placeholder={t.sla.decisionHint}
+            error={t.sla.targetBad}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null) return false;
@@ -85,19 +85,19 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   const german = useLanguage() === 'de';
   const all = getMappings(value, 'steps');
   return (
-    <section className={classes.section} aria-label={t.levels.steps}>
-      <h3 className={classes.title}>{t.levels.steps}</h3>
-      <p className={classes.hint}>{t.levels.stepsHint}</p>
+    <section className={classes.section} aria-label={t.sla.steps}>
+      <h3 className={classes.title}>{t.sla.steps}</h3>
+      <p className={classes.hint}>{t.sla.stepsHint}</p>
       {timers.map((clock) => (
         <div key={clock} className={classes.step}>
-          <span>{t.levels.clocks[clock]}</span>
+          <span>{t.sla.clocks[clock]}</span>
           <CommitInput
-            label={`${t.levels.steps}: ${t.levels.clocks[clock]}`}
+            label={`${t.sla.steps}: ${t.sla.clocks[clock]}`}
             value={formatEscalationSteps(
               all.filter((entry) => getString(entry, 'clock') === clock).flatMap((entry) => getStrings(entry, 'at')),
               german,
             )}
-            error={t.levels.stepsBad}
+            error={t.sla.stepsBad}
             commit={(text) => {
               const at = parseEscalationSteps(text);
               if (at === null) return false;
@@ -135,9 +135,9 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
     });
   };
   return (
-    <section className={classes.section} aria-label={t.levels.agreements}>
-      <h3 className={classes.title}>{t.levels.agreements}</h3>
-      <p className={classes.hint}>{t.levels.agreementsHint}</p>
+    <section className={classes.section} aria-label={t.sla.agreements}>
+      <h3 className={classes.title}>{t.sla.agreements}</h3>
+      <p className={classes.hint}>{t.sla.agreementsHint}</p>
       {agreements.map((entry, i) => {
         const team = getString(entry, 'team');
         return (
@@ -146,9 +146,9 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
               {team}
             </span>
             <CommitInput
-              label={`${t.levels.within}: ${team}`}
+              label={`${t.sla.within}: ${team}`}
               value={formatTarget(getString(entry, 'within'), german)}
-              error={t.levels.targetBad}
+              error={t.sla.targetBad}
               commit={(text) => {
                 const duration = parseTarget(text);
                 if (duration === null || duration === '') return false;
@@ -158,20 +158,20 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             />
             <Select
               size="xs"
-              aria-label={`${t.levels.calendar}: ${team}`}
+              aria-label={`${t.sla.calendar}: ${team}`}
               allowDeselect={false}
               value={getString(entry, 'calendar')}
-              data={[{ value: '', label: t.levels.always }, ...calendars]}
+              data={[{ value: '', label: t.sla.always }, ...calendars]}
               onChange={(next) => {
                 edit(i, 'calendar', next ?? '');
               }}
             />
             <MultiSelect
               size="xs"
-              aria-label={`${t.levels.priorities}: ${team}`}
-              placeholder={getStrings(entry, 'priorities').length === 0 ? t.levels.allPriorities : ''}
+              aria-label={`${t.sla.priorities}: ${team}`}
+              placeholder={getStrings(entry, 'priorities').length === 0 ? t.sla.allPriorities : ''}
               value={getStrings(entry, 'priorities')}
-              data={priorities.map(({ key, label }) => ({ value: key, label: t.common.word(label) }))}
+              data={priorities.map(({ key, label }) => ({ value: key, label: t.term(label) }))}
               onChange={(next) => {
                 edit(i, 'priorities', next);
               }}
@@ -180,7 +180,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
               variant="subtle"
               color="gray"
               size={24}
-              aria-label={t.levels.remove(team)}
+              aria-label={t.sla.remove({ name: team })}
               onClick={() => {
                 change((current) =>
                   withValue(
@@ -200,8 +200,8 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
         <Select
           size="xs"
           searchable
-          aria-label={t.levels.addParty}
-          placeholder={t.levels.addParty}
+          aria-label={t.sla.addParty}
+          placeholder={t.sla.addParty}
           value={null}
           data={[...new Set(availableTeams)]}
           onChange={(team) => {

@@ -18,8 +18,8 @@ export function StarterUpdates() {
   const files = data?.files ?? [];
   if (files.length === 0) return null;
   return (
-    <section aria-label={t.starterNews.title}>
-      <p>{t.starterNews.says(files.length)}</p>
+    <section aria-label={t.starterUpdates.title}>
+      <p>{t.starterUpdates.says({ count: files.length })}</p>
       <ul>
         {files.map((file) => (
           <li key={file} className="mono">
@@ -35,7 +35,7 @@ export function StarterUpdates() {
           applyUpdates.mutate();
         }}
       >
-        {t.starterNews.take}
+        {t.starterUpdates.take}
       </Button>
     </section>
   );

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import type { ConfigFileInfo } from '@/bridge/api.gen';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import classes from './config.module.css';
 import { isFolder, topics } from './topicList';
 
@@ -18,26 +18,25 @@ const displayName = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, 
 /** Lists the configuration by topic, for users who do not know the file layout. */
 export function Topics({ files, only, onNewFile }: TopicsProps) {
   const t = useText();
-  const language = useLanguage();
   return (
     <div className={classes.topics}>
       {topics
         .filter(({ path }) => path.startsWith(only))
         .map(({ path, label }) => (
           <div key={path} className={classes.topic}>
-            <h2>{label[language]}</h2>
+            <h2>{label(t)}</h2>
             {files
               .filter((file) => file.path.startsWith(path))
               .map((file) => (
                 <Link key={file.path} to="/configuration" search={{ file: file.path }}>
-                  {isFolder(path) ? displayName(file.path) : label[language]}
+                  {isFolder(path) ? displayName(file.path) : label(t)}
                 </Link>
               ))}
             {isFolder(path) && (
               <Button
                 size="compact-xs"
                 variant="default"
-                aria-label={`${t.common.add}: ${label[language]}`}
+                aria-label={`${t.common.add}: ${label(t)}`}
                 onClick={() => {
                   onNewFile(path);
                 }}

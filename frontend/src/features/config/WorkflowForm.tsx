@@ -131,7 +131,7 @@ interface StateEditorProps {
 function StateEditor({ state, value, detail, change }: StateEditorProps) {
   const t = useText();
   const key = getString(state, 'key');
-  const label = t.common.word(getString(state, 'label'));
+  const label = t.term(getString(state, 'label'));
   const set = (name: string, next: unknown) => {
     change((current) => withState(current, key, name, next));
   };
@@ -139,7 +139,7 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
     <section className={classes.section} aria-label={label}>
       <h3 className={classes.title}>{label}</h3>
       <CommitInput
-        label={t.levels.name}
+        label={t.sla.name}
         visible
         value={getString(state, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
@@ -217,7 +217,7 @@ function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSe
   );
   const known = fields.map((field) => ({
     value: field.name.replace(/^own_/, ''),
-    label: fieldLabel(t, field.name, field.label),
+    label: fieldLabel(t, field.label),
   }));
   const others = value.filter((name) => !known.some((candidate) => candidate.value === name));
   return (
@@ -240,7 +240,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
   const states = getMappings(value, 'states');
   const transitions = getMappings(value, 'transitions').filter((transition) => getString(transition, 'from') === from);
   const stateLabel = (key: string) =>
-    t.common.word(getString(states.find((state) => getString(state, 'key') === key) ?? {}, 'label') || key);
+    t.term(getString(states.find((state) => getString(state, 'key') === key) ?? {}, 'label') || key);
   const availableTargets = states
     .map((state) => getString(state, 'key'))
     .filter((key) => key !== from && !transitions.some((transition) => getString(transition, 'to') === key));
@@ -258,7 +258,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
               <div className={classes.step}>
                 <span className="ellipsis">→ {stateLabel(to)}</span>
                 <CommitInput
-                  label={t.editors.button(stateLabel(to))}
+                  label={t.editors.button({ status: stateLabel(to) })}
                   value={getString(transition, 'label')}
                   commit={(text) => (text === '' ? false : void set('label', text))}
                 />
@@ -266,7 +266,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   variant="subtle"
                   color="gray"
                   size={24}
-                  aria-label={t.editors.removeStep(stateLabel(to))}
+                  aria-label={t.editors.removeStep({ status: stateLabel(to) })}
                   onClick={() => {
                     change((current) => withoutTransition(current, from, to));
                   }}
@@ -286,7 +286,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   size="xs"
                   label={t.editors.roles}
                   placeholder={getStrings(transition, 'roles').length === 0 ? t.editors.everybody : ''}
-                  data={roles.map((role) => ({ value: role.key, label: t.common.word(role.label) }))}
+                  data={roles.map((role) => ({ value: role.key, label: t.term(role.label) }))}
                   value={getStrings(transition, 'roles')}
                   onChange={(next) => {
                     set('roles', next);

@@ -1,18 +1,18 @@
 import { IconTool } from '@tabler/icons-react';
+import type { Catalogue } from '@/lib/i18n';
 import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { ConfigScreen } from './ConfigScreen';
 import { topics } from './topicList';
 
-const configurationLabel = { en: 'Configuration', de: 'Konfiguration' };
+const configurationLabel = (t: Catalogue) => t.navigation.configuration;
 
 export const config: Feature = {
   kinds: [
     {
       kind: 'repository',
       icon: IconTool,
-      singular: configurationLabel,
-      plural: configurationLabel,
+      texts: (t) => t.kinds.repository,
       list: { to: '/configuration' },
       page: '/configuration',
     },

@@ -1,29 +1,29 @@
-import type { LocalisedText } from '@/lib/i18n';
+import type { Message } from '@/lib/i18n';
 
 /** A subject of the configuration, such as SLAs or macros. */
 export interface Topic {
   /** The topic's file, or its folder with a trailing slash. */
   path: string;
-  label: LocalisedText;
+  label: Message;
 }
 
 export const topics: readonly Topic[] = [
-  { path: 'automation/', label: { en: 'Automation rules', de: 'Automatisierung: Regeln' } },
-  { path: 'recurring/', label: { en: 'Recurring tickets', de: 'Wiederkehrende Tickets' } },
+  { path: 'automation/', label: (t) => t.configTopics.automation },
+  { path: 'recurring/', label: (t) => t.configTopics.recurring },
   {
     path: 'changes/periods/',
-    label: { en: 'Maintenance windows and blackouts', de: 'Wartungsfenster und Sperrzeiten' },
+    label: (t) => t.configTopics.changesPeriods,
   },
-  { path: 'replies/', label: { en: 'Ready texts (canned replies)', de: 'Fertige Texte (Textbausteine)' } },
-  { path: 'macros/', label: { en: 'Macros', de: 'Makros' } },
-  { path: 'categories.yaml', label: { en: 'Categories', de: 'Kategorien' } },
-  { path: 'priorities.yaml', label: { en: 'Priorities', de: 'Prioritäten' } },
-  { path: 'calendars/', label: { en: 'Opening hours and holidays', de: 'Servicezeiten und Feiertage' } },
-  { path: 'sla/', label: { en: 'Service levels (SLA)', de: 'Service-Level (SLA)' } },
-  { path: 'workflows/', label: { en: 'Life cycles (workflows)', de: 'Lebenszyklen (Workflows)' } },
-  { path: 'fields/', label: { en: 'Own fields', de: 'Eigene Felder' } },
-  { path: 'forms/', label: { en: 'Request forms', de: 'Formulare für Anfragen' } },
-  { path: 'templates/', label: { en: 'Templates', de: 'Vorlagen' } },
+  { path: 'replies/', label: (t) => t.configTopics.replies },
+  { path: 'macros/', label: (t) => t.configTopics.macros },
+  { path: 'categories.yaml', label: (t) => t.configTopics.categories },
+  { path: 'priorities.yaml', label: (t) => t.configTopics.priorities },
+  { path: 'calendars/', label: (t) => t.configTopics.calendars },
+  { path: 'sla/', label: (t) => t.configTopics.sla },
+  { path: 'workflows/', label: (t) => t.configTopics.workflows },
+  { path: 'fields/', label: (t) => t.configTopics.fields },
+  { path: 'forms/', label: (t) => t.configTopics.forms },
+  { path: 'templates/', label: (t) => t.configTopics.templates },
 ];
 
 export const isFolder = (path: string): boolean => path.endsWith('/');

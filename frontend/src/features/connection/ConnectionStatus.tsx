@@ -40,12 +40,12 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
               <ToneBadge {...stateBadges[state]} label={`${messages.directions[direction]}: ${messages[state]}`} />
               {since !== undefined && <RelativeTime at={since} />}
             </Group>
-            {trouble !== undefined && <div>{t.errors.said('', trouble)}</div>}
+            {trouble !== undefined && <div>{trouble}</div>}
             <div className="muted">{answer}</div>
           </div>
         );
       })}
-      {view.waiting > 0 && <span>{messages.waiting(view.waiting)}</span>}
+      {view.waiting > 0 && <span>{messages.waiting({ count: view.waiting })}</span>}
     </Stack>
   );
 }
@@ -87,7 +87,7 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
   const applies = fieldNamed(record, 'applies');
   if (run === undefined || applies === undefined) return null;
   return (
-    <Section title={run.applied ? messages.applied : messages.dry} hint={messages.read(run.read)}>
+    <Section title={run.applied ? messages.applied : messages.dry} hint={messages.read({ count: run.read })}>
       <ul className={shared.lines}>
         {(['new', 'changed', 'leavers'] as const).map((what) => {
           const { count, names = [] } = run[what];
@@ -106,7 +106,7 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
       </ul>
       {run.conflicts !== undefined && (
         <div role="alert">
-          <b>{messages.conflicts(run.conflicts.count)}</b>
+          <b>{messages.conflicts({ count: run.conflicts.count })}</b>
           <ul>
             {(run.conflicts.names ?? []).map((conflict) => (
               <li key={conflict}>{conflict}</li>

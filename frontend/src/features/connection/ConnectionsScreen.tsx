@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
 import type { ConnectionView } from '@/bridge/api.gen';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { AreaPage, AreaNav } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import { useKind } from '@/records/kinds';
@@ -14,10 +14,9 @@ import { ConnectionJobs } from './ConnectionStatus';
 /** Navigates between the connections overview, received mail and script tokens. */
 export function ConnectionNav() {
   const t = useText();
-  const language = useLanguage();
-  const kinds = [useKind('mail'), useKind('script_token')].map(({ list, plural }) => ({
+  const kinds = [useKind('mail'), useKind('script_token')].map(({ list, texts }) => ({
     to: list.to,
-    label: plural[language],
+    label: texts(t).plural,
   }));
   return (
     <AreaNav label={t.connections.title} links={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
@@ -50,10 +49,9 @@ export function ConnectionsScreen() {
 /** Lists the connections of one kind with their status and a button to add one. A second portal is not offered. */
 function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[number]; all: readonly ConnectionView[] }) {
   const t = useText();
-  const language = useLanguage();
   const kind = useKind(name);
   return (
-    <Section title={kind.plural[language]} hint={t.connections.hints[name]}>
+    <Section title={kind.texts(t).plural} hint={t.connections.hints[name]}>
       <ul className={shared.lines}>
         {all.map((view) => (
           <li key={view.connection.id}>

@@ -1,6 +1,7 @@
 import { IconAddressBook, IconKey, IconMail, IconPlugConnected, IconWebhook, IconWorld } from '@tabler/icons-react';
 import { MessageLog } from '@/entities/connection/MessageLog';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import type { Catalogue } from '@/lib/i18n';
+import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { ConnectionsScreen, ConnectionNav } from './ConnectionsScreen';
 import { SecretInput, GeneratedSecret } from './Secrets';
@@ -11,9 +12,7 @@ const list = { to: '/connections' };
 const mailboxes: KindConfig = {
   kind: 'mailbox',
   icon: IconMail,
-  singular: { en: 'Mailbox', de: 'Postfach' },
-  plural: { en: 'Mailboxes', de: 'Postfächer' },
-  newLabel: { en: 'New mailbox', de: 'Neues Postfach' },
+  texts: (t) => t.kinds.mailbox,
   ...standardRoutes('/connections/mailboxes'),
   formFields: [
     'title',
@@ -36,9 +35,7 @@ const mailboxes: KindConfig = {
 const portals: KindConfig = {
   kind: 'portal',
   icon: IconWorld,
-  singular: { en: 'Portal', de: 'Portal' },
-  plural: { en: 'Portal', de: 'Portal' },
-  newLabel: { en: 'New portal', de: 'Neues Portal' },
+  texts: (t) => t.kinds.portal,
   ...standardRoutes('/connections/portals'),
   formFields: [
     'title',
@@ -58,9 +55,7 @@ const portals: KindConfig = {
 const directories: KindConfig = {
   kind: 'directory',
   icon: IconAddressBook,
-  singular: { en: 'Directory', de: 'Verzeichnis' },
-  plural: { en: 'Directories', de: 'Verzeichnisse' },
-  newLabel: { en: 'New directory', de: 'Neues Verzeichnis' },
+  texts: (t) => t.kinds.directory,
   ...standardRoutes('/connections/directories'),
   formFields: ['title', 'url', 'account', 'search_base', 'search_filter'],
   alwaysShownFields: ['applies', 'leavers_allowed', 'paused'],
@@ -71,9 +66,7 @@ const directories: KindConfig = {
 const webhooks: KindConfig = {
   kind: 'webhook',
   icon: IconWebhook,
-  singular: { en: 'Webhook', de: 'Webhook' },
-  plural: { en: 'Webhooks', de: 'Webhooks' },
-  newLabel: { en: 'New webhook', de: 'Neuer Webhook' },
+  texts: (t) => t.kinds.webhook,
   ...standardRoutes('/connections/webhooks'),
   formFields: ['title', 'url', 'hook_kinds'],
   initial: { hook_kinds: ['incident', 'request'] },
@@ -85,13 +78,7 @@ const webhooks: KindConfig = {
 const tokens: KindConfig = {
   kind: 'script_token',
   icon: IconKey,
-  singular: { en: 'Script token', de: 'Skript-Token' },
-  plural: { en: 'Script tokens', de: 'Skript-Tokens' },
-  newLabel: { en: 'New script token', de: 'Neues Skript-Token' },
-  empty: {
-    en: 'With a token, a script on another computer reads and changes records, within the roles of a person.',
-    de: 'Mit einem Token liest und ändert ein Skript auf einem anderen Rechner Einträge, im Rahmen der Rollen einer Person.',
-  },
+  texts: (t) => t.kinds.script_token,
   ...standardRoutes('/connections/tokens'),
   formFields: ['title', 'acts_as', 'token_rights', 'token_until'],
   columns: ['title', 'acts_as', 'token_rights', 'token_until'],
@@ -103,27 +90,21 @@ const tokens: KindConfig = {
 const mails: KindConfig = {
   kind: 'mail',
   icon: IconMail,
-  singular: { en: 'Mail', de: 'Mail' },
-  plural: { en: 'Mail received', de: 'Eingegangene Mails' },
-  empty: {
-    en: 'Each mail of your mailboxes stands here, with its original and what became of it.',
-    de: 'Hier steht jede Mail Ihrer Postfächer, mit dem Original und ihrem Verbleib.',
-  },
+  texts: (t) => t.kinds.mail,
   list: { to: '/connections/mail' },
   page: '/connections/mail/$id',
   columns: ['title', 'sender', 'mail_outcome', 'about', 'changedAt'],
   listHeader: ConnectionNav,
 };
 
-const label = { en: 'Connections', de: 'Verbindungen' };
+const label = (t: Catalogue) => t.navigation.integrations;
 const connectionKinds = [mailboxes, portals, directories, webhooks];
 
 /** These kinds have no pages of their own. They are shown as part of their connection. */
 const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].map((kind) => ({
   kind,
   icon: IconPlugConnected,
-  singular: label,
-  plural: label,
+  texts: (t: Catalogue) => t.kinds.integration,
   list,
   page: list.to,
 }));
@@ -131,7 +112,7 @@ const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].m
 export const connection: Feature = {
   kinds: [...connectionKinds, tokens, mails, ...internalKinds],
   navEntries: [{ ...list, label, icon: IconPlugConnected, administrative: true }],
-  paletteEntries: [tokens, mails].map((kind) => ({ ...kind.list, label: kind.plural, icon: kind.icon })),
+  paletteEntries: [tokens, mails].map(listEntry),
   screens: [
     { path: list.to, show: ConnectionsScreen },
     ...[...connectionKinds, tokens, mails]

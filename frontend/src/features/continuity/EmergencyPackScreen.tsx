@@ -121,7 +121,7 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
       <TextInput
         label={messages.folder}
         description={messages.folderHint}
-        error={trouble !== undefined && t.errors.said('', trouble)}
+        error={trouble !== undefined && trouble}
         value={settings.folder ?? ''}
         onChange={(event) => {
           change({ folder: event.currentTarget.value });
@@ -138,7 +138,7 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
         {messages.keep}
       </Button>
       {written !== undefined && (
-        <span className="muted">{messages.written(formatDateTime(new Date(written), language))}</span>
+        <span className="muted">{messages.written({ time: formatDateTime(new Date(written), language) })}</span>
       )}
     </Stack>
   );

@@ -57,11 +57,11 @@ export function Contradictions({ conflicts }: { conflicts: readonly ObjectiveCon
             <IconAlertTriangle size={16} stroke={1.5} color="var(--hf-risk)" aria-hidden />
             <span className={shared.wide}>
               <RecordLink record={analysis} />{' '}
-              {t.continuity.contradiction[kind](
-                formatDurationMinutes(wanted),
-                formatDurationMinutes(promised),
-                on?.title ?? '',
-              )}
+              {t.continuity.contradiction[kind]({
+                required: formatDurationMinutes(wanted),
+                provided: formatDurationMinutes(promised),
+                dependency: on?.title ?? '',
+              })}
             </span>
           </li>
         ))}

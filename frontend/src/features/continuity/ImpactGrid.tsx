@@ -20,7 +20,7 @@ export function ImpactGrid({ record, edits }: SectionProps) {
   const language = useLanguage();
   const horizons = choicesOf(useMeta(), record.kind, 'money_serious').map(({ key, label }) => ({
     minutes: Number(key),
-    label: t.common.word(label),
+    label: t.term(label),
   }));
   const hourly = fieldNamed(record, 'hourly_loss');
   const onset = (name: string) => Number(fieldNamed(record, name)?.value ?? 0) || Infinity;

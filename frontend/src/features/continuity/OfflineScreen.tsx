@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -25,7 +26,7 @@ export function OfflineScreen() {
   return (
     <ContinuityPage title={t.continuity.ways.cutOff}>
       <Loaded query={query}>{(status) => <ConnectivityStatus status={status} />}</Loaded>
-      <Section title={t.cutOff.plans}>
+      <Section title={t.offline.plans}>
         <PlanList thisSiteOnly />
       </Section>
       <PaperTicketNumbers />
@@ -46,28 +47,32 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
     (status.peers ?? [])
       .filter((peer) => peer.connected === connected)
       .map(({ name, person, lastExchange }) =>
-        [person?.title, name, !connected && typeof lastExchange === 'string' && t.cutOff.lastHeard(time(lastExchange))]
+        [
+          person?.title,
+          name,
+          !connected && typeof lastExchange === 'string' && t.offline.lastHeard({ time: time(lastExchange) }),
+        ]
           .filter(Boolean)
           .join(', '),
       )
       .join(' · ') || t.plans.nobody;
   const isOffline = status.state === 'cut_off' || status.state === 'paused';
   const since =
-    typeof status.since === 'string' ? t.frame.outage.since(time(status.since)) : t.frame.outage.sinceUnknown;
+    typeof status.since === 'string' ? t.frame.outage.since({ time: time(status.since) }) : t.frame.outage.sinceUnknown;
   const facts = [
-    [t.cutOff.from, describePeers(false)],
-    [t.cutOff.here, describePeers(true)],
+    [t.offline.from, describePeers(false)],
+    [t.offline.here, describePeers(true)],
     [
-      t.cutOff.waits,
+      t.offline.waits,
       <Link key="waiting" to="/sync">
         {status.waiting.toLocaleString(language)}
       </Link>,
     ],
-    [t.cutOff.undecided, t.cutOff.undecidedAre],
+    [t.offline.undecided, t.offline.undecidedAre],
   ] as const;
-  const onlineHint = status.state === 'waiting' ? t.errors.said(status.state, status.sentence) : t.cutOff.inTouch;
+  const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : t.offline.inTouch;
   return (
-    <Section title={t.cutOff.standing} hint={isOffline ? since : onlineHint}>
+    <Section title={t.offline.standing} hint={isOffline ? since : onlineHint}>
       <ul className={shared.lines}>
         {facts.map(([name, value]) => (
           <li key={name}>
@@ -78,9 +83,9 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
       </ul>
       {status.state === 'cut_off' && (
         <p>
-          {t.cutOff.lost}:{' '}
+          {t.offline.lost}:{' '}
           <Link to="/manual/$name" params={{ name: 'recover' }}>
-            {t.cutOff.recover}
+            {t.offline.recover}
           </Link>
         </p>
       )}
@@ -100,13 +105,13 @@ function PaperTicketNumbers() {
   const configuredFields = (useKind('incident').detail?.asked ?? []).filter((name) => name !== 'caller');
   const required = [...new Set(['paper_number', 'title', 'caller_name', ...configuredFields])];
   return (
-    <Section title={t.cutOff.numbers} hint={t.cutOff.numbersHint}>
+    <Section title={t.offline.numbers} hint={t.offline.numbersHint}>
       {keeper !== undefined && (
-        <p>{keeper.you ? t.cutOff.you : t.cutOff.keeper((keeper.person ?? keeper.device).title)}</p>
+        <p>{keeper.you ? t.offline.you : t.offline.keeper({ name: (keeper.person ?? keeper.device).title })}</p>
       )}
       <Group gap="xs" mt="xs">
-        <Button variant="default" onClick={() => void savePdf(t, t.cutOff.numbers, continuityFiles.numbers(language))}>
-          {t.cutOff.print}
+        <Button variant="default" onClick={() => void savePdf(t, t.offline.numbers, continuityFiles.numbers(language))}>
+          {t.offline.print}
         </Button>
         <Button
           variant="default"
@@ -114,10 +119,10 @@ function PaperTicketNumbers() {
             setEntering(true);
           }}
         >
-          {t.cutOff.enter}
+          {t.offline.enter}
         </Button>
       </Group>
-      <Dialog opened={entering} onClose={close} title={t.cutOff.enter} size="lg">
+      <Dialog opened={entering} onClose={close} title={t.offline.enter} size="lg">
         <CreateForm
           kind="incident"
           draftKey="paper-slip"

@@ -37,7 +37,9 @@ export function OverviewScreen() {
       <ActiveEvents />
       <Section
         title={t.continuity.ways.plans}
-        action={staleContacts > 0 && <Link to="/continuity/contacts">{t.continuity.stale(staleContacts)}</Link>}
+        action={
+          staleContacts > 0 && <Link to="/continuity/contacts">{t.continuity.stale({ count: staleContacts })}</Link>
+        }
       >
         <PlanList />
       </Section>
@@ -67,7 +69,9 @@ function ActiveEvents() {
               filled
             />
             <RecordLink record={event} className={shared.wide ?? ''} />
-            <span className="muted">{t.continuity.since(formatClockTime(new Date(start), now, language))}</span>
+            <span className="muted">
+              {t.continuity.since({ time: formatClockTime(new Date(start), now, language) })}
+            </span>
           </li>
         ))}
         <MajorIncidentLines majors={majors} />
@@ -82,13 +86,13 @@ function MajorIncidentCandidates() {
   const paging = useShowMore(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
   if (paging.all === 0) return null;
   return (
-    <Section title={t.majors.candidates}>
+    <Section title={t.majorIncidents.candidates}>
       <ul className={shared.lines}>
         {paging.shown.map(({ incident, reasons }) => (
           <li key={incident.id}>
             <span className="num muted">{numberOf(incident)}</span>
             <RecordLink record={incident} className={shared.wide ?? ''} />
-            <span className="muted">{reasons.map((reason) => t.majors.reasons[reason]).join(', ')}</span>
+            <span className="muted">{reasons.map((reason) => t.majorIncidents.reasons[reason]).join(', ')}</span>
             <ProposeMajorIncidentButton incident={incident.id} />
           </li>
         ))}

@@ -114,8 +114,9 @@ function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: 
   else if (!ended)
     metrics.push({
       label: t.contracts.noticeUntil,
-      value: `${formatIsoDay(terms.noticeUntil, language)}, ${t.contracts.daysLeft(terms.daysLeft)}`,
-      hint: terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy(formatIsoDay(terms.sendBy, language)),
+      value: `${formatIsoDay(terms.noticeUntil, language)}, ${terms.daysLeft < 0 ? t.contracts.deadlinePassed : t.contracts.daysLeft({ days: terms.daysLeft })}`,
+      hint:
+        terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy({ date: formatIsoDay(terms.sendBy, language) }),
       bad: terms.daysLeft <= urgentDays,
     });
   metrics.push({ label: t.contracts.endsOn, value: formatIsoDay(terms.end, language) });

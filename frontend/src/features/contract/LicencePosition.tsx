@@ -42,9 +42,9 @@ export function LicencePosition({ record }: SectionProps) {
               </span>
               <span className="muted num">{[use.version, use.edition].filter(Boolean).join(' ')}</span>
               {use.lacking > 0 ? (
-                <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.contracts.noSeat(use.lacking)} />
+                <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.contracts.noSeat({ count: use.lacking })} />
               ) : (
-                <span className="muted">{data.metric === 'core' ? t.contracts.seats(use.seats) : ''}</span>
+                <span className="muted">{data.metric === 'core' ? t.contracts.seats({ count: use.seats }) : ''}</span>
               )}
             </li>
           ))}
@@ -60,10 +60,11 @@ export function LicencePosition({ record }: SectionProps) {
                 <RecordLink record={part.licence} className="ellipsis" />
                 <span className="muted">
                   {part.counts
-                    ? part.validUntil !== undefined && t.contracts.until(formatIsoDay(part.validUntil, language))
+                    ? part.validUntil !== undefined &&
+                      t.contracts.until({ date: formatIsoDay(part.validUntil, language) })
                     : t.contracts.over}
                 </span>
-                <span className="num">{t.contracts.seats(part.seats)}</span>
+                <span className="num">{t.contracts.seats({ count: part.seats })}</span>
               </li>
             ))}
           </ul>

@@ -44,7 +44,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
             w={130}
             allowDeselect={false}
             value={days}
-            data={dayRanges.map((span) => ({ value: span, label: c.dayCount(Number(span)) }))}
+            data={dayRanges.map((span) => ({ value: span, label: c.dayCount({ count: Number(span) }) }))}
             onChange={(next) => {
               setSearch({ days: next ?? defaultDays });
             }}
@@ -85,11 +85,11 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
   const row = (expiry: Expiry): MetricTableRow => ({
     key: `${expiry.what} ${expiry.record.id}`,
     cells: [
-      expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.common.word(expiry.class),
+      expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.term(expiry.class),
       <RecordLink key="name" record={expiry.record} />,
       formatIsoDay(expiry.on, language),
       expiry.noticeUntil === undefined ? '' : formatIsoDay(expiry.noticeUntil, language),
-      c.daysLeft(expiry.daysLeft),
+      expiry.daysLeft < 0 ? c.deadlinePassed : c.daysLeft({ days: expiry.daysLeft }),
       expiry.owner === null ? '' : <PersonName key="owner" name={expiry.owner.title ?? ''} />,
       formatAmount(expiry.cost, language, list.currency),
     ],
@@ -97,7 +97,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
   return (
     <>
       <p className={`muted ${classes.hint ?? ''}`}>
-        {c.endingsHint(list.days)}. {c.costHint}
+        {c.endingsHint({ days: list.days })}. {c.costHint}
       </p>
       <MetricSummary
         metrics={list.sums.map((sum) => ({

@@ -44,10 +44,10 @@ export function SupplierScorecard({ record }: SectionProps) {
           <ul className={classes.lines} aria-label={t.contracts.targets}>
             {data.targets.map((target) => (
               <li key={`${target.level} ${target.within} ${target.calendar}`}>
-                <span>{t.common.word(target.level)}</span>
-                <span className="muted">{target.priorities.map((word) => t.common.word(word)).join(', ')}</span>
-                <span className="muted">{t.common.word(target.calendar)}</span>
-                <span>{t.common.word(target.within)}</span>
+                <span>{t.term(target.level)}</span>
+                <span className="muted">{target.priorities.map((word) => t.term(word)).join(', ')}</span>
+                <span className="muted">{t.term(target.calendar)}</span>
+                <span>{t.term(target.within)}</span>
               </li>
             ))}
           </ul>
@@ -89,20 +89,20 @@ function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScore
   if (measuredTargets > 0)
     metrics.push({
       label: t.contracts.kept,
-      value: t.contracts.keptOf(score.kept, measuredTargets),
+      value: t.contracts.keptOf({ met: score.kept, total: measuredTargets }),
       hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${formatDuration(score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
   metrics.push({
     label: t.contracts.deliveries,
     value: formatCount(score.deliveries),
-    hint: score.days === null ? '' : `${t.contracts.days}: ${t.contracts.dayCount(score.days)}`,
+    hint: score.days === null ? '' : `${t.contracts.days}: ${t.contracts.dayCount({ count: score.days })}`,
   });
   const measuredDeliveries = score.onTime + score.late;
   if (measuredDeliveries > 0)
     metrics.push({
       label: t.contracts.onTime,
-      value: t.contracts.keptOf(score.onTime, measuredDeliveries),
+      value: t.contracts.keptOf({ met: score.onTime, total: measuredDeliveries }),
       bad: score.late > 0,
     });
   if (score.awaited > 0) metrics.push({ label: t.contracts.awaited, value: formatCount(score.awaited) });

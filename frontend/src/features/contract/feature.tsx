@@ -11,15 +11,9 @@ import { ContractNav } from './ContractNav';
 const contracts: KindConfig = {
   kind: 'contract',
   icon: IconFileText,
-  singular: { en: 'Contract', de: 'Vertrag' },
-  plural: { en: 'Contracts', de: 'Verträge' },
-  newLabel: { en: 'New contract', de: 'Neuer Vertrag' },
-  empty: {
-    en: 'Holdfast reminds you in time of each contract that has to be cancelled or renewed.',
-    de: 'Holdfast erinnert Sie rechtzeitig an jeden Vertrag, der zu kündigen oder zu verlängern ist.',
-  },
+  texts: (t) => t.kinds.contract,
   ...standardRoutes('/contracts'),
-  inNewMenu: { en: 'What somebody has signed for', de: 'Was jemand unterschrieben hat' },
+  inNewMenu: true,
   formFields: [
     'title',
     'supplier',
@@ -45,15 +39,9 @@ const contracts: KindConfig = {
 const licences: KindConfig = {
   kind: 'licence',
   icon: IconKey,
-  singular: { en: 'Licence', de: 'Lizenz' },
-  plural: { en: 'Licences', de: 'Lizenzen' },
-  newLabel: { en: 'New licence', de: 'Neue Lizenz' },
-  empty: {
-    en: 'Write down how many seats you have bought, and see beside them how many are in use.',
-    de: 'Halten Sie fest, wie viele Plätze Sie gekauft haben, und sehen Sie daneben, wie viele belegt sind.',
-  },
+  texts: (t) => t.kinds.licence,
   ...standardRoutes('/licences'),
-  inNewMenu: { en: 'Seats for a program', de: 'Plätze für ein Programm' },
+  inNewMenu: true,
   formFields: [
     'title',
     'program',
@@ -79,15 +67,9 @@ const licences: KindConfig = {
 const suppliers: KindConfig = {
   kind: 'supplier',
   icon: IconBuildingStore,
-  singular: { en: 'Supplier', de: 'Lieferant' },
-  plural: { en: 'Suppliers', de: 'Lieferanten' },
-  newLabel: { en: 'New supplier', de: 'Neuer Lieferant' },
-  empty: {
-    en: 'Whom to call when something from them fails, and what they have promised.',
-    de: 'Wen man anruft, wenn etwas von dort ausfällt, und was zugesagt wurde.',
-  },
+  texts: (t) => t.kinds.supplier,
   ...standardRoutes('/suppliers'),
-  inNewMenu: { en: 'From whom things come', de: 'Von wem etwas kommt' },
+  inNewMenu: true,
   columns: ['number', 'title', 'owner', 'phone', 'email', 'customer_number'],
   listHeader: ContractNav,
   sections: [SupplierScorecard],
@@ -97,7 +79,7 @@ const suppliers: KindConfig = {
 
 export const contract: Feature = {
   kinds: [contracts, licences, suppliers],
-  navEntries: [{ to: '/contracts', label: contracts.plural, icon: IconFileText, key: 'v' }],
+  navEntries: [{ to: '/contracts', label: (t) => t.navigation.contracts, icon: IconFileText, key: 'v' }],
   screens: [
     { path: '/contracts/endings', show: RenewalsScreen },
     ...recordScreens(contracts),

@@ -27,11 +27,11 @@ const formats: readonly ImportFormat[] = ['auto', 'servicenow-log', 'csv', 'json
 export function ExchangeScreen() {
   const t = useText();
   return (
-    <Page title={t.exchange.title} narrow>
-      <Section title={t.exchange.importTitle}>
+    <Page title={t.importExport.title} narrow>
+      <Section title={t.importExport.importTitle}>
         <ImportSection />
       </Section>
-      <Section title={t.exchange.exportTitle}>
+      <Section title={t.importExport.exportTitle}>
         <ExportSection />
       </Section>
     </Page>
@@ -60,16 +60,17 @@ function ImportSection() {
 export function UploadProgress({ upload }: { upload: ImportUpload }) {
   const t = useText();
   const language = useLanguage();
-  const progressText = t.exchange.share(...formatFileProgress(upload.sent, upload.total, language));
+  const [done, total] = formatFileProgress(upload.sent, upload.total, language);
+  const progressText = t.importExport.share({ done, total });
   return (
     <ProgressLine
-      label={`${t.exchange.sending}: ${upload.name}`}
+      label={`${t.importExport.sending}: ${upload.name}`}
       done={upload.sent}
       total={upload.total}
       progressText={progressText}
       rate={upload.rate}
-      rateText={(bytes) => t.exchange.rateSize(formatFileSize(bytes, language))}
-      hint={t.exchange.leaveStops}
+      rateText={(bytes) => t.importExport.rateSize({ size: formatFileSize(bytes, language) })}
+      hint={t.importExport.leaveStops}
       cancel={() => {
         upload.stop.abort();
       }}
@@ -93,7 +94,7 @@ function ImportFileForm() {
     setSubmitted(true);
     if (file !== null) beginImport({ as: format, file, ...(format === 'csv' ? { kind } : {}) }).catch(toastError);
   };
-  if (!canImport) return <p className={classes.hint}>{t.exchange.notAllowed}</p>;
+  if (!canImport) return <p className={classes.hint}>{t.importExport.notAllowed}</p>;
   return (
     <form
       className={classes.form}
@@ -104,10 +105,10 @@ function ImportFileForm() {
       }}
     >
       <Select
-        label={t.exchange.form}
-        description={t.exchange.formHints[format]}
+        label={t.importExport.form}
+        description={t.importExport.formHints[format]}
         inputWrapperOrder={['label', 'input', 'description']}
-        data={formats.map((option) => ({ value: option, label: t.exchange.forms[option] }))}
+        data={formats.map((option) => ({ value: option, label: t.importExport.forms[option] }))}
         value={format}
         onChange={(next) => {
           setFormat(formats.find((option) => option === next) ?? format);
@@ -117,8 +118,8 @@ function ImportFileForm() {
       />
       {format === 'csv' && (
         <Select
-          label={t.exchange.kind}
-          data={kinds.map((option) => ({ value: option.kind, label: option.plural[language] }))}
+          label={t.importExport.kind}
+          data={kinds.map((option) => ({ value: option.kind, label: option.texts(t).plural }))}
           value={kind}
           onChange={(next) => {
             if (next !== null) setKind(next);
@@ -130,33 +131,33 @@ function ImportFileForm() {
       )}
       <div className={classes.field}>
         <span className={classes.label} aria-hidden>
-          {t.exchange.file}
+          {t.importExport.file}
         </span>
         <div className={classes.line}>
           <FileButton
             onChange={setFile}
             accept=".csv,.txt,.tsv,.xlsx,.jsonl,.ndjson,.json,text/csv"
-            inputProps={{ 'aria-label': t.exchange.file }}
+            inputProps={{ 'aria-label': t.importExport.file }}
           >
             {(props) => (
               <Button {...props} variant="default" leftSection={<IconFile size={16} stroke={1.5} aria-hidden />}>
-                {t.exchange.chooseFile}
+                {t.importExport.chooseFile}
               </Button>
             )}
           </FileButton>
           <span className={file === null ? 'faint' : undefined}>
-            {file === null ? t.exchange.noFile : `${file.name} · ${formatFileSize(file.size, language)}`}
+            {file === null ? t.importExport.noFile : `${file.name} · ${formatFileSize(file.size, language)}`}
           </span>
         </div>
         {submitted && file === null && (
           <span className={classes.wrong} role="alert">
-            {t.exchange.fileMissing}
+            {t.importExport.fileMissing}
           </span>
         )}
       </div>
       <div className={classes.line}>
-        <Button type="submit">{t.exchange.start}</Button>
-        <span className="muted">{t.exchange.startHint}</span>
+        <Button type="submit">{t.importExport.start}</Button>
+        <span className="muted">{t.importExport.startHint}</span>
       </div>
     </form>
   );
@@ -170,21 +171,21 @@ function ExportSection() {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
       const { figures: usage } = await api.filePolicy();
       const includeFiles = usage.bytes <= maxAttachmentBytes;
-      if (!includeFiles) toast({ tone: 'idle', message: t.exchange.filesTooLarge });
+      if (!includeFiles) toast({ tone: 'idle', message: t.importExport.filesTooLarge });
       return saveText(
-        { title: t.exchange.exportTitle, name, kind: t.exchange.exportKind, extensions: ['jsonl'] },
+        { title: t.importExport.exportTitle, name, kind: t.importExport.exportKind, extensions: ['jsonl'] },
         await api.exportAll(includeFiles),
         'application/x-ndjson',
       );
     },
     onSuccess: (savedPath) => {
-      if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
+      if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
     },
     onError: toastError,
   });
   return (
     <div className={classes.form}>
-      <p className="muted">{t.exchange.exportHint}</p>
+      <p className="muted">{t.importExport.exportHint}</p>
       <div className={classes.line}>
         <Button
           variant="default"
@@ -194,7 +195,7 @@ function ExportSection() {
           }}
           loading={run.isPending}
         >
-          {run.isPending ? t.exchange.exporting : t.exchange.exportButton}
+          {run.isPending ? t.importExport.exporting : t.importExport.exportButton}
         </Button>
       </div>
     </div>

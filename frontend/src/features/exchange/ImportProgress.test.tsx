@@ -24,11 +24,7 @@ const plan: ImportPlan = {
   matches: [{ line: 4, kind: 'person', name: 'ana@example.org', id: 'p', title: 'Ana Petrović' }],
   lacking: { caller: 12 },
 };
-const inBothLanguages = (text: string) => ({ en: text, de: text });
-const kinds = [
-  { ...genericKindConfig('incident', 'Incident'), plural: inBothLanguages('Incidents') },
-  { ...genericKindConfig('person', 'Person'), plural: inBothLanguages('People') },
-];
+const kinds = [genericKindConfig('incident', 'Incident'), genericKindConfig('person', 'Person')];
 const job = (part: Partial<Import>): Import => ({
   id: 'j',
   name: 'log.csv',

@@ -7,6 +7,7 @@ import { api } from '@/bridge/api';
 import type { Import, ImportPlan } from '@/bridge/api.gen';
 import { ApiError } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
+import { errorMessage } from '@/lib/i18n';
 import { useDraftText } from '@/state/drafts';
 import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
@@ -53,7 +54,7 @@ export function ImportProgress({ id, startOver }: { id: string; startOver: () =>
     onError: toastError,
   });
   const isJobGone = query.error instanceof ApiError && query.error.code === 'not_found';
-  const { gone } = t.exchange;
+  const { gone } = t.importExport;
   useEffect(() => {
     if (!isJobGone) return;
     toast({ tone: 'idle', message: gone });
@@ -92,24 +93,24 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
       done={job.done}
       total={total}
       rate={job.rate}
-      hint={t.exchange.mayLeave}
+      hint={t.importExport.mayLeave}
       cancel={cancel}
     />
   );
   const importAgainButton = (
     <div className={classes.line}>
       <Button variant="default" onClick={startOver}>
-        {t.exchange.again}
+        {t.importExport.again}
       </Button>
     </div>
   );
   switch (job.state) {
     case 'receiving':
-      return progress(t.exchange.sending, 0);
+      return progress(t.importExport.sending, 0);
     case 'planning':
-      return progress(t.exchange.planning, job.total);
+      return progress(t.importExport.planning, job.total);
     case 'running':
-      return progress(t.exchange.running, job.total);
+      return progress(t.importExport.running, job.total);
     case 'planned':
       return <ImportPreview job={job} startOver={startOver} run={run} />;
     case 'done':
@@ -118,9 +119,9 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
       return (
         <div className={classes.form}>
           <ToneBadge tone="idle" icon={IconPlayerStop} label={job.name} />
-          <p role="status">{t.exchange.cancelled}</p>
+          <p role="status">{t.importExport.cancelled}</p>
           {job.result !== undefined && job.result !== null && (
-            <PlanView done title={t.exchange.resultSoFar} plan={job.result} />
+            <PlanView done title={t.importExport.resultSoFar} plan={job.result} />
           )}
           {importAgainButton}
         </div>
@@ -129,9 +130,9 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
       return (
         <div className={classes.form}>
           <div role="alert" className={classes.failed}>
-            <ToneBadge tone="bad" icon={IconAlertTriangle} label={`${t.exchange.failed}: ${job.name}`} />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={`${t.importExport.failed}: ${job.name}`} />
             <p>
-              {t.errors.said(job.problem?.code ?? '', job.problem?.detail ?? '')}{' '}
+              {errorMessage(t, job.problem?.code ?? '', job.problem?.detail ?? '')}{' '}
               <span className="faint mono">{job.problem?.code}</span>
             </p>
           </div>
@@ -152,15 +153,15 @@ function ImportResult({ job, startOver }: Pick<ImportStageProps, 'job' | 'startO
   return (
     <div className={classes.form}>
       <div role="status">
-        <ToneBadge tone="good" icon={IconCircleCheck} label={`${t.exchange.done}: ${job.name}`} />
+        <ToneBadge tone="good" icon={IconCircleCheck} label={`${t.importExport.done}: ${job.name}`} />
       </div>
       {job.result !== undefined && job.result !== null && (
-        <PlanView done title={t.exchange.resultTitle} plan={job.result} />
+        <PlanView done title={t.importExport.resultTitle} plan={job.result} />
       )}
       <div className={classes.line}>
         {isTicketImport ? (
           <Button onClick={() => void navigate({ to: '/tickets', search: { view: 'all', import: job.id } })}>
-            {t.exchange.seeTickets}
+            {t.importExport.seeTickets}
           </Button>
         ) : (
           <Button
@@ -168,11 +169,11 @@ function ImportResult({ job, startOver }: Pick<ImportStageProps, 'job' | 'startO
               void navigate({ to: `/records/${kind}`, search: { view: 'all', filter: `import:${job.id}` } })
             }
           >
-            {t.exchange.seeRecords}
+            {t.importExport.seeRecords}
           </Button>
         )}
         <Button variant="default" onClick={startOver}>
-          {t.exchange.again}
+          {t.importExport.again}
         </Button>
       </div>
     </div>
@@ -199,12 +200,14 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
     <div className={classes.form}>
       {hasOpenQuestions ? (
         <p role="status" className={classes.hint}>
-          {t.exchange.asks}
+          {t.importExport.asks}
         </p>
       ) : (
-        <PlanView done={false} title={`${t.exchange.planTitle}: ${job.name}`} plan={plan} />
+        <PlanView done={false} title={`${t.importExport.planTitle}: ${job.name}`} plan={plan} />
       )}
-      {!hasOpenQuestions && nothingToImport && plan.errors.length === 0 && <p role="status">{t.exchange.nothingNew}</p>}
+      {!hasOpenQuestions && nothingToImport && plan.errors.length === 0 && (
+        <p role="status">{t.importExport.nothingNew}</p>
+      )}
       <TableLayoutSection job={job} run={run} onTouched={setCorrected} />
       <MappingEditor
         key={job.mapping ?? ''}
@@ -221,14 +224,14 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
           disabled={nothingToImport || unchecked}
           {...(unchecked ? { 'aria-describedby': 'check-first' } : {})}
         >
-          {t.exchange.run}
+          {t.importExport.run}
         </Button>
         <Button variant="subtle" color="gray" onClick={leave}>
           {t.common.cancel}
         </Button>
         {unchecked && (
           <span id="check-first" className="muted">
-            {t.exchange.checkFirst}
+            {t.importExport.checkFirst}
           </span>
         )}
       </div>
@@ -291,12 +294,12 @@ function MappingEditor({
   };
   return (
     <details open={open} className={classes.mapping}>
-      <summary>{t.exchange.mapping}</summary>
-      <NameList label={t.exchange.columns} names={job.columns ?? []} />
-      {(job.columns ?? []).length > 0 && <NameList label={t.exchange.fields} names={fields} />}
+      <summary>{t.importExport.mapping}</summary>
+      <NameList label={t.importExport.columns} names={job.columns ?? []} />
+      {(job.columns ?? []).length > 0 && <NameList label={t.importExport.fields} names={fields} />}
       <Textarea
-        aria-label={t.exchange.mapping}
-        description={t.exchange.mappingHint}
+        aria-label={t.importExport.mapping}
+        description={t.importExport.mappingHint}
         value={mapping.text}
         onChange={(e) => {
           mapping.set(e.currentTarget.value);
@@ -310,11 +313,11 @@ function MappingEditor({
       />
       <div className={classes.line}>
         <Button variant="default" onClick={check} disabled={!changed && job.state !== 'failed'}>
-          {t.exchange.checkAgain}
+          {t.importExport.checkAgain}
         </Button>
         {changed && (
           <Button variant="subtle" color="gray" onClick={mapping.drop}>
-            {t.exchange.resetMapping}
+            {t.importExport.resetMapping}
           </Button>
         )}
       </div>

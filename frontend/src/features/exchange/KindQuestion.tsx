@@ -1,6 +1,6 @@
 import { Select } from '@mantine/core';
 import type { ImportTable } from '@/bridge/api.gen';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { useImportableKinds } from '@/records/kinds';
 
 interface Props {
@@ -13,17 +13,19 @@ interface Props {
 /** Asks which kind of record the rows are. Nothing is preselected, so that nobody confirms a guess by accident. */
 export function KindQuestion({ table, likely, choose }: Props) {
   const t = useText();
-  const language = useLanguage();
-  const kinds = useImportableKinds().map((kind) => ({ value: kind.kind, label: kind.plural[language] }));
+  const kinds = useImportableKinds().map((kind) => ({ value: kind.kind, label: kind.texts(t).plural }));
   const data = [
-    { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((option) => option.value === name)) },
-    { group: t.exchange.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },
+    {
+      group: t.importExport.likelyKinds,
+      items: likely.flatMap((name) => kinds.filter((option) => option.value === name)),
+    },
+    { group: t.importExport.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },
   ];
   return (
     <Select
-      label={t.exchange.questions.kind}
-      description={`${t.exchange.columns}: ${table.columns.map((column) => column.name).join(', ')}`}
-      placeholder={t.exchange.choose}
+      label={t.importExport.questions.kind}
+      description={`${t.importExport.columns}: ${table.columns.map((column) => column.name).join(', ')}`}
+      placeholder={t.importExport.choose}
       required
       searchable
       value={null}

@@ -16,16 +16,16 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
     if (value === '') return '–';
     if (type === 'instant') return formatDateOrTime(new Date(value), language);
     if (type === 'flag') return value === 'true' ? t.common.yes : t.common.no;
-    return type === 'choice' ? t.common.word(value) : value;
+    return type === 'choice' ? t.term(value) : value;
   };
   return (
     <div>
-      <h4>{t.exchange.differences}</h4>
+      <h4>{t.importExport.differences}</h4>
       <div className={classes.errorRows}>
-        <table aria-label={t.exchange.differences} className={classes.differences}>
+        <table aria-label={t.importExport.differences} className={classes.differences}>
           <thead>
             <tr>
-              {Object.values(t.exchange.differenceHeadings).map((heading) => (
+              {Object.values(t.importExport.differenceHeadings).map((heading) => (
                 <th key={heading} scope="col">
                   {heading}
                 </th>
@@ -38,16 +38,16 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
                 <td>
                   <RecordLink record={difference.record} />
                 </td>
-                <td>{fieldLabel(t, difference.field, difference.label)}</td>
+                <td>{fieldLabel(t, difference.label)}</td>
                 <td>
-                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.exchange.stays})</b>}
+                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.importExport.stays})</b>}
                 </td>
                 <td>{formatValue(difference, difference.there)}</td>
               </tr>
             ))}
           </tbody>
         </table>
-        {omittedCount > 0 && <p className="muted">{t.impact.more(omittedCount)}</p>}
+        {omittedCount > 0 && <p className="muted">{t.impact.more({ count: omittedCount })}</p>}
       </div>
     </div>
   );

@@ -1,5 +1,4 @@
 import type { ImportPlan } from '@/bridge/api.gen';
-import { translateFieldName } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
@@ -31,15 +30,15 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   const matches = plan.matches ?? [];
   // Attachments are counted under the pseudo-kind "file".
   const kindName = (name: string) =>
-    name === 'file' ? t.exchange.files : (kinds.find((kind) => kind.kind === name)?.plural[language] ?? name);
+    name === 'file' ? t.importExport.files : (kinds.find((kind) => kind.kind === name)?.texts(t).plural ?? name);
   const rows: [string, number][] = [
     ...created.map(([kind, n]): [string, number] => [
-      `${kindName(kind)} ${done ? t.exchange.created : t.exchange.willCreate}`,
+      `${kindName(kind)} ${done ? t.importExport.created : t.importExport.willCreate}`,
       n,
     ]),
-    ...(plan.steps === undefined || plan.steps === 0 ? [] : [[t.exchange.steps, plan.steps] as [string, number]]),
-    [done ? t.exchange.changed : t.exchange.willChange, plan.change],
-    [done ? t.exchange.skip : t.exchange.willSkip, plan.skip],
+    ...(plan.steps === undefined || plan.steps === 0 ? [] : [[t.importExport.steps, plan.steps] as [string, number]]),
+    [done ? t.importExport.changed : t.importExport.willChange, plan.change],
+    [done ? t.importExport.skip : t.importExport.willSkip, plan.skip],
   ];
   return (
     <section aria-label={title} className={classes.plan}>
@@ -47,26 +46,26 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         <caption>{title}</caption>
         <thead className="srOnly">
           <tr>
-            <th scope="col">{t.exchange.what}</th>
-            <th scope="col">{t.exchange.howMany}</th>
+            <th scope="col">{t.importExport.what}</th>
+            <th scope="col">{t.importExport.howMany}</th>
           </tr>
         </thead>
         <tbody>
           {rows.map(([name, n]) => (
             <tr key={name} data-none={n === 0}>
               <th scope="row">{name}</th>
-              <td>{n === 0 ? t.exchange.none : formatCount(n)}</td>
+              <td>{n === 0 ? t.importExport.none : formatCount(n)}</td>
             </tr>
           ))}
         </tbody>
       </table>
       {reasons.length > 0 && (
         <div>
-          <h4>{t.exchange.skippedWhy}</h4>
+          <h4>{t.importExport.skippedWhy}</h4>
           <ul className={classes.reasons}>
             {reasons.map(([reason, n]) => (
               <li key={reason}>
-                <span className="num">{formatCount(n)}</span> {t.exchange.said(reason)}
+                <span className="num">{formatCount(n)}</span> {reason}
               </li>
             ))}
           </ul>
@@ -76,11 +75,11 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       <PlanWarnings warnings={plan.warnings ?? []} />
       {missingFields.length > 0 && (
         <div>
-          <h4>{t.exchange.lacking}</h4>
+          <h4>{t.importExport.lacking}</h4>
           <ul className={classes.reasons}>
             {missingFields.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {t.exchange.without(translateFieldName(t, field))}
+                <span className="num">{formatCount(n)}</span> {t.importExport.without({ field: t.term(field) })}
               </li>
             ))}
           </ul>
@@ -88,11 +87,11 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {unmappedFields.length > 0 && (
         <div>
-          <h4>{t.exchange.noPlace}</h4>
+          <h4>{t.importExport.noPlace}</h4>
           <ul className={classes.reasons}>
             {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>
-                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {translateFieldName(t, field)}
+                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {t.term(field)}
               </li>
             ))}
           </ul>
@@ -100,11 +99,11 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {kept.length > 0 && (
         <div>
-          <h4>{t.exchange.kept}</h4>
+          <h4>{t.importExport.kept}</h4>
           <ul className={classes.reasons}>
             {kept.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {translateFieldName(t, field)}
+                <span className="num">{formatCount(n)}</span> {t.term(field)}
               </li>
             ))}
           </ul>
@@ -113,11 +112,11 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       <PlanDifferences plan={plan} />
       {matches.length > 0 && (
         <details open={matches.length <= 8}>
-          <summary>{t.exchange.matches(matches.length)}</summary>
+          <summary>{t.importExport.matches({ count: matches.length })}</summary>
           <ul className={classes.reasons}>
             {matches.map((match) => (
               <li key={`${match.kind}/${match.name}`}>
-                {t.exchange.match(match.name, match.title, kindName(match.kind))}
+                {t.importExport.match({ name: match.name, title: match.title, kind: kindName(match.kind) })}
               </li>
             ))}
           </ul>
@@ -125,7 +124,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {samples.length > 0 && (
         <div>
-          <h4>{t.exchange.samples}</h4>
+          <h4>{t.importExport.samples}</h4>
           <ul className={classes.samples}>
             {samples.slice(0, 5).map((sample, i) => (
               <li key={i}>{sample}</li>
@@ -143,27 +142,27 @@ function LineErrors({ errors }: { errors: ImportPlan['errors'] }) {
   if (errors.length === 0) return null;
   return (
     <details className={classes.errors} open={errors.length <= 8}>
-      <summary>{t.exchange.errors(errors.length)}</summary>
-      <p className="muted">{t.exchange.errorsHint}</p>
+      <summary>{t.importExport.errors({ count: errors.length })}</summary>
+      <p className="muted">{t.importExport.errorsHint}</p>
       <div className={classes.errorRows}>
-        <table aria-label={t.exchange.errors(errors.length)}>
+        <table aria-label={t.importExport.errors({ count: errors.length })}>
           <thead>
             <tr>
-              <th scope="col">{t.exchange.line}</th>
-              <th scope="col">{t.exchange.reason}</th>
+              <th scope="col">{t.importExport.line}</th>
+              <th scope="col">{t.importExport.reason}</th>
             </tr>
           </thead>
           <tbody>
             {errors.slice(0, maxErrorsShown).map((error, i) => (
               <tr key={i}>
                 <td className="num">{error.line}</td>
-                <td>{t.exchange.said(error.reason)}</td>
+                <td>{error.reason}</td>
               </tr>
             ))}
           </tbody>
         </table>
         {errors.length > maxErrorsShown && (
-          <p className="muted">{t.exchange.moreErrors(errors.length - maxErrorsShown)}</p>
+          <p className="muted">{t.importExport.moreErrors({ count: errors.length - maxErrorsShown })}</p>
         )}
       </div>
     </details>

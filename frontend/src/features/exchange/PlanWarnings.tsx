@@ -8,12 +8,12 @@ export function PlanWarnings({ warnings }: { warnings: readonly ImportWarning[] 
   if (warnings.length === 0) return null;
   return (
     <details className={classes.errors} open>
-      <summary>{t.exchange.warnings(warnings.length)}</summary>
+      <summary>{t.importExport.warnings({ count: warnings.length })}</summary>
       <ul className={classes.warnings}>
         {warnings.map(({ cause, column, count, line, sample }) => (
           <li key={`${cause}/${column}`}>
-            {t.exchange.warningCauses[cause](column, t.exchange.rows(count))}{' '}
-            <span className="muted">{t.exchange.warningExample(line, sample)}</span>
+            {t.importExport.warningCauses[cause]({ column, rows: t.importExport.rows({ count }) })}{' '}
+            <span className="muted">{t.importExport.warningExample({ line, sample })}</span>
           </li>
         ))}
       </ul>

@@ -31,9 +31,15 @@ export function ProgressLine({
   const t = useText();
   const known = total > 0;
   const progressText =
-    customText ?? (known ? t.exchange.progress(Math.min(done, total), total) : done > 0 ? t.exchange.rows(done) : '');
-  const remainingText = known && rate > 0 && done < total ? t.exchange.left(formatDuration((total - done) / rate)) : '';
-  const speed = rate > 0 ? (rateText ?? t.exchange.rate)(rate) : '';
+    customText ??
+    (known
+      ? t.importExport.progress({ done: Math.min(done, total), total })
+      : done > 0
+        ? t.importExport.rows({ count: done })
+        : '');
+  const remainingText =
+    known && rate > 0 && done < total ? t.importExport.left({ duration: formatDuration((total - done) / rate) }) : '';
+  const speed = rate > 0 ? (rateText?.(rate) ?? t.importExport.rate({ count: Math.round(rate) })) : '';
   return (
     <div className={classes.form}>
       <div className={classes.line} role="status">
@@ -51,7 +57,7 @@ export function ProgressLine({
           {[progressText, speed, remainingText].filter((part) => part !== '').join(' · ')}
         </span>
         <Button variant="default" size="compact-sm" onClick={cancel}>
-          {t.exchange.cancel}
+          {t.importExport.cancel}
         </Button>
       </div>
       {hint !== undefined && <p className="faint">{hint}</p>}

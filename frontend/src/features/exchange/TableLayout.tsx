@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { ImportTable } from '@/bridge/api.gen';
 import type { ImportCorrections } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { useImportableKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
@@ -28,7 +28,6 @@ interface Props {
 /** Shows how an imported table is interpreted and lets the user answer questions and correct the column and value mappings. */
 export function TableLayout({ table, correct, onTouched }: Props) {
   const t = useText();
-  const language = useLanguage();
   const kinds = useImportableKinds();
   const [columns, setColumns] = useState<Record<string, string>>({});
   const [words, setWords] = useState<Record<string, Record<string, string>>>({});
@@ -59,7 +58,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
   const kindQuestion = table.questions.find((question) => question.about === 'kind');
   if (kindQuestion !== undefined)
     return (
-      <section aria-label={t.exchange.layout} className={classes.plan}>
+      <section aria-label={t.importExport.layout} className={classes.plan}>
         <KindQuestion
           table={table}
           likely={kindQuestion.choices.map((choice) => choice.key)}
@@ -70,7 +69,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
       </section>
     );
   return (
-    <section aria-label={t.exchange.layout} className={classes.plan}>
+    <section aria-label={t.importExport.layout} className={classes.plan}>
       <Questions
         table={table}
         answers={answers}
@@ -81,8 +80,8 @@ export function TableLayout({ table, correct, onTouched }: Props) {
       {table.columns.length > 0 && table.fields.length > 0 && (
         <>
           <Select
-            label={t.exchange.kind}
-            data={kinds.map((kind) => ({ value: kind.kind, label: kind.plural[language] }))}
+            label={t.importExport.kind}
+            data={kinds.map((kind) => ({ value: kind.kind, label: kind.texts(t).plural }))}
             value={table.kind}
             allowDeselect={false}
             maw={240}
@@ -108,9 +107,9 @@ export function TableLayout({ table, correct, onTouched }: Props) {
       />
       <div className={classes.line}>
         <Button variant={changed ? 'filled' : 'default'} onClick={check} disabled={!changed || unanswered}>
-          {t.exchange.checkAgain}
+          {t.importExport.checkAgain}
         </Button>
-        {changed && <span className="muted">{t.exchange.layoutChanged}</span>}
+        {changed && <span className="muted">{t.importExport.layoutChanged}</span>}
       </div>
     </section>
   );
@@ -128,7 +127,7 @@ function Questions({
 }) {
   const t = useText();
   return table.questions.map((question) => {
-    const label = t.exchange.questions[question.about];
+    const label = t.importExport.questions[question.about];
     const value = answers[question.about] ?? question.answer ?? null;
     if (question.choices.length === 0)
       return (
@@ -146,14 +145,14 @@ function Questions({
       <Select
         key={question.about}
         label={label}
-        placeholder={t.exchange.choose}
+        placeholder={t.importExport.choose}
         required={(question.answer ?? '') === ''}
         value={value}
         allowDeselect={false}
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,
-          label: [(t.exchange.answers as Record<string, string>)[choice.key] ?? choice.key, choice.sample]
+          label: [(t.importExport.answers as Record<string, string>)[choice.key] ?? choice.key, choice.sample]
             .filter((part) => part !== '')
             .join(': '),
         }))}
@@ -178,22 +177,22 @@ function ColumnMappings({
   const t = useText();
   const names = [...new Set(table.columns.map((column) => column.name))].filter((name) => name !== '');
   const data = [
-    { value: skipOption, label: t.exchange.leftOut },
-    { value: numberColumn, label: t.exchange.formerNumber },
+    { value: skipOption, label: t.importExport.leftOut },
+    { value: numberColumn, label: t.importExport.formerNumber },
     ...table.fields.map((field) => ({
       value: field.key,
-      label: (t.exchange.beside as Record<string, string>)[field.key] ?? fieldLabel(t, field.key, field.label),
+      label: (t.importExport.beside as Record<string, string>)[field.key] ?? fieldLabel(t, field.label),
     })),
   ];
   return (
     <div className={classes.layoutRows}>
       <table>
-        <caption>{t.exchange.columnsTitle}</caption>
+        <caption>{t.importExport.columnsTitle}</caption>
         <thead>
           <tr>
-            <th scope="col">{t.exchange.column}</th>
-            <th scope="col">{t.exchange.goesInto}</th>
-            <th scope="col">{t.exchange.someValues}</th>
+            <th scope="col">{t.importExport.column}</th>
+            <th scope="col">{t.importExport.goesInto}</th>
+            <th scope="col">{t.importExport.someValues}</th>
           </tr>
         </thead>
         <tbody>
@@ -206,7 +205,7 @@ function ColumnMappings({
                 <td>
                   <Select
                     size="xs"
-                    aria-label={`${name}: ${t.exchange.goesInto}`}
+                    aria-label={`${name}: ${t.importExport.goesInto}`}
                     data={data}
                     value={chosen[name] ?? detected}
                     allowDeselect={false}
@@ -215,7 +214,7 @@ function ColumnMappings({
                       if (field !== null) choose(name, field);
                     }}
                   />
-                  {column?.due === true && <span className="muted">{t.exchange.reckoned}</span>}
+                  {column?.due === true && <span className="muted">{t.importExport.reckoned}</span>}
                 </td>
                 <td className="muted">
                   {table.columns
@@ -244,7 +243,6 @@ function ValueMappings({
   choose: (field: string, word: string, key: string) => void;
 }) {
   const t = useText();
-  const language = useLanguage();
   const meta = useMeta();
   const kinds = useImportableKinds();
   const fields = meta?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
@@ -252,25 +250,25 @@ function ValueMappings({
     field === ticketKind
       ? kinds
           .filter((kind) => ticketKinds.includes(kind.kind))
-          .map((kind) => ({ value: kind.kind, label: kind.singular[language] }))
+          .map((kind) => ({ value: kind.kind, label: kind.texts(t).singular }))
       : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
           value: choice.key,
           label: choice.label,
         }));
   const unmappedPlaceholder = (word: ImportTable['words'][number]) => {
-    if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.singular[language];
-    return word.kept === true ? t.exchange.newCategory : t.exchange.noCounterpart;
+    if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.texts(t).singular;
+    return word.kept === true ? t.importExport.newCategory : t.importExport.noCounterpart;
   };
   if (table.words.length === 0) return null;
   return (
     <div className={classes.layoutRows}>
       <table>
-        <caption>{t.exchange.wordsTitle}</caption>
+        <caption>{t.importExport.wordsTitle}</caption>
         <thead>
           <tr>
-            <th scope="col">{t.exchange.word}</th>
-            <th scope="col">{t.exchange.becomes}</th>
-            <th scope="col">{t.exchange.lines}</th>
+            <th scope="col">{t.importExport.word}</th>
+            <th scope="col">{t.importExport.becomes}</th>
+            <th scope="col">{t.importExport.lines}</th>
           </tr>
         </thead>
         <tbody>
@@ -282,19 +280,19 @@ function ValueMappings({
                 <th scope="row">
                   <span className="muted">
                     {entry.field === ticketKind
-                      ? t.exchange.beside.ticket_kind
-                      : fieldLabel(t, entry.field, field?.label ?? entry.field)}
+                      ? t.importExport.beside.ticket_kind
+                      : fieldLabel(t, field?.label ?? entry.field)}
                   </span>{' '}
                   {entry.word}
                 </th>
                 <td>
                   <Select
                     size="xs"
-                    aria-label={`${entry.word}: ${t.exchange.becomes}`}
+                    aria-label={`${entry.word}: ${t.importExport.becomes}`}
                     placeholder={unmappedPlaceholder(entry)}
                     allowDeselect={false}
                     data={[
-                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.exchange.leftOut }]),
+                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.importExport.leftOut }]),
                       ...choicesOf(entry.field),
                     ]}
                     value={toOptionValue(chosen[entry.field]?.[entry.word] ?? detected)}

@@ -6,7 +6,7 @@ export const exchange: Feature = {
   navEntries: [
     {
       to: '/import',
-      label: { en: 'Import & export', de: 'Import & Export' },
+      label: (t) => t.navigation.importExport,
       icon: IconArrowsExchange,
       key: 'i',
       administrative: true,

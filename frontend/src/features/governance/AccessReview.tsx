@@ -58,7 +58,10 @@ export function AccessReview({ record }: SectionProps) {
   return (
     <Section
       title={t.governance.review}
-      hint={t.governance.answered(lines.filter(({ answer }) => answer !== undefined).length, lines.length)}
+      hint={t.governance.answered({
+        done: lines.filter(({ answer }) => answer !== undefined).length,
+        total: lines.length,
+      })}
     >
       <p className="muted">{lines.length === 0 ? t.governance.noLines : t.governance.reviewHint}</p>
       <ul className={shared.lines}>
@@ -72,7 +75,7 @@ export function AccessReview({ record }: SectionProps) {
             <div className={shared.wide}>
               <RecordLink record={access}>{access.title}</RecordLink>
               <div className="muted">
-                {t.common.word(access.statusLabel ?? '')} · {reviewer || t.governance.noReviewer}
+                {t.term(access.statusLabel ?? '')} · {reviewer || t.governance.noReviewer}
               </div>
               {may && answer === 'change' ? (
                 <TextInput

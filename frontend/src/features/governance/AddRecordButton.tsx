@@ -2,10 +2,10 @@ import { Button } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Values } from '@/bridge/types';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
 import { Dialog } from '@/ui/Dialog';
-import { mayCreate, newRecordLabel, useKind, useRecordPath } from '@/records/kinds';
+import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 
 interface AddRecordButtonProps {
   kind: string;
@@ -28,7 +28,6 @@ export function AddRecordButton({
   ...form
 }: AddRecordButtonProps) {
   const t = useText();
-  const language = useLanguage();
   const kind = useKind(kindName);
   const navigate = useNavigate();
   const pathOf = useRecordPath();
@@ -46,10 +45,10 @@ export function AddRecordButton({
           setOpened(true);
         }}
       >
-        {newRecordLabel(t, language, kind)}
+        {kind.texts(t).create}
       </Button>
       {opened && (
-        <Dialog opened onClose={close} title={newRecordLabel(t, language, kind)} size="lg">
+        <Dialog opened onClose={close} title={kind.texts(t).create} size="lg">
           <CreateForm
             {...form}
             kind={kindName}

@@ -57,7 +57,7 @@ export function AuditDetails({ record }: SectionProps) {
         {audit.samples.map(({ list, mistake, population, records }) => (
           <div key={list}>
             <p className={classes.told}>
-              <code>{list}</code>: {mistake ?? t.governance.drawn(records.length, population)}
+              <code>{list}</code>: {mistake ?? t.governance.drawn({ count: records.length, total: population })}
             </p>
             <RecordLines records={records} />
           </div>

@@ -20,7 +20,7 @@ export function BreachDeadline({ record }: SectionProps) {
   const hours = Math.floor((Date.parse(deadline) - (reported ? Date.parse(reportedAt) : now.getTime())) / hourMs);
   const [inTime, late] = reported
     ? [t.governance.toldInTime, t.governance.toldLate]
-    : [t.governance.hoursLeft(hours), t.governance.hoursOver];
+    : [t.governance.hoursLeft({ hours }), t.governance.hoursOver];
   return (
     <MetricSummary
       metrics={[

@@ -35,7 +35,7 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
   const paging = useShowMore(controls, 50);
   const describe = ({ owner, level, aim, lastHeld, light }: Control) => [
     owner,
-    level + aim !== '' && t.governance.level(level || '–', aim || '–'),
+    level + aim !== '' && t.governance.level({ current: level || '–', target: aim || '–' }),
     light === 'red' &&
       lastHeld !== undefined &&
       `${t.governance.lastHeld}: ${formatDate(new Date(lastHeld), language)}`,

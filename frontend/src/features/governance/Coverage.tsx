@@ -19,11 +19,11 @@ import { GovernanceNav } from './GovernanceNav';
 
 /** Links to a kind's list, labelled with the kind's plural name. */
 function KindLink({ kind }: { kind: string }) {
-  const language = useLanguage();
-  const { list, plural } = useKind(kind);
+  const t = useText();
+  const { list, texts } = useKind(kind);
   return (
     <Link to={list.to} search={list.search ?? {}}>
-      {plural[language]}
+      {texts(t).plural}
     </Link>
   );
 }
@@ -47,7 +47,7 @@ function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string
           <div key={record.id} className={classes.serving}>
             <NumberedRecordLink record={record} />
             <span>{owner}</span>
-            <span>{t.governance.level(level || '–', aim || '–')}</span>
+            <span>{t.governance.level({ current: level || '–', target: aim || '–' })}</span>
             {controlLight !== light && <ControlStatusLight status={controlLight} />}
           </div>
         ))}
@@ -94,7 +94,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
               />
             </Group>
             <p className={classes.told}>
-              {t.governance.entries(entries.length)}:{' '}
+              {t.governance.entries({ count: entries.length })}:{' '}
               {tiers.map(({ count, label }) => `${String(count)} ${label}`).join(', ')}
             </p>
             <ul className={shared.lines}>

@@ -32,5 +32,9 @@ export function ErasureReceipt({ removed }: { removed: number }) {
   const t = useText();
   const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
   const committed = data?.waiting === 0 && isFetchedAfterMount;
-  return <p role="status">{committed ? t.governance.removedAgreed(removed) : t.governance.removed(removed)}</p>;
+  return (
+    <p role="status">
+      {committed ? t.governance.removedAgreed({ count: removed }) : t.governance.removed({ count: removed })}
+    </p>
+  );
 }

@@ -1,4 +1,4 @@
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
@@ -12,7 +12,6 @@ export const paths = {
 /** Navigates between the governance screens, from risks and controls to privacy. */
 export function GovernanceNav() {
   const t = useText();
-  const language = useLanguage();
   const kinds = [
     useKind('access'),
     useKind('access_right'),
@@ -26,10 +25,10 @@ export function GovernanceNav() {
     <AreaNav
       label={t.governance.title}
       links={[
-        { to: paths.heatMap, label: risks.plural[language] },
+        { to: paths.heatMap, label: risks.texts(t).plural },
         { to: paths.standing, label: t.fields.controls },
         { to: paths.coverage, label: t.governance.coverage },
-        ...kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
+        ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
         { to: paths.privacy, label: t.governance.privacy },
       ]}
     />

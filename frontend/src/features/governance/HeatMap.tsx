@@ -4,7 +4,7 @@ import { Fragment } from 'react';
 import type { Exposure } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { firstParam } from '@/lib/search';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { ScreenProps } from '@/records/feature';
@@ -24,7 +24,6 @@ const cellKey = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${S
 /** Shows the risks in a likelihood and impact matrix, as inherent or residual risk. Choosing a cell filters the list. */
 export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
-  const language = useLanguage();
   const kind = useKind('risk');
   const query = useQuery(governanceQueries.heatMap());
   const when = firstParam(search['when']) === 'before' ? 'before' : 'now';
@@ -34,7 +33,7 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const paging = useShowMore(risksInCell(cell), 30);
   return (
     <AreaPage
-      title={kind.plural[language]}
+      title={kind.texts(t).plural}
       nav={
         <>
           <GovernanceNav />
@@ -115,7 +114,7 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
                     <div className={shared.wide}>
                       <NumberedRecordLink record={risk.record} />
                       <div className="muted">
-                        {[t.common.word(risk.record.statusLabel ?? ''), risk.owner].filter(Boolean).join(' · ')}
+                        {[t.term(risk.record.statusLabel ?? ''), risk.owner].filter(Boolean).join(' · ')}
                       </div>
                     </div>
                     <RiskBand exposure={risk[when]} />

@@ -23,7 +23,7 @@ export function PolicyVersions({ record }: SectionProps) {
   if (policy === undefined) return null;
   const [current, ...earlier] = policy.versions;
   const versionLabel = ({ number, at, by }: PolicyVersion) =>
-    [t.governance.version(number), formatDate(new Date(at), language), by].join(' · ');
+    [t.governance.version({ version: number }), formatDate(new Date(at), language), by].join(' · ');
   return (
     <Section title={t.governance.inForce} hint={current && versionLabel(current)}>
       {current === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={current.html} />}
@@ -42,7 +42,10 @@ export function PolicyVersions({ record }: SectionProps) {
       {current !== undefined && (
         <details className={classes.folded}>
           <summary>
-            {t.governance.readBy(policy.readers.filter(({ at }) => at !== undefined).length, paging.all)}
+            {t.governance.readBy({
+              count: policy.readers.filter(({ at }) => at !== undefined).length,
+              total: paging.all,
+            })}
           </summary>
           <ul className={shared.lines}>
             {paging.shown.map(({ id, name, at }) => (

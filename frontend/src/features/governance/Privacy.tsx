@@ -69,8 +69,8 @@ function OccurrenceList({
   return (
     <>
       <p role="status" className={classes.told}>
-        {t.governance.found(personalData.total, personalData.names.join('; '))}{' '}
-        {personalData.unread > 0 && t.governance.unread(personalData.unread)}
+        {t.governance.found({ count: personalData.total, names: personalData.names.join('; ') })}{' '}
+        {personalData.unread > 0 && t.governance.unread({ count: personalData.unread })}
       </p>
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
@@ -82,7 +82,7 @@ function OccurrenceList({
         />
         <ErasureStatus
           mayErase={personalData.mayRemove}
-          message={t.governance.removeAsk(selected.length)}
+          message={t.governance.removeAsk({ count: selected.length })}
           disabled={selected.length === 0 || isPending}
           remove={() => {
             remove();
@@ -93,7 +93,7 @@ function OccurrenceList({
         {paging.shown.map((occurrence, i) => (
           <li key={i}>
             <Checkbox
-              aria-label={`${occurrence.record.title}: ${fieldLabel(t, occurrence.field, occurrence.label)}`}
+              aria-label={`${occurrence.record.title}: ${fieldLabel(t, occurrence.label)}`}
               disabled={!occurrence.removable}
               checked={selected.includes(occurrence)}
               onChange={(event) => {
@@ -107,7 +107,7 @@ function OccurrenceList({
             <div className={shared.wide}>
               <NumberedRecordLink record={occurrence.record} />
               <div className={classes.passage}>
-                <span className="muted">{fieldLabel(t, occurrence.field, occurrence.label)}:</span>{' '}
+                <span className="muted">{fieldLabel(t, occurrence.label)}:</span>{' '}
                 <OccurrenceText occurrence={occurrence} />
               </div>
             </div>

@@ -26,7 +26,7 @@ export function RecordLines({ records }: { records: readonly Linked[] }) {
             <div className={shared.wide}>
               <NumberedRecordLink record={record} />
             </div>
-            <span className="muted">{t.common.word(record.statusLabel ?? '')}</span>
+            <span className="muted">{t.term(record.statusLabel ?? '')}</span>
           </li>
         ))}
       </ul>

@@ -64,7 +64,7 @@ function RetentionRun({ rule }: { rule: string }) {
         {run !== undefined && !erasure.isPending && (
           <ErasureStatus
             mayErase={run.mayRemove}
-            message={t.governance.removeAllAsk(run.total)}
+            message={t.governance.removeAllAsk({ count: run.total })}
             disabled={run.total === 0}
             remove={() => {
               erasure.mutate(run);
@@ -83,7 +83,9 @@ function RetentionRun({ rule }: { rule: string }) {
       {removed > 0 && <ErasureReceipt removed={removed} />}
       {run !== undefined && (
         <>
-          <p role="status">{t.governance.outlived(run.total, formatDate(new Date(run.before), language))}</p>
+          <p role="status">
+            {t.governance.outlived({ count: run.total, date: formatDate(new Date(run.before), language) })}
+          </p>
           <RecordLines records={run.records} />
         </>
       )}

@@ -15,7 +15,7 @@ import {
   IconUserCheck,
   IconZoomCheck,
 } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
 import { ListButton } from '@/records/page/ListButton';
 import { recordScreens } from '@/records/page/screens';
 import { RiskAlternatives } from './RiskAlternatives';
@@ -34,13 +34,7 @@ import { paths, GovernanceNav } from './GovernanceNav';
 const risks: KindConfig = {
   kind: 'risk',
   icon: IconFlame,
-  singular: { en: 'Risk', de: 'Risiko' },
-  plural: { en: 'Risks', de: 'Risiken' },
-  newLabel: { en: 'New risk', de: 'Neues Risiko' },
-  empty: {
-    en: 'A risk is what could go wrong, with what could be done about it.',
-    de: 'Ein Risiko ist, was schiefgehen könnte, mit dem, was sich dagegen tun ließe.',
-  },
+  texts: (t) => t.kinds.risk,
   ...standardRoutes('/governance/risks'),
   formFields: ['title', 'likelihood', 'risk_impact', 'owner', 'service', 'risk_loss', 'risk_rate'],
   columns: ['number', 'title', 'status', 'likelihood', 'risk_impact', 'owner'],
@@ -54,13 +48,7 @@ const risks: KindConfig = {
 const alternatives: KindConfig = {
   kind: 'risk_alternative',
   icon: IconArrowsSplit,
-  singular: { en: 'Alternative', de: 'Alternative' },
-  plural: { en: 'Alternatives', de: 'Alternativen' },
-  newLabel: { en: 'New alternative', de: 'Neue Alternative' },
-  empty: {
-    en: 'Alternatives are added and compared on the page of their risk.',
-    de: 'Alternativen werden auf der Seite ihres Risikos ergänzt und verglichen.',
-  },
+  texts: (t) => t.kinds.risk_alternative,
   ...standardRoutes('/governance/alternatives'),
   columns: ['title', 'of_risk', 'alternative_cost'],
   alwaysShownFields: ['alternative_cost', 'risk_loss', 'risk_rate'],
@@ -69,13 +57,7 @@ const alternatives: KindConfig = {
 const controls: KindConfig = {
   kind: 'control',
   icon: IconShieldCheck,
-  singular: { en: 'Control', de: 'Kontrolle' },
-  plural: { en: 'Controls', de: 'Kontrollen' },
-  newLabel: { en: 'New control', de: 'Neue Kontrolle' },
-  empty: {
-    en: 'A control is what you do to keep a risk small or to meet a requirement.',
-    de: 'Eine Kontrolle ist, was Sie tun, um ein Risiko klein zu halten oder eine Anforderung zu erfüllen.',
-  },
+  texts: (t) => t.kinds.control,
   ...standardRoutes('/governance/controls'),
   formFields: ['title', 'owner', 'serves', 'indicator', 'test_months', 'maturity', 'maturity_aim'],
   columns: ['number', 'title', 'serves', 'maturity', 'owner'],
@@ -89,13 +71,7 @@ const controls: KindConfig = {
 const evidence: KindConfig = {
   kind: 'evidence',
   icon: IconFileCheck,
-  singular: { en: 'Evidence', de: 'Nachweis' },
-  plural: { en: 'Evidence', de: 'Nachweise' },
-  newLabel: { en: 'New evidence', de: 'Neuer Nachweis' },
-  empty: {
-    en: 'Evidence is added on the page of its control.',
-    de: 'Nachweise werden auf der Seite ihrer Kontrolle ergänzt.',
-  },
+  texts: (t) => t.kinds.evidence,
   ...standardRoutes('/governance/evidence'),
   columns: ['title', 'of_control', 'test_result', 'tested_on'],
   alwaysShownFields: ['valid_until'],
@@ -104,13 +80,7 @@ const evidence: KindConfig = {
 const accesses: KindConfig = {
   kind: 'access',
   icon: IconKey,
-  singular: { en: 'Access', de: 'Zugriff' },
-  plural: { en: 'Accesses', de: 'Zugriffe' },
-  newLabel: { en: 'New access', de: 'Neuer Zugriff' },
-  empty: {
-    en: 'Who has which right. Name the rights under Access rights first; then they can be requested here.',
-    de: 'Wer welches Recht hat. Legen Sie zuerst Zugriffsrechte an; dann lassen sie sich hier beantragen.',
-  },
+  texts: (t) => t.kinds.access,
   ...standardRoutes('/governance/accesses'),
   formFields: ['access_holder', 'of_right', 'valid_until', 'description'],
   columns: ['number', 'title', 'status', 'valid_until'],
@@ -123,13 +93,7 @@ const accesses: KindConfig = {
 const rights: KindConfig = {
   kind: 'access_right',
   icon: IconLockAccess,
-  singular: { en: 'Access right', de: 'Zugriffsrecht' },
-  plural: { en: 'Access rights', de: 'Zugriffsrechte' },
-  newLabel: { en: 'New access right', de: 'Neues Zugriffsrecht' },
-  empty: {
-    en: 'A right in a service or on an asset. Its owner approves and reviews; its team grants and takes away.',
-    de: 'Ein Recht in einem Service oder an einem Asset. Wer es verantwortet, genehmigt und prüft; sein Team erteilt und entzieht.',
-  },
+  texts: (t) => t.kinds.access_right,
   ...standardRoutes('/governance/rights'),
   formFields: ['title', 'service', 'of_asset', 'owner', 'team', 'excludes'],
   columns: ['title', 'service', 'of_asset', 'owner'],
@@ -141,13 +105,7 @@ const rights: KindConfig = {
 const reviews: KindConfig = {
   kind: 'access_review',
   icon: IconUserCheck,
-  singular: { en: 'Access review', de: 'Zugriffsprüfung' },
-  plural: { en: 'Access reviews', de: 'Zugriffsprüfungen' },
-  newLabel: { en: 'New access review', de: 'Neue Zugriffsprüfung' },
-  empty: {
-    en: 'A review asks the owners of rights who still needs them, for one service or for all.',
-    de: 'Eine Prüfung fragt die Verantwortlichen, wer ihre Rechte noch braucht, für einen Service oder für alle.',
-  },
+  texts: (t) => t.kinds.access_review,
   ...standardRoutes('/governance/reviews'),
   formFields: ['title', 'due_on', 'owner', 'service'],
   columns: ['title', 'status', 'due_on', 'owner'],
@@ -157,13 +115,7 @@ const reviews: KindConfig = {
 const audits: KindConfig = {
   kind: 'audit',
   icon: IconZoomCheck,
-  singular: { en: 'Audit', de: 'Audit' },
-  plural: { en: 'Audits', de: 'Audits' },
-  newLabel: { en: 'New audit', de: 'Neues Audit' },
-  empty: {
-    en: 'An audit names a period and controls, draws samples, and gives the auditor one file.',
-    de: 'Ein Audit nennt Zeitraum und Kontrollen, zieht Stichproben und gibt der Prüfstelle eine Datei.',
-  },
+  texts: (t) => t.kinds.audit,
   ...standardRoutes('/governance/audits'),
   formFields: ['title', 'audited_from', 'audited_until', 'owner', 'auditor', 'controls', 'sample_lists', 'sample_seed'],
   initial: { sample_lists: ['change', 'access'] },
@@ -176,13 +128,7 @@ const audits: KindConfig = {
 const findings: KindConfig = {
   kind: 'finding',
   icon: IconFlag,
-  singular: { en: 'Finding', de: 'Feststellung' },
-  plural: { en: 'Findings', de: 'Feststellungen' },
-  newLabel: { en: 'New finding', de: 'Neue Feststellung' },
-  empty: {
-    en: 'What an audit found. It closes once its tasks are done.',
-    de: 'Was ein Audit ergab. Sie wird geschlossen, wenn ihre Aufgaben erledigt sind.',
-  },
+  texts: (t) => t.kinds.finding,
   ...standardRoutes('/governance/findings'),
   columns: ['number', 'title', 'status', 'finding_grade', 'due_on', 'owner'],
   alwaysShownFields: ['due_on'],
@@ -191,13 +137,7 @@ const findings: KindConfig = {
 const policies: KindConfig = {
   kind: 'policy',
   icon: IconFileCertificate,
-  singular: { en: 'Policy', de: 'Richtlinie' },
-  plural: { en: 'Policies', de: 'Richtlinien' },
-  newLabel: { en: 'New policy', de: 'Neue Richtlinie' },
-  empty: {
-    en: 'A policy is published in versions, and its readers confirm each one.',
-    de: 'Eine Richtlinie erscheint in Fassungen, und jede wird als gelesen bestätigt.',
-  },
+  texts: (t) => t.kinds.policy,
   ...standardRoutes('/governance/policies'),
   formFields: ['title', 'policy_text', 'owner', 'review_on', 'must_read_teams', 'must_read'],
   columns: ['number', 'title', 'review_on', 'owner'],
@@ -208,13 +148,7 @@ const policies: KindConfig = {
 const obligations: KindConfig = {
   kind: 'obligation',
   icon: IconGavel,
-  singular: { en: 'Obligation', de: 'Pflicht' },
-  plural: { en: 'Obligations', de: 'Pflichten' },
-  newLabel: { en: 'New obligation', de: 'Neue Pflicht' },
-  empty: {
-    en: 'What a law or a contract demands, with the controls and policies that serve it.',
-    de: 'Was Gesetz oder Vertrag verlangen, mit den Kontrollen und Richtlinien, die dem dienen.',
-  },
+  texts: (t) => t.kinds.obligation,
   ...standardRoutes('/governance/obligations'),
   formFields: ['title', 'obligation_basis', 'clause', 'owner', 'review_on', 'controls', 'policies'],
   columns: ['title', 'clause', 'controls', 'review_on', 'owner'],
@@ -226,13 +160,7 @@ const obligations: KindConfig = {
 const processing: KindConfig = {
   kind: 'processing',
   icon: IconDatabase,
-  singular: { en: 'Processing activity', de: 'Verarbeitung' },
-  plural: { en: 'Processing activities', de: 'Verarbeitungen' },
-  newLabel: { en: 'New processing activity', de: 'Neue Verarbeitung' },
-  empty: {
-    en: 'The register of what is done with personal data, and why.',
-    de: 'Das Verzeichnis dessen, was mit personenbezogenen Daten geschieht, und wozu.',
-  },
+  texts: (t) => t.kinds.processing,
   ...standardRoutes('/governance/processing'),
   formFields: [
     'title',
@@ -252,13 +180,7 @@ const processing: KindConfig = {
 const breaches: KindConfig = {
   kind: 'data_breach',
   icon: IconShieldExclamation,
-  singular: { en: 'Data breach', de: 'Datenpanne' },
-  plural: { en: 'Data breaches', de: 'Datenpannen' },
-  newLabel: { en: 'New data breach', de: 'Neue Datenpanne' },
-  empty: {
-    en: 'An incident with personal data. The authority is to be told within 72 hours.',
-    de: 'Ein Vorfall mit personenbezogenen Daten. Die Behörde ist binnen 72 Stunden zu informieren.',
-  },
+  texts: (t) => t.kinds.data_breach,
   ...standardRoutes('/governance/breaches'),
   formFields: ['title', 'aware_at', 'of_incident', 'data_subjects', 'data_categories', 'description'],
   columns: ['number', 'title', 'status', 'report_by', 'owner'],
@@ -270,13 +192,7 @@ const breaches: KindConfig = {
 const retention: KindConfig = {
   kind: 'retention_rule',
   icon: IconEraser,
-  singular: { en: 'Retention rule', de: 'Löschregel' },
-  plural: { en: 'Retention rules', de: 'Löschregeln' },
-  newLabel: { en: 'New retention rule', de: 'Neue Löschregel' },
-  empty: {
-    en: 'How long closed records keep their texts and files. Nothing goes without a dry run.',
-    de: 'Wie lange geschlossene Einträge ihre Texte und Dateien behalten. Nichts geht ohne Probelauf.',
-  },
+  texts: (t) => t.kinds.retention_rule,
   ...standardRoutes('/governance/retention'),
   formFields: ['title', 'retained_list', 'retained_months', 'owner', 'review_on'],
   initial: { retained_list: 'incident' },
@@ -303,15 +219,15 @@ const kinds = [
 
 export const governance: Feature = {
   kinds,
-  navEntries: [{ to: paths.heatMap, label: { en: 'Governance', de: 'Governance' }, icon: IconScale, key: 'o' }],
+  navEntries: [{ to: paths.heatMap, label: (t) => t.navigation.governance, icon: IconScale, key: 'o' }],
   paletteEntries: [
-    ...kinds.map(({ list, plural, icon }) => ({ ...list, label: plural, icon })),
+    ...kinds.map(listEntry),
     {
       to: paths.coverage,
-      label: { en: 'Coverage of COBIT, ISO 27001, ITIL', de: 'Abdeckung von COBIT, ISO 27001, ITIL' },
+      label: (t) => t.navigation.coverage,
       icon: IconScale,
     },
-    { to: paths.privacy, label: { en: 'Privacy', de: 'Datenschutz' }, icon: IconEraser },
+    { to: paths.privacy, label: (t) => t.navigation.privacy, icon: IconEraser },
   ],
   screens: [
     { path: paths.heatMap, show: HeatMapScreen },

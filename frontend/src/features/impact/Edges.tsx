@@ -1,3 +1,4 @@
+import { lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import type { CondensedGraph } from './nodeGroups';
 import type { GraphLayout } from './layout';
@@ -8,7 +9,6 @@ const arrowheadId = (isCycle: boolean) => (isCycle ? 'impact-circle' : 'impact-a
 /** Draws the edges of the dependency map. Each label reads in the direction of its arrow: "server hosts machine". */
 export function Edges({ lines, plan }: { lines: CondensedGraph['lines']; plan: GraphLayout }) {
   const t = useText();
-  const meanings: Record<string, string> = t.links.meanings;
   return (
     <>
       <defs>
@@ -52,7 +52,7 @@ export function Edges({ lines, plan }: { lines: CondensedGraph['lines']; plan: G
             dy={-6}
             fill={line.circle ? 'var(--hf-risk)' : 'var(--hf-muted)'}
           >
-            {meanings[line.as] ?? t.common.word(line.label)}
+            {lookUp(t.links.meanings, line.as) ?? t.term(line.label)}
             {line.circle && ` (${t.impact.circle})`}
           </text>
         ))}

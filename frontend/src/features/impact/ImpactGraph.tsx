@@ -1,7 +1,7 @@
 import { type Ref, useMemo } from 'react';
 import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { truncateToWidth } from '@/lib/textWidth';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { openWorkTone } from '@/records/dependencies/OpenWorkBadge';
 import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
@@ -113,14 +113,13 @@ function BoxFrame({ node, height }: { node: ImpactNode; height: number }) {
 /** Returns a function that names a node's type: its asset class, or else its kind. */
 export function useNodeTypeLabel(): (node: ImpactNode) => string {
   const t = useText();
-  const language = useLanguage();
   const assets = useKind('asset');
   const services = useKind('service');
   const labels = assets.detail?.fields.find((field) => field.name === 'class')?.choices ?? [];
   return ({ record, class: key }) => {
     const found = labels.find((choice) => choice.key === key);
-    if (found !== undefined) return t.common.word(found.label);
-    return (record.kind === 'service' ? services : assets).singular[language];
+    if (found !== undefined) return t.term(found.label);
+    return (record.kind === 'service' ? services : assets).texts(t).singular;
   };
 }
 
@@ -154,7 +153,7 @@ function RecordBox({ box }: { box: GraphBox }) {
       </RecordLink>
       {first !== undefined && (
         <RecordLink record={first} className={classes.box ?? ''}>
-          <title>{`${t.impact.openWork(node.workCount)}\n${node.work.map((ticket) => `${numberOf(ticket)} ${ticket.title}`).join('\n')}`}</title>
+          <title>{`${t.impact.openWork({ count: node.workCount })}\n${node.work.map((ticket) => `${numberOf(ticket)} ${ticket.title}`).join('\n')}`}</title>
           <rect
             x={4}
             y={boxHeight - 3}
@@ -170,7 +169,7 @@ function RecordBox({ box }: { box: GraphBox }) {
       )}
       {box.hidden > 0 && (
         <text x={10} y={heightOf(box) - 8} fill="var(--hf-muted)" fontSize={12}>
-          {t.impact.more(box.hidden)}
+          {t.impact.more({ count: box.hidden })}
         </text>
       )}
     </>
@@ -188,7 +187,7 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
       role="button"
       tabIndex={0}
       className={classes.box}
-      aria-label={t.impact.spread(box.nodes.length)}
+      aria-label={t.impact.spread({ count: box.nodes.length })}
       onClick={open}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -196,10 +195,10 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
         open();
       }}
     >
-      <title>{t.impact.spread(box.nodes.length)}</title>
+      <title>{t.impact.spread({ count: box.nodes.length })}</title>
       <BoxFrame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {truncateToWidth(t.impact.gathered(box.nodes.length, typeLabel(node)), maxTitleWidth)}
+        {truncateToWidth(t.impact.gathered({ count: box.nodes.length, type: typeLabel(node) }), maxTitleWidth)}
       </text>
       <NodeTypeIcon node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>

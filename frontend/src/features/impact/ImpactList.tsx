@@ -1,4 +1,5 @@
 import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
+import { labelOf } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { OpenWorkBadge } from '@/records/dependencies/OpenWorkBadge';
 import { numberOf, RecordLink } from '@/records/links';
@@ -65,12 +66,9 @@ function TreeList({ nodes, label }: { nodes: readonly TreeNode[]; label?: string
 function TreeRow({ treeNode: { node, relationship, repeated } }: { treeNode: TreeNode }) {
   const t = useText();
   const typeLabel = useNodeTypeLabel();
-  const meanings = t.links.meanings as Record<string, string>;
   return (
     <div className={classes.leaf}>
-      {relationship !== '' && (
-        <span className="faint">{meanings[relationship] ?? relationship.replaceAll('_', ' ')}</span>
-      )}
+      {relationship !== '' && <span className="faint">{labelOf(t.links.meanings, relationship)}</span>}
       <RecordIcon name={node.record.icon} kind={node.record.kind} size={15} />
       <RecordLink record={node.record} />
       <span className="muted">

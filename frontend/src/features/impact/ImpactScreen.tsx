@@ -35,7 +35,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
     setSearch({ show: direction, depth, as: asList ? 'list' : '', ...chosen });
   };
   const name = query.data?.record.title ?? '';
-  const label = `${t.impact.title(name)}: ${t.impact[direction]}`;
+  const label = `${t.impact.title({ name })}: ${t.impact[direction]}`;
   const save = async () => {
     if (drawing.current === null) return;
     try {
@@ -46,14 +46,14 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
         extensions: ['svg'],
       };
       const savedPath = await saveText(saveOptions, toStandaloneSvg(drawing.current), 'image/svg+xml');
-      if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
+      if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
     } catch (error) {
       toastError(error);
     }
   };
   return (
     <Page
-      title={t.impact.title(name)}
+      title={t.impact.title({ name })}
       actions={
         <>
           {!asList && (
@@ -154,7 +154,7 @@ function Summary({ graph }: { graph: ImpactView }) {
     <p className={classes.summary}>
       {graph.kinds.map((kind) => (
         <span key={kind.key}>
-          {t.common.word(kind.label)}: <b className="num">{kind.count}</b>
+          {t.term(kind.label)}: <b className="num">{kind.count}</b>
         </span>
       ))}
       {graph.direction === 'breaks' && graph.peopleCount > 0 && (
@@ -163,7 +163,9 @@ function Summary({ graph }: { graph: ImpactView }) {
         </span>
       )}
       {graph.further && <span className="muted">{t.impact.further}</span>}
-      {shownCount < graph.total && <span className="muted">{t.impact.drawn(shownCount, graph.total)}</span>}
+      {shownCount < graph.total && (
+        <span className="muted">{t.impact.drawn({ count: shownCount, total: graph.total })}</span>
+      )}
     </p>
   );
 }
@@ -180,7 +182,7 @@ function AffectedUsers({ graph: { people, peopleCount } }: { graph: ImpactView }
           <RecordLink record={person} />
         </span>
       ))}
-      {peopleCount > people.length && ` ${t.impact.morePeople(peopleCount - people.length)}`})
+      {peopleCount > people.length && ` ${t.impact.morePeople({ count: peopleCount - people.length })}`})
     </span>
   );
 }

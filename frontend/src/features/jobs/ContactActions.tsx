@@ -29,7 +29,7 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
       : [
           {
             href: `tel:${phone.replace(/[^+\d]/g, '')}`,
-            label: t.visits.call(contact?.name ?? ''),
+            label: t.visits.call({ name: contact?.name ?? '' }),
             words: phone,
             icon: IconPhone,
           },
@@ -39,7 +39,7 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
       : [
           {
             href: mapSearchUrl + encodeURIComponent(address.replace(/\s*\n\s*/g, ', ')),
-            label: t.visits.map(address.replace(/\s*\n\s*/g, ', ')),
+            label: t.visits.map({ address: address.replace(/\s*\n\s*/g, ', ') }),
             words: address.replace(/\s*\n\s*/g, ', '),
             icon: IconMapPin,
           },

@@ -136,10 +136,13 @@ export function Signatures({ visits }: { visits: JobVisits }) {
   return visits.signatures.map((signature) => (
     <figure key={signature.item} className={classes.signature}>
       {files.some(({ item, state }) => item === signature.item && state === 'here') && (
-        <img src={api.attachmentUrl(visits.job.id, signature.item)} alt={t.visits.signedBy(signature.signer)} />
+        <img
+          src={api.attachmentUrl(visits.job.id, signature.item)}
+          alt={t.visits.signedBy({ name: signature.signer })}
+        />
       )}
       <figcaption className="muted">
-        {t.visits.signedBy(signature.signer)} · <RelativeTime at={signature.at} />
+        {t.visits.signedBy({ name: signature.signer })} · <RelativeTime at={signature.at} />
       </figcaption>
       {!signature.holds && (
         <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>

@@ -19,7 +19,7 @@ export function FinishJob({ record }: { record: RecordDetail }) {
           field={status}
           next={record.next}
           edits={edits}
-          label={(_to, name) => t.common.word(name)}
+          label={(_to, name) => t.term(name)}
         />
       </div>
     </Section>

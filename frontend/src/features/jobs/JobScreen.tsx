@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { DeviceAtJob, JobVisits } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { siteZone } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -14,7 +15,6 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { Html } from '@/records/Html';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { buildReaderLocale } from '@/records/pdf/readerLocale';
 import { savePdf } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
 import { isVisitInProgress, nextStep } from '@/records/visits/steps';
@@ -59,7 +59,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
   };
   const saveReport = () => {
     const name = `${numberOf(job)} ${job.title}`;
-    void savePdf(t, name, api.visitReportUrl(job.id, buildReaderLocale(t, language)));
+    void savePdf(t, name, api.visitReportUrl(job.id, { language, zone: siteZone() }));
   };
   const description = detail?.html['description'] ?? '';
   return (

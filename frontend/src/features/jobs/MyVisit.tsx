@@ -125,7 +125,7 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
           {parts.map((part) => (
             <li key={part} className={classes.line}>
               <span className={classes.who}>{part}</span>
-              <ActionIcon size={44} aria-label={t.visits.removePart(part)} onClick={() => void remove(part)}>
+              <ActionIcon size={44} aria-label={t.visits.removePart({ part })} onClick={() => void remove(part)}>
                 <IconX size={18} stroke={1.5} />
               </ActionIcon>
             </li>

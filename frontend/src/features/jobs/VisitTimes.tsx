@@ -61,7 +61,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
         </span>
         <ActionIcon
           size={44}
-          aria-label={t.visits.correct(technicianName)}
+          aria-label={t.visits.correct({ name: technicianName })}
           aria-expanded={open}
           onClick={() => {
             setOpen(!open);

@@ -11,13 +11,7 @@ import { JobScreen } from './JobScreen';
 const visits: KindConfig = {
   kind: 'visit',
   icon: IconRoute,
-  singular: { en: 'Visit', de: 'Einsatz' },
-  plural: { en: 'Visits', de: 'Einsätze' },
-  newLabel: { en: 'New visit', de: 'Neuer Einsatz' },
-  empty: {
-    en: 'A visit is written down on the way, from a ticket or a task under “Today’s jobs”.',
-    de: 'Ein Einsatz wird unterwegs festgehalten, von einem Ticket oder einer Aufgabe unter „Einsätze heute“ aus.',
-  },
+  texts: (t) => t.kinds.visit,
   ...standardRoutes('/visits'),
   columns: ['title', 'technician', 'set_off_at', 'arrived_at', 'left_at', 'travel_minutes', 'work_minutes', 'parts'],
 };
@@ -27,7 +21,7 @@ export const jobs: Feature = {
   navEntries: [
     {
       to: '/jobs',
-      label: { en: 'Today’s jobs', de: 'Einsätze heute' },
+      label: (t) => t.navigation.todaysJobs,
       icon: IconRoute,
       key: 'd',
       badge: JobsToday,

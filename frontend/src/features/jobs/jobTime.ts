@@ -5,8 +5,8 @@ import { formatClockTime, parseInstant } from '@/lib/time';
 /** Formats a job's time: "at 14:00" for an appointment, or "by 17:00" for a deadline. */
 export function formatJobTime(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now: Date, language: string): string {
   const [start, due] = [parseInstant(job.start), parseInstant(job.due)];
-  if (start !== null) return t.visits.from(formatClockTime(start, now, language));
-  if (due !== null) return t.visits.until(formatClockTime(due, now, language));
+  if (start !== null) return t.visits.from({ time: formatClockTime(start, now, language) });
+  if (due !== null) return t.visits.until({ time: formatClockTime(due, now, language) });
   return t.visits.anyTime;
 }
 
@@ -22,8 +22,8 @@ export function formatVisitProgress(t: Catalogue, visit: VisitView | null, now: 
     return instant === null ? '' : formatClockTime(instant, now, language);
   };
   if (visit === null) return '';
-  if (visit.left !== null) return t.visits.finished(formatTime(visit.left));
+  if (visit.left !== null) return t.visits.finished({ time: formatTime(visit.left) });
   return visit.arrived !== null
-    ? t.visits.onSite(formatTime(visit.arrived))
-    : t.visits.onTheWay(formatTime(visit.setOff));
+    ? t.visits.onSite({ time: formatTime(visit.arrived) })
+    : t.visits.onTheWay({ time: formatTime(visit.setOff) });
 }

@@ -4,12 +4,12 @@ import type { ArticleView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { Attachments } from '@/records/attachments/Attachments';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
 import { CompareVersionsButton } from '@/records/fields/Versions';
-import { newRecordLabel, useKind } from '@/records/kinds';
+import { useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
@@ -50,7 +50,7 @@ function ArticlePage({ article }: { article: ArticleView }) {
             field={status}
             next={article.next ?? []}
             edits={edits}
-            label={(_to, name) => t.common.word(name)}
+            label={(_to, name) => t.term(name)}
           />
         )
       }
@@ -85,7 +85,7 @@ const firstReviewMonths = 12;
 /** The form for a new article. The owner defaults to the user, and the review date to a year from now. */
 export function NewArticleScreen() {
   const t = useText();
-  const title = newRecordLabel(t, useLanguage(), useKind('article'));
+  const title = useKind('article').texts(t).create;
   const navigate = useNavigate();
   const now = useNow();
   const me = useQuery(queries.me()).data?.person;

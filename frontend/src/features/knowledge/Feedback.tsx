@@ -44,7 +44,9 @@ export function Feedback({ article }: { article: ArticleView }) {
               {helpful ? t.knowledge.helpful : t.knowledge.notHelpful}
             </Button>
           ))}
-          {article.helped > 0 && <span className="muted">{t.knowledgeCare.helpedTickets(article.helped)}</span>}
+          {article.helped > 0 && (
+            <span className="muted">{t.knowledgeReview.helpedTickets({ count: article.helped })}</span>
+          )}
         </div>
       ) : (
         <CommentForm
@@ -88,8 +90,8 @@ function CommentForm({
   return (
     <div className={classes.word}>
       <Textarea
-        label={helped ? t.knowledgeCare.whatHelped : t.knowledgeCare.whatLacks}
-        description={owner === '' ? t.knowledgeCare.reachesNobody : t.knowledgeCare.reaches(owner)}
+        label={helped ? t.knowledgeReview.whatHelped : t.knowledgeReview.whatLacks}
+        description={owner === '' ? t.knowledgeReview.reachesNobody : t.knowledgeReview.reaches({ owner })}
         value={text}
         autosize
         autoFocus
@@ -103,10 +105,10 @@ function CommentForm({
         }}
       />
       <Button size="compact-sm" onClick={send} disabled={text.trim() === ''}>
-        {t.knowledgeCare.send}
+        {t.knowledgeReview.send}
       </Button>{' '}
       <Button size="compact-sm" variant="subtle" color="gray" onClick={done}>
-        {t.knowledgeCare.noWord}
+        {t.knowledgeReview.noWord}
       </Button>
     </div>
   );
@@ -118,8 +120,8 @@ function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedb
   const canEdit = useMay('article.edit');
   if (comments.length === 0) return null;
   return (
-    <section aria-label={t.knowledgeCare.remarks}>
-      <h2 className={classes.remarksTitle}>{t.knowledgeCare.remarks}</h2>
+    <section aria-label={t.knowledgeReview.remarks}>
+      <h2 className={classes.remarksTitle}>{t.knowledgeReview.remarks}</h2>
       <ul className={classes.remarks}>
         {comments.map((remark) => (
           <li key={remark.item}>
@@ -136,7 +138,7 @@ function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedb
               {remark.answered ? (
                 <p className="muted">
                   {remark.answerer?.title}:{' '}
-                  {remark.answer === undefined || remark.answer === '' ? t.knowledgeCare.settled : remark.answer}
+                  {remark.answer === undefined || remark.answer === '' ? t.knowledgeReview.settled : remark.answer}
                 </p>
               ) : (
                 canEdit && <ReplyToComment comment={remark} edits={edits} />
@@ -164,15 +166,15 @@ function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: R
     >
       <TextInput
         size="xs"
-        aria-label={t.knowledgeCare.answerTo(comment.text)}
-        placeholder={t.knowledgeCare.answer}
+        aria-label={t.knowledgeReview.answerTo({ text: comment.text })}
+        placeholder={t.knowledgeReview.answer}
         value={text}
         onChange={(event) => {
           setText(event.currentTarget.value);
         }}
       />
       <Button type="submit" size="compact-sm" variant="default">
-        {t.knowledgeCare.settled}
+        {t.knowledgeReview.settled}
       </Button>
     </form>
   );

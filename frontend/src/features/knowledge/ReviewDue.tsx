@@ -22,14 +22,14 @@ export function ReviewDue({ article }: { article: ArticleView }) {
   const scheduleReview = (months: number) => {
     const value = nextReviewDate(months, now);
     void edits.save('edit', [{ op: 'set', field: 'review_on', value, seen: field.seen }]).then((stored) => {
-      if (stored) toast({ tone: 'good', message: t.knowledgeCare.reviewed });
+      if (stored) toast({ tone: 'good', message: t.knowledgeReview.reviewed });
     });
   };
   return (
     <div role="status" className={classes.due}>
-      <span>{t.knowledgeCare.reviewDue}</span>
+      <span>{t.knowledgeReview.reviewDue}</span>
       <span className={classes.dueWays}>
-        {t.knowledgeCare.stillRight}
+        {t.knowledgeReview.stillRight}
         {intervalMonths.map((months) => (
           <Button
             key={months}
@@ -39,7 +39,7 @@ export function ReviewDue({ article }: { article: ArticleView }) {
               scheduleReview(months);
             }}
           >
-            {t.knowledgeCare.months(months)}
+            {t.knowledgeReview.months({ count: months })}
           </Button>
         ))}
       </span>

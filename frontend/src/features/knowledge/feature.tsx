@@ -1,4 +1,5 @@
 import { IconBook2 } from '@tabler/icons-react';
+import type { Catalogue } from '@/lib/i18n';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
@@ -6,21 +7,15 @@ import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
 const articles: KindConfig = {
   kind: 'article',
   icon: IconBook2,
-  singular: { en: 'Article', de: 'Artikel' },
-  plural: { en: 'Articles', de: 'Artikel' },
-  newLabel: { en: 'New article', de: 'Neuer Artikel' },
+  texts: (t) => t.kinds.article,
   ...standardRoutes('/knowledge'),
   inNewMenu: true,
   columns: ['number', 'title', 'category', 'status', 'changedAt'],
   start: { view: 'all', sort: '-changedAt' },
   byState: true,
-  empty: {
-    en: 'Write down how you solved something, so that the next person finds it.',
-    de: 'Schreiben Sie auf, wie Sie etwas gelöst haben, damit die nächste Person es findet.',
-  },
 };
 
-const knowledgeLabel = { en: 'Knowledge', de: 'Wissen' };
+const knowledgeLabel = (t: Catalogue) => t.navigation.knowledge;
 
 export const knowledge: Feature = {
   kinds: [articles],

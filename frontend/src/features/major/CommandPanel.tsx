@@ -38,34 +38,36 @@ export function CommandPanel({ record, edits }: SectionProps) {
           field={status}
           next={record.next}
           edits={edits}
-          label={(_, name) => t.common.word(name)}
+          label={(_, name) => t.term(name)}
         />
         <MajorIncidentDue incident={data} />
-        {!active && data.public && <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
-        {isResolved && <span className="muted">{t.majors.actions}</span>}
+        {!active && data.public && (
+          <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.majorIncidents.stillPublic} wrap />
+        )}
+        {isResolved && <span className="muted">{t.majorIncidents.actions}</span>}
         {data.others.filter(isOpen).map((other) => (
           <div key={other.id}>
-            {t.majors.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
+            {t.majorIncidents.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
           </div>
         ))}
       </Stack>
       {(active || data.public || status.value === 'resolved') && (
         <UpdateForm id={record.id} tickets={data.reports.filter(isOpen).length} announced={data.public} />
       )}
-      <Section title={t.majors.reports} hint={t.majors.resolveThere}>
+      <Section title={t.majorIncidents.reports} hint={t.majorIncidents.resolveThere}>
         <ul className={shared.lines}>
           {paging.shown.map((incident) => (
             <li key={incident.id}>
               <span className="num muted">{numberOf(incident)}</span>
               <RecordLink record={incident} className={shared.wide ?? ''} />
-              <span className="muted">{t.common.word(incident.statusLabel ?? '')}</span>
+              <span className="muted">{t.term(incident.statusLabel ?? '')}</span>
             </li>
           ))}
         </ul>
         <ShowMore state={paging} />
         <RefInput
           key={paging.all}
-          label={t.majors.addReport}
+          label={t.majorIncidents.addReport}
           placeholder={t.links.find}
           target="incident"
           except={data.incident.id}
@@ -78,7 +80,7 @@ export function CommandPanel({ record, edits }: SectionProps) {
       </Section>
       <UpdateLog updates={data.updates} />
       {active && (
-        <Section title={t.majors.plans}>
+        <Section title={t.majorIncidents.plans}>
           <PlanList thisSiteOnly major={record.id} />
         </Section>
       )}

@@ -35,7 +35,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
     onError: toastError,
   });
   return (
-    <Section title={t.majors.tell}>
+    <Section title={t.majorIncidents.tell}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -44,7 +44,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
       >
         <Stack gap="xs">
           <Textarea
-            label={t.majors.text}
+            label={t.majorIncidents.text}
             autosize
             minRows={2}
             value={text.text}
@@ -54,14 +54,14 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
           />
           <Checkbox.Group value={audiences} onChange={setAudiences}>
             <Group>
-              <Checkbox value="callers" label={t.majors.callers(tickets)} />
-              <Checkbox value="public" label={t.majors.public} />
+              <Checkbox value="callers" label={t.majorIncidents.callers({ count: tickets })} />
+              <Checkbox value="public" label={t.majorIncidents.public} />
             </Group>
           </Checkbox.Group>
           {!announced && audiences.includes('public') && (
             <TextInput
-              label={t.majors.heading}
-              placeholder={t.majors.headingHint}
+              label={t.majorIncidents.heading}
+              placeholder={t.majorIncidents.headingHint}
               value={heading.text}
               onChange={(event) => {
                 heading.set(event.currentTarget.value);
@@ -71,14 +71,14 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
           <Group gap="xs" align="end">
             <TextInput
               flex={1}
-              label={t.majors.others}
+              label={t.majorIncidents.others}
               value={others.text}
               onChange={(event) => {
                 others.set(event.currentTarget.value);
               }}
             />
             <Button type="submit" disabled={publish.isPending || text.text.trim() === ''}>
-              {t.majors.tell}
+              {t.majorIncidents.tell}
             </Button>
           </Group>
         </Stack>
@@ -94,7 +94,7 @@ export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
   const now = useNow();
   if (updates.length === 0) return null;
   return (
-    <Section title={t.majors.told}>
+    <Section title={t.majorIncidents.told}>
       <ol className={shared.lines}>
         {[...updates].reverse().map((update, i) => (
           <li key={i}>
@@ -105,8 +105,8 @@ export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
               <span className="muted">
                 {update.by?.title} →{' '}
                 {[
-                  update.tickets > 0 && t.majors.callers(update.tickets),
-                  update.public && t.majors.public,
+                  update.tickets > 0 && t.majorIncidents.callers({ count: update.tickets }),
+                  update.public && t.majorIncidents.public,
                   update.others,
                 ]
                   .filter(Boolean)

@@ -28,8 +28,8 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
   const proxyVoters = speakFor.filter((member) => pendingVoters.some((person) => person.id === member.id));
   const facts = [
     formatChangeSummary(t, language, item),
-    item.reviewBy !== undefined && t.changes.reviewBy(formatDateOrTime(new Date(item.reviewBy), language)),
-    waiting && t.meetings.waitsFor(joinNames(pendingVoters)),
+    item.reviewBy !== undefined && t.changes.reviewBy({ date: formatDateOrTime(new Date(item.reviewBy), language) }),
+    waiting && t.meetings.waitsFor({ names: joinNames(pendingVoters) }),
     approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
   ];
   return (
@@ -47,7 +47,9 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
       {inSession && waiting && (approval.may || proxyVoters.length > 0) && (
         <div className={classes.answer}>
           <Vote id={change.id} recordName={change.title} approval={approval} meeting={meeting} />
-          {proxyVoters.length > 0 && <span className="muted">{t.meetings.speakFor(joinNames(proxyVoters))}</span>}
+          {proxyVoters.length > 0 && (
+            <span className="muted">{t.meetings.speakFor({ names: joinNames(proxyVoters) })}</span>
+          )}
         </div>
       )}
       {inSession && waiting && !approval.may && proxyVoters.length === 0 && (
@@ -80,7 +82,7 @@ function MinuteInput({ meeting, change }: { meeting: string; change: AgendaItem[
     >
       <TextInput
         size="xs"
-        aria-label={t.meetings.minuteOf(change.title)}
+        aria-label={t.meetings.minuteOf({ title: change.title })}
         placeholder={t.meetings.minute}
         value={draft.text}
         onBlur={add}

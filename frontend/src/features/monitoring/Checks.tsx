@@ -22,7 +22,6 @@ import { MonitoringNav } from './MonitoringNav';
 /** Lists all checks with their latest results, failing ones first. */
 export function ChecksScreen() {
   const t = useText();
-  const language = useLanguage();
   const kind = useKind('check');
   const query = useQuery(monitoringQueries.checks());
   const paging = useShowMore(query.data?.checks ?? [], 50);
@@ -32,7 +31,7 @@ export function ChecksScreen() {
     </Button>
   );
   return (
-    <AreaPage title={kind.plural[language]} actions={actions} nav={<MonitoringNav />}>
+    <AreaPage title={kind.texts(t).plural} actions={actions} nav={<MonitoringNav />}>
       <Loaded query={query}>
         {() =>
           paging.all === 0 ? (
@@ -96,8 +95,9 @@ function SiteResults({ sites }: { sites: readonly SiteCheckResult[] }) {
         </span>
       </Group>
       <div className="muted">
-        {why === '' ? `${took.toLocaleString(language)} ms` : t.errors.said('', why)}
-        {certificate !== undefined && ` · ${t.monitoring.certificate(formatDate(new Date(certificate), language))}`}
+        {why === '' ? `${took.toLocaleString(language)} ms` : why}
+        {certificate !== undefined &&
+          ` · ${t.monitoring.certificate({ date: formatDate(new Date(certificate), language) })}`}
       </div>
     </div>
   ));

@@ -1,11 +1,10 @@
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
 /** Navigates between alerts, checks, alert sources, alert rules, rotas and covers. */
 export function MonitoringNav() {
   const t = useText();
-  const language = useLanguage();
   const kinds = [
     useKind('alert'),
     useKind('check'),
@@ -17,7 +16,7 @@ export function MonitoringNav() {
   return (
     <AreaNav
       label={t.monitoring.title}
-      links={kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] }))}
+      links={kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural }))}
     />
   );
 }

@@ -42,7 +42,9 @@ export function OnCallScreen() {
                   title={rota.title}
                   action={<RecordLink record={rota}>{messages.open}</RecordLink>}
                   hint={
-                    chain.length === 0 ? messages.nobody : messages.chain(chain.map(({ title }) => title).join(' → '))
+                    chain.length === 0
+                      ? messages.nobody
+                      : messages.chain({ names: chain.map(({ title }) => title).join(' → ') })
                   }
                 >
                   <ShiftTable title={rota.title} shifts={shifts} />

@@ -24,7 +24,7 @@ export function ResponseTimeChart({ hours }: { hours: readonly number[] }) {
   );
   return (
     <svg width={width} height={height} role="img">
-      <title>{t.monitoring.day(hours.filter((responseMs) => responseMs < 0).length, slowest)}</title>
+      <title>{t.monitoring.day({ failedHours: hours.filter((responseMs) => responseMs < 0).length, slowest })}</title>
       <rect y={height - 1} width={width} height={1} fill="var(--hf-line)" />
       <path d={pathCommands.join(' ')} fill="none" stroke="var(--hf-accent)" strokeWidth={1.5} />
       {hours.map(

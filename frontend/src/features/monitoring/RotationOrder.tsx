@@ -53,8 +53,8 @@ export function RotationOrder({ record }: SectionProps) {
           <li key={id}>
             <Group gap={4} wrap="nowrap">
               <span style={{ flex: 1 }}>{title}</span>
-              {mayEdit && moveButton(id, at - 1, messages.moveUp(title), IconArrowUp)}
-              {mayEdit && moveButton(id, at + 1, messages.moveDown(title), IconArrowDown)}
+              {mayEdit && moveButton(id, at - 1, messages.moveUp({ name: title }), IconArrowUp)}
+              {mayEdit && moveButton(id, at + 1, messages.moveDown({ name: title }), IconArrowDown)}
             </Group>
           </li>
         ))}
@@ -72,7 +72,7 @@ export function RotationOrder({ record }: SectionProps) {
         </Button>
       )}
       {rota.changesAt !== undefined && (
-        <p role="status">{messages.changesAt(formatDateTime(new Date(rota.changesAt), language))}</p>
+        <p role="status">{messages.changesAt({ time: formatDateTime(new Date(rota.changesAt), language) })}</p>
       )}
     </Section>
   );

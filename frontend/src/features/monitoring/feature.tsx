@@ -1,5 +1,5 @@
 import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { ChecksScreen, CheckResults } from './Checks';
 import { SourceSetup } from './SourceSetup';
@@ -12,12 +12,7 @@ const classificationFields = ['severity', 'service', 'alert_asset', 'team'];
 const alerts: KindConfig = {
   kind: 'alert',
   icon: IconActivityHeartbeat,
-  singular: { en: 'Alert', de: 'Alarm' },
-  plural: { en: 'Alerts', de: 'Alarme' },
-  empty: {
-    en: 'What your monitoring tools report stands here. Begin with an alert source, or with a check.',
-    de: 'Hier steht, was Ihre Überwachung meldet. Beginnen Sie mit einer Alarmquelle oder einer Prüfung.',
-  },
+  texts: (t) => t.kinds.alert,
   list: { to: '/monitoring' },
   page: '/monitoring/alerts/$id',
   columns: ['title', 'status', 'severity', 'start', 'of_incident', 'silenced_by'],
@@ -29,9 +24,7 @@ const alerts: KindConfig = {
 const checks: KindConfig = {
   kind: 'check',
   icon: IconRadar,
-  singular: { en: 'Check', de: 'Prüfung' },
-  plural: { en: 'Checks', de: 'Prüfungen' },
-  newLabel: { en: 'New check', de: 'Neue Prüfung' },
+  texts: (t) => t.kinds.check,
   ...standardRoutes('/monitoring/checks'),
   formFields: [
     'title',
@@ -51,8 +44,7 @@ const checks: KindConfig = {
 const histories: KindConfig = {
   kind: 'check_history',
   icon: IconRadar,
-  singular: { en: 'Check history', de: 'Prüfverlauf' },
-  plural: { en: 'Check histories', de: 'Prüfverläufe' },
+  texts: (t) => t.kinds.check_history,
   list: checks.list,
   page: checks.list.to,
 };
@@ -60,13 +52,7 @@ const histories: KindConfig = {
 const sources: KindConfig = {
   kind: 'alert_source',
   icon: IconWebhook,
-  singular: { en: 'Alert source', de: 'Alarmquelle' },
-  plural: { en: 'Alert sources', de: 'Alarmquellen' },
-  newLabel: { en: 'New alert source', de: 'Neue Alarmquelle' },
-  empty: {
-    en: 'Each tool that sends alerts gets a source, with an address and a token of its own.',
-    de: 'Jedes Werkzeug, das Alarme sendet, bekommt eine Quelle mit eigener Adresse und eigenem Token.',
-  },
+  texts: (t) => t.kinds.alert_source,
   ...standardRoutes('/monitoring/sources'),
   columns: ['title', 'team', 'token_until'],
   formFields: ['title', 'team'],
@@ -78,13 +64,7 @@ const sources: KindConfig = {
 const rules: KindConfig = {
   kind: 'alert_rule',
   icon: IconFilter,
-  singular: { en: 'Alert rule', de: 'Alarmregel' },
-  plural: { en: 'Alert rules', de: 'Alarmregeln' },
-  newLabel: { en: 'New alert rule', de: 'Neue Alarmregel' },
-  empty: {
-    en: 'Alerts find their asset and service by name. A rule says it where the names differ, and can set severity and team.',
-    de: 'Alarme finden Asset und Service am Namen. Eine Regel hilft, wo die Namen abweichen, und kann Schwere und Team setzen.',
-  },
+  texts: (t) => t.kinds.alert_rule,
   ...standardRoutes('/monitoring/rules'),
   columns: ['title', ...classificationFields],
   formFields: ['title', 'rule_when', ...classificationFields],
@@ -94,8 +74,8 @@ const rules: KindConfig = {
 
 export const monitoring: Feature = {
   kinds: [alerts, checks, histories, sources, rules, rotas, covers],
-  navEntries: [{ ...alerts.list, label: { en: 'Monitoring', de: 'Überwachung' }, icon: alerts.icon, key: 'u' }],
-  paletteEntries: [checks, sources, rules, rotas].map(({ list, plural, icon }) => ({ ...list, label: plural, icon })),
+  navEntries: [{ ...alerts.list, label: (t) => t.navigation.monitoring, icon: alerts.icon, key: 'u' }],
+  paletteEntries: [checks, sources, rules, rotas].map(listEntry),
   screens: [
     ...[alerts, sources, rules, covers].flatMap((kind) => recordScreens(kind)),
     ...recordScreens(rotas, { list: OnCallScreen }),

@@ -8,9 +8,7 @@ import { MonitoringNav } from './MonitoringNav';
 export const rotas: KindConfig = {
   kind: 'rota',
   icon: IconPhoneCall,
-  singular: { en: 'Rota', de: 'Bereitschaft' },
-  plural: { en: 'On call', de: 'Bereitschaft' },
-  newLabel: { en: 'New rota', de: 'Neue Bereitschaft' },
+  texts: (t) => t.kinds.rota,
   ...standardRoutes('/monitoring/on-call'),
   formFields: ['title', 'members', 'first_hand_over', 'turn_days', 'daily_hours', 'zone', 'team', 'escalate_minutes'],
   get initial() {
@@ -23,13 +21,7 @@ export const rotas: KindConfig = {
 export const covers: KindConfig = {
   kind: 'rota_cover',
   icon: IconReplace,
-  singular: { en: 'Cover', de: 'Vertretung' },
-  plural: { en: 'Covers', de: 'Vertretungen' },
-  newLabel: { en: 'New cover', de: 'Neue Vertretung' },
-  empty: {
-    en: 'With a cover, somebody takes over the shifts of a rota for a time.',
-    de: 'Mit einer Vertretung übernimmt jemand für eine Zeit die Schichten einer Bereitschaft.',
-  },
+  texts: (t) => t.kinds.rota_cover,
   ...standardRoutes('/monitoring/covers'),
   formFields: ['title', 'of_rota', 'person', 'start', 'end'],
   columns: ['title', 'of_rota', 'person', 'start', 'end'],

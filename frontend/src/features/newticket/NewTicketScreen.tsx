@@ -128,7 +128,7 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
   const title = isDraft(stashed.value) ? stashed.value.values['title'] : '';
   return (
     <span className={classes.restored}>
-      {t.newTicket.aside(typeof title === 'string' ? title : '')}{' '}
+      {typeof title === 'string' && title !== '' ? t.newTicket.aside({ title }) : t.newTicket.asideUntitled}{' '}
       <Button
         variant="subtle"
         size="compact-xs"
@@ -255,8 +255,8 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       const open = () => void navigate({ to: '/tickets/$id', params: { id: record.id } });
       toast({
         tone: 'good',
-        message: t.newTicket.created(numberOf(record)),
-        ticket: { id: record.id, format: t.newTicket.created },
+        message: t.newTicket.created({ number: numberOf(record) }),
+        ticket: { id: record.id, format: (number) => t.newTicket.created({ number }) },
         ...(another ? { action: { label: t.common.open, run: open } } : {}),
       });
       setSubmitted(false);
@@ -281,7 +281,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   };
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
   const error = (spec: FieldSpec) =>
-    submitted && missing.includes(spec) ? t.newTicket.missing(spec.label) : undefined;
+    submitted && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined;
   const descriptionSpec = specs.find((spec) => spec.name === 'description');
   const otherSpecs = specs.filter((spec) => spec.name !== 'title' && spec.name !== 'description');
 
@@ -317,7 +317,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
             clearable
             value={draft.template === '' ? null : draft.template}
             onChange={applyTemplate}
-            data={templates.map((template) => ({ value: template.key, label: t.common.word(template.label) }))}
+            data={templates.map((template) => ({ value: template.key, label: t.term(template.label) }))}
             w={240}
           />
         )}

@@ -55,9 +55,9 @@ export function RequesterField({ spec, values, display, newcomer, error, onChang
       }}
       fallbackAction={
         mayAdd
-          ? { label: t.picker.addPerson, run: add }
+          ? { label: (name: string) => t.picker.addPerson({ name }), run: add }
           : {
-              label: t.picker.asWritten,
+              label: (name: string) => t.picker.asWritten({ name }),
               run: (typed) => {
                 choose({ caller_name: typed, display: typed });
               },

@@ -26,9 +26,7 @@ export function SimilarRecords({ title, kind }: { title: string; kind: string })
           <li key={hit.id}>
             <span className="num muted">{numberOf(hit)}</span>
             <RecordLink record={hit} className="ellipsis" />
-            {hit.status !== undefined && hit.status !== '' && (
-              <span className="faint">{t.common.word(hit.status)}</span>
-            )}
+            {hit.status !== undefined && hit.status !== '' && <span className="faint">{t.term(hit.status)}</span>}
           </li>
         ))}
       </ul>

@@ -87,7 +87,7 @@ export function StatusScreen() {
                   ml="auto"
                   size="xs"
                   aria-label={messages.span}
-                  data={dayRanges.map((value) => ({ value, label: messages.days(value) }))}
+                  data={dayRanges.map((value) => ({ value, label: messages.days({ days: value }) }))}
                   value={days}
                   onChange={setDays}
                 />

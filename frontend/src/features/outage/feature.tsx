@@ -8,9 +8,7 @@ const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 const outages: KindConfig = {
   kind: 'outage',
   icon: IconHeartRateMonitor,
-  singular: { en: 'Outage', de: 'Ausfall' },
-  plural: { en: 'Outages', de: 'Ausfälle' },
-  newLabel: { en: 'New outage', de: 'Neuer Ausfall' },
+  texts: (t) => t.kinds.outage,
   ...standardRoutes('/continuity/status'),
   formFields: ['title', 'services', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
@@ -19,6 +17,6 @@ const outages: KindConfig = {
 
 export const outage: Feature = {
   kinds: [outages],
-  paletteEntries: [{ ...outages.list, label: { en: 'Status page', de: 'Statusseite' }, icon: outages.icon }],
+  paletteEntries: [{ ...outages.list, label: (t) => t.navigation.statusPage, icon: outages.icon }],
   screens: recordScreens(outages, { list: StatusScreen }),
 };

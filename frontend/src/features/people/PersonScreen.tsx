@@ -8,12 +8,12 @@ import { suggestSiteCode } from '@/lib/siteCode';
 import { browserZone } from '@/lib/zone';
 import { asList } from '@/state/mutations';
 import type { RecordEdits } from '@/state/edits';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
 import { AssignedAssets } from '@/entities/handover/AssignedAssets';
-import { newRecordLabel, useKind } from '@/records/kinds';
+import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
@@ -103,8 +103,8 @@ export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEd
         <Checkbox
           key={role.key}
           size="xs"
-          label={t.common.word(role.label)}
-          {...(role.hint === undefined || role.hint === '' ? {} : { description: t.common.word(role.hint) })}
+          label={t.term(role.label)}
+          {...(role.hint === undefined || role.hint === '' ? {} : { description: t.term(role.hint) })}
           checked={grantedRoles.includes(role.key)}
           disabled={!canEdit || field.readOnly === true}
           onChange={(e) => void edits.save('edit', [roleMutation(field, role.key, e.currentTarget.checked)])}
@@ -128,7 +128,7 @@ const proposeSiteCode = ({ title }: Values): Values => ({
 export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
   const t = useText();
   const navigate = useNavigate();
-  const title = newRecordLabel(t, useLanguage(), useKind(kind));
+  const title = useKind(kind).texts(t).create;
   const submit = { person: t.people.createPerson, team: t.people.createTeam, site: t.people.createSite }[kind];
   return (
     <Page title={title} narrow>

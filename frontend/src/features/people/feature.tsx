@@ -1,5 +1,5 @@
 import { IconBuilding, IconUser, IconUsers, type Icon } from '@tabler/icons-react';
-import type { LocalisedText } from '@/lib/i18n';
+import type { Catalogue } from '@/lib/i18n';
 import { firstParam } from '@/lib/search';
 import type { Feature, RowProps, ScreenProps, KindConfig } from '@/records/feature';
 import { Initials } from '@/ui/badges';
@@ -8,14 +8,13 @@ import { parsePeopleKind, type PeopleKind } from './peopleKinds';
 import { PeopleTabs } from './PeopleTabs';
 import { NewPersonScreen, PersonScreen } from './PersonScreen';
 
-const peopleLabel = { en: 'People', de: 'Personen' };
+const peopleLabel = (t: Catalogue) => t.navigation.people;
 
-const definePeopleKind = (kind: PeopleKind, icon: Icon, one: LocalisedText, many: LocalisedText) =>
+const definePeopleKind = (kind: PeopleKind, icon: Icon) =>
   ({
     kind,
     icon,
-    singular: one,
-    plural: many,
+    texts: (t) => t.kinds[kind],
     list: { to: '/people', ...(kind === 'person' ? {} : { search: { kind } }) },
     page: `/people/${kind}/$id`,
     form: { to: `/people/${kind}/new` },
@@ -26,35 +25,20 @@ const definePeopleKind = (kind: PeopleKind, icon: Icon, one: LocalisedText, many
 export const people: Feature = {
   kinds: [
     {
-      ...definePeopleKind('person', IconUser, { en: 'Person', de: 'Person' }, peopleLabel),
-      newLabel: { en: 'New person', de: 'Neue Person' },
+      ...definePeopleKind('person', IconUser),
       inNewMenu: true,
       columns: ['title', 'team', 'roles', 'site', 'changedAt'],
       rowIcon: Avatar,
-      empty: {
-        en: 'People you add here can call, work on tickets and own services.',
-        de: 'Personen, die Sie hier anlegen, können anrufen, Tickets bearbeiten und Services verantworten.',
-      },
       imported: true,
     },
     {
-      ...definePeopleKind('team', IconUsers, { en: 'Team', de: 'Team' }, { en: 'Teams', de: 'Teams' }),
-      newLabel: { en: 'New team', de: 'Neues Team' },
+      ...definePeopleKind('team', IconUsers),
       inNewMenu: true,
       columns: ['title', 'members', 'site', 'changedAt'],
-      empty: {
-        en: 'Tickets are handed to teams; each has its members.',
-        de: 'Tickets gehen an Teams; jedes hat seine Mitglieder.',
-      },
     },
     {
-      ...definePeopleKind('site', IconBuilding, { en: 'Site', de: 'Standort' }, { en: 'Sites', de: 'Standorte' }),
-      newLabel: { en: 'New site', de: 'Neuer Standort' },
+      ...definePeopleKind('site', IconBuilding),
       columns: ['title', 'code', 'zone', 'changedAt'],
-      empty: {
-        en: 'A site is a place with its own tickets and numbers.',
-        de: 'Ein Standort ist ein Ort mit eigenen Tickets und Nummern.',
-      },
     },
   ],
   navEntries: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],

@@ -106,7 +106,10 @@ function MySteps({ id, event }: { id: string; event: EventView }) {
         <div>
           {t.plans.nothingYours}{' '}
           {next !== undefined &&
-            t.plans.nextYours(next.title, formatClockTime(afterStart(event, next.begin), now, language))}
+            t.plans.nextYours({
+              title: next.title,
+              time: formatClockTime(afterStart(event, next.begin), now, language),
+            })}
         </div>
       )}
     </Section>

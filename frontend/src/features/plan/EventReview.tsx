@@ -44,11 +44,11 @@ export function EventReview({ id, event }: { id: string; event: EventView }) {
 /** Shows how late a step was and its notes, with a button that creates an improvement task or a link to the existing one. */
 function LateStep({ id, event, step }: { id: string; event: EventView; step: RecoveryStep }) {
   const t = useText();
-  const title = t.plans.improvement(step.title);
+  const title = t.plans.improvement({ title: step.title });
   const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
   const reason = [
-    t.plans.lateBy(formatDurationMinutes(step.late)),
-    step.begin > step.ready && t.plans.layWaiting(formatDurationMinutes(step.begin - step.ready)),
+    t.plans.lateBy({ duration: formatDurationMinutes(step.late) }),
+    step.begin > step.ready && t.plans.layWaiting({ duration: formatDurationMinutes(step.begin - step.ready) }),
     ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)

@@ -25,11 +25,12 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
   const facts = (step: RecoveryStep) => [
     step.people.map((person) => person.title).join(', ') || step.role?.role.title,
     formatDurationMinutes(step.standing === 'done' ? step.end - step.begin : step.minutes),
-    step.after.length > 0 && t.plans.after(step.after.join(', ')),
+    step.after.length > 0 && t.plans.after({ numbers: step.after.join(', ') }),
     step.answers.length > 0 && [t.plans.decision, step.given.join(' / ')].filter(Boolean).join(': '),
-    step.onlyIf.length > 0 && t.plans.onlyIf(step.onlyIf.join(', ')),
+    step.onlyIf.length > 0 && t.plans.onlyIf({ answers: step.onlyIf.join(', ') }),
     step.from,
-    isOpen(step) && (step.slack === 0 ? t.plans.critical : t.plans.slack(formatDurationMinutes(step.slack))),
+    isOpen(step) &&
+      (step.slack === 0 ? t.plans.critical : t.plans.slack({ duration: formatDurationMinutes(step.slack) })),
   ];
   if (steps.length === 0) return null;
   return (

@@ -11,8 +11,8 @@ import { Section } from '@/ui/page';
 
 const describeMargin = (t: Catalogue, actual: number, objective: number): string =>
   actual > objective
-    ? t.plans.missed(formatDurationMinutes(actual - objective))
-    : t.plans.reached(formatDurationMinutes(objective - actual));
+    ? t.plans.missed({ duration: formatDurationMinutes(actual - objective) })
+    : t.plans.reached({ duration: formatDurationMinutes(objective - actual) });
 
 /** Returns the RTO of a plan or event as a metric, with the margin by which the recovery time meets or misses it. */
 export function rtoMetric(t: Catalogue, { recovery, rto }: { recovery: number; rto: number }): MetricSummaryItem {

@@ -54,12 +54,7 @@ export function PlanOverview({ record }: SectionProps) {
           {data.findings.map(({ sentence, blocks, about }, i) => (
             <li key={i}>
               <span className={shared.wide}>
-                <ToneBadge
-                  tone={blocks ? 'bad' : 'risk'}
-                  icon={IconAlertTriangle}
-                  label={t.errors.said('', sentence)}
-                  wrap
-                />
+                <ToneBadge tone={blocks ? 'bad' : 'risk'} icon={IconAlertTriangle} label={sentence} wrap />
               </span>
               {about !== undefined &&
                 (data.own.some(({ id }) => id === about.id) ? (

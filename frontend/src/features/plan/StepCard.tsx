@@ -199,7 +199,7 @@ export function StepBadges({ step }: { step: RecoveryStep }) {
     <>
       <ToneBadge {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
       {step.late > 0 && (
-        <ToneBadge tone="bad" icon={IconClock} label={t.plans.lateBy(formatDurationMinutes(step.late))} />
+        <ToneBadge tone="bad" icon={IconClock} label={t.plans.lateBy({ duration: formatDurationMinutes(step.late) })} />
       )}
       {step.toDeputy && <ToneBadge tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
       {step.given.length > 1 && <ToneBadge tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}

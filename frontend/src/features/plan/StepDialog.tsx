@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { Choice, PlanView, RecordView } from '@/bridge/api.gen';
 import { continuityQueries } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { asList } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -143,7 +144,12 @@ function StepForm({ plan, step, planSteps, close }: StepProps & { step: RecordVi
         )}
         {error !== null && (
           <div role="alert">
-            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.message)} wrap />
+            <ToneBadge
+              tone="bad"
+              icon={IconAlertTriangle}
+              label={errorMessage(t, failure.code, failure.message)}
+              wrap
+            />
           </div>
         )}
         <Group gap="xs">

@@ -41,7 +41,9 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
                 <p className={shared.said}>{line.text}</p>
               )}
             </div>
-            {line.enteredBy !== undefined && <span className="muted">{t.plans.enteredBy(line.enteredBy.title)}</span>}
+            {line.enteredBy !== undefined && (
+              <span className="muted">{t.plans.enteredBy({ name: line.enteredBy.title })}</span>
+            )}
           </li>
         ))}
       </ol>

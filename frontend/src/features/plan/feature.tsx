@@ -1,6 +1,6 @@
 import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { EventProgress } from './EventProgress';
 import { PlanOverview } from './PlanOverview';
@@ -8,13 +8,7 @@ import { PlanOverview } from './PlanOverview';
 const plans: KindConfig = {
   kind: 'plan',
   icon: IconRoute,
-  singular: { en: 'Continuity plan', de: 'Notfallplan' },
-  plural: { en: 'Continuity plans', de: 'Notfallpläne' },
-  newLabel: { en: 'New continuity plan', de: 'Neuer Notfallplan' },
-  empty: {
-    en: 'A plan says who does what, in which order, when something big fails.',
-    de: 'Ein Plan sagt, wer was in welcher Reihenfolge tut, wenn etwas Großes ausfällt.',
-  },
+  texts: (t) => t.kinds.plan,
   ...standardRoutes('/continuity/plans'),
   columns: ['number', 'title', 'status', 'applies_at', 'owner'],
   formFields: ['title', 'restores', 'rto_minutes', 'applies_at', 'owner', 'description'],
@@ -26,8 +20,7 @@ const plans: KindConfig = {
 const steps: KindConfig = {
   kind: 'plan_step',
   icon: IconStairs,
-  singular: { en: 'Plan step', de: 'Planschritt' },
-  plural: { en: 'Plan steps', de: 'Planschritte' },
+  texts: (t) => t.kinds.plan_step,
   list: { to: '/continuity/steps' },
   page: '/continuity/steps/$id',
   columns: ['title', 'of_plan', 'step_role', 'step_minutes'],
@@ -37,12 +30,7 @@ const steps: KindConfig = {
 const events: KindConfig = {
   kind: 'continuity_event',
   icon: IconUrgent,
-  singular: { en: 'Continuity event', de: 'Notfallereignis' },
-  plural: { en: 'Continuity events', de: 'Notfallereignisse' },
-  empty: {
-    en: 'Exercises and emergencies stand here. Each starts from a plan.',
-    de: 'Hier stehen Übungen und Ernstfälle. Jeder beginnt mit einem Plan.',
-  },
+  texts: (t) => t.kinds.continuity_event,
   list: { to: '/continuity/events' },
   page: '/continuity/events/$id',
   columns: ['number', 'title', 'occasion', 'status', 'start'],
@@ -55,6 +43,6 @@ const events: KindConfig = {
 
 export const plan: Feature = {
   kinds: [plans, steps, events],
-  paletteEntries: [plans, events].map(({ list, plural, icon }) => ({ ...list, label: plural, icon })),
+  paletteEntries: [plans, events].map(listEntry),
   screens: [plans, steps, events].flatMap((kind) => recordScreens(kind)),
 };

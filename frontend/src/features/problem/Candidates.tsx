@@ -27,7 +27,7 @@ export function ProblemListLinks() {
     <>
       {data.length > 0 && (
         <Link to="/problems/similar" className="muted">
-          {t.problems.candidatesCount(data.length)}
+          {t.problems.candidatesCount({ count: data.length })}
         </Link>
       )}
       <Link to="/problems" search={knownErrors} className="muted">
@@ -68,13 +68,19 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const [busy, setBusy] = useState(false);
-  const title = t.problems.group(group.incidents.length, group.service?.title ?? '', group.words.join(' '));
+  const title = [
+    t.problems.incidentCount({ count: group.incidents.length }),
+    group.service?.title ?? '',
+    group.words.join(' ') === '' ? '' : t.common.quoted({ text: group.words.join(' ') }),
+  ]
+    .filter((part) => part !== '')
+    .join(' · ');
   const createProblem = async () => {
     setBusy(true);
     try {
       const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', message: t.problems.made(problem.title) });
+      toast({ tone: 'good', message: t.problems.made({ title: problem.title }) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);

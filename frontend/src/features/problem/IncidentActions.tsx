@@ -38,7 +38,7 @@ export function IncidentActions({ record }: SectionProps) {
       : [
           {
             keys: 'p',
-            label: t.problems.toIncident(first.title),
+            label: t.problems.toIncident({ title: first.title }),
             group: 'ticket',
             run: () => void navigate({ to: pathOf(first) }),
           },
@@ -67,7 +67,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
     text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: openPreview }],
   );
   if (data === undefined) return null;
-  if (count === 0) return <p className="faint">{t.problems.told(data.told)}</p>;
+  if (count === 0) return <p className="faint">{t.problems.told({ count: data.told })}</p>;
   const message = typed ?? text;
   const selectedIncidents = data.to
     .filter(({ incident }) => !excluded.includes(incident.id))
@@ -78,7 +78,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
       const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
       setPreviewing(false);
       setTyped(null);
-      toast({ tone: 'good', message: t.problems.sent(told) });
+      toast({ tone: 'good', message: t.problems.sent({ count: told }) });
       void client.invalidateQueries({ queryKey: keys.tickets });
       for (const { incident } of data.to) void client.invalidateQueries({ queryKey: keys.record(incident.id) });
     } catch (error) {
@@ -99,7 +99,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
           {t.problems.send}
         </Button>
       </Tooltip>
-      <span className="muted">{t.problems.sendHint(count)}</span>
+      <span className="muted">{t.problems.sendHint({ count })}</span>
       <Dialog
         opened={previewing}
         onClose={() => {
@@ -124,7 +124,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
             </li>
           ))}
         </ul>
-        {data.told > 0 && <p className="faint">{t.problems.told(data.told)}</p>}
+        {data.told > 0 && <p className="faint">{t.problems.told({ count: data.told })}</p>}
         <Group justify="flex-end" mt="md">
           <Button
             data-autofocus
@@ -132,7 +132,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
             disabled={selectedIncidents.length === 0 || message.trim() === ''}
             onClick={() => void send()}
           >
-            {t.problems.sendTo(selectedIncidents.length)}
+            {t.problems.sendTo({ count: selectedIncidents.length })}
           </Button>
         </Group>
       </Dialog>

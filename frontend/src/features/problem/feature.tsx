@@ -7,15 +7,9 @@ import { IncidentActions } from './IncidentActions';
 const problems: KindConfig = {
   kind: 'problem',
   icon: IconZoomExclamation,
-  singular: { en: 'Problem', de: 'Problem' },
-  plural: { en: 'Problems', de: 'Probleme' },
-  newLabel: { en: 'New problem', de: 'Neues Problem' },
-  empty: {
-    en: 'Several incidents with one cause? Write the cause down once, and all of them are answered together.',
-    de: 'Mehrere Störungen mit einer Ursache? Halten Sie die Ursache einmal fest, und alle werden gemeinsam beantwortet.',
-  },
+  texts: (t) => t.kinds.problem,
   ...standardRoutes('/problems'),
-  inNewMenu: { en: 'What is behind several incidents', de: 'Was hinter mehreren Störungen steckt' },
+  inNewMenu: true,
   columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error', 'changedAt'],
   listActions: ProblemListLinks,
   sections: [IncidentActions],
@@ -24,6 +18,6 @@ const problems: KindConfig = {
 
 export const problem: Feature = {
   kinds: [problems],
-  navEntries: [{ to: '/problems', label: { en: 'Problems', de: 'Probleme' }, icon: IconZoomExclamation, key: 'b' }],
+  navEntries: [{ to: '/problems', label: (t) => t.navigation.problems, icon: IconZoomExclamation, key: 'b' }],
   screens: [{ path: '/problems/similar', show: CandidatesScreen }, ...recordScreens(problems)],
 };

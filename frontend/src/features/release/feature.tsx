@@ -7,14 +7,9 @@ import { GenerateReleaseNotes } from './GenerateReleaseNotes';
 const releases: KindConfig = {
   kind: 'release',
   icon: IconPackages,
-  singular: { en: 'Release', de: 'Release' },
-  plural: { en: 'Releases', de: 'Releases' },
-  empty: {
-    en: 'A release takes changes out together, with its checks and notes.',
-    de: 'Ein Release rollt Änderungen gemeinsam aus, mit seinen Prüfungen und Hinweisen.',
-  },
+  texts: (t) => t.kinds.release,
   ...standardRoutes('/releases'),
-  inNewMenu: { en: 'Changes that go out together', de: 'Änderungen, die zusammen ausgerollt werden' },
+  inNewMenu: true,
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
   formFields: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],
   paired: ['start'],

@@ -38,12 +38,12 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
     ) : (
       paging.all > rows.length && (
         <Link to={explorerPath} search={question} className={classes.more}>
-          {t.figures.more(paging.all - rows.length)}
+          {t.reports.more({ count: paging.all - rows.length })}
         </Link>
       )
     ));
   if (report.count === 0 && report.rows.every(({ count }) => count === 0))
-    return <p className="muted">{t.figures.nothing}</p>;
+    return <p className="muted">{t.reports.nothing}</p>;
   if (rows.length === 0) return null;
   if (table)
     return (
@@ -52,14 +52,14 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
           label={`${report.label}, ${report.by}`}
           columns={[
             { label: report.by },
-            { label: t.figures.value, numeric: true },
-            { label: t.figures.count, numeric: true },
+            { label: t.reports.value, numeric: true },
+            { label: t.reports.count, numeric: true },
           ]}
           rows={rows.map(({ key, label, text, count }) => ({
             key,
             cells: [
               <Link key={key} to={explorerPath} search={{ ...question, row: key }}>
-                {t.common.word(label)}
+                {t.term(label)}
               </Link>,
               text,
               count,
@@ -70,8 +70,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
       </>
     );
   const axisMax = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
-  const shortLabel = (label: string) =>
-    report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.common.word(label);
+  const shortLabel = (label: string) => (report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.term(label));
   const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
   // If not all labels fit, those of the highest and lowest values take priority. The others appear on hover.
   const ranked = [...rows.keys()]
@@ -105,8 +104,8 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
               search={{ ...question, row: key }}
               tabIndex={i === 0 ? 0 : -1}
               onKeyDown={moveFocus}
-              aria-label={`${t.common.word(label)}: ${text}`}
-              title={`${t.common.word(label)}: ${text}`}
+              aria-label={`${t.term(label)}: ${text}`}
+              title={`${t.term(label)}: ${text}`}
               className={key === question.row ? classes.chosen : undefined}
             >
               <span className={report.ordered ? `muted ${labelClass(i)}` : 'ellipsis'}>{shortLabel(label)}</span>

@@ -15,7 +15,7 @@ import { Tile } from './Tile';
 /** Edits a dashboard's tiles, name and roles. */
 export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
-  const messages = t.figures;
+  const messages = t.reports;
   const meta = useMeta();
   const client = useQueryClient();
   const [label, setLabel] = useState(dashboard.label);
@@ -43,7 +43,7 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
       <Group align="end" gap="sm">
         <TextInput
           label={t.fields.title}
-          value={t.common.word(label)}
+          value={t.term(label)}
           onChange={(event) => {
             setLabel(event.currentTarget.value);
           }}
@@ -55,7 +55,7 @@ export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; o
           onChange={setRoles}
           data={choicesOf(meta, 'person', 'roles').map((role) => ({
             value: role.key,
-            label: t.common.word(role.label),
+            label: t.term(role.label),
           }))}
         />
         <Button

@@ -38,7 +38,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const set = (change: object) => {
     setSearch({ ...search, ...change });
   };
-  const title = t.figures.serviceReport;
+  const title = t.reports.serviceReport;
   const actions = !editing && (
     <>
       <TableSwitch value={table} onChange={setTable} />
@@ -64,7 +64,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           set({ wall: 'on' });
         }}
       >
-        {t.figures.wall}
+        {t.reports.wall}
       </Button>
       <Button
         variant="default"
@@ -72,16 +72,16 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           setEditing(true);
         }}
       >
-        {t.figures.arrange}
+        {t.reports.arrange}
       </Button>
     </>
   );
   return (
-    <AreaPage title={t.figures.title} nav={<ReportsNav />} actions={actions}>
+    <AreaPage title={t.reports.title} nav={<ReportsNav />} actions={actions}>
       <Loaded query={query}>
         {() =>
           dashboard === undefined ? (
-            <Empty title={t.figures.noDashboard} />
+            <Empty title={t.reports.noDashboard} />
           ) : editing ? (
             <DashboardEditor
               dashboard={{ ...dashboard, period: time.period }}
@@ -102,9 +102,9 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
             <>
               <Group align="end" gap="sm">
                 <NativeSelect
-                  label={t.figures.dashboard}
+                  label={t.reports.dashboard}
                   value={dashboard.key}
-                  data={all.map(({ key, label }) => ({ value: key, label: t.common.word(label) }))}
+                  data={all.map(({ key, label }) => ({ value: key, label: t.term(label) }))}
                   onChange={(event) => {
                     set({ board: event.currentTarget.value });
                   }}
@@ -168,10 +168,10 @@ function Wallboard({
       opened
       fullScreen
       onClose={onClose}
-      title={`${t.common.word(dashboard.label)} · ${periods?.find(({ key }) => key === dashboard.period)?.label ?? ''}`}
+      title={`${t.term(dashboard.label)} · ${periods?.find(({ key }) => key === dashboard.period)?.label ?? ''}`}
     >
       <Checkbox
-        label={t.figures.hold}
+        label={t.reports.hold}
         checked={paused}
         onChange={() => {
           setPaused(!paused);

@@ -23,7 +23,7 @@ export function FinanceScreen() {
   const t = useText();
   return (
     <AreaPage
-      title={t.figures.money}
+      title={t.reports.money}
       nav={<ReportsNav />}
       actions={
         <>
@@ -35,7 +35,7 @@ export function FinanceScreen() {
       }
     >
       <Budgets />
-      <Section title={t.common.word('Last 12 months')}>
+      <Section title={t.term('Last 12 months')}>
         <div className={classes.tiles}>
           <Tile question={{ figure: 'cost', by: 'time', period: '12m' }} />
           <Tile question={{ figure: 'cost', by: 'service', period: '12m' }} />
@@ -50,7 +50,7 @@ export function FinanceScreen() {
 export function Budgets({ record }: Partial<SectionProps>) {
   const t = useText();
   const language = useLanguage();
-  const messages = t.figures;
+  const messages = t.reports;
   const query = useQuery(reportQueries.budgets(language));
   return (
     <Section title="Budgets" hint={query.data?.currency}>
@@ -101,7 +101,7 @@ export function Budgets({ record }: Partial<SectionProps>) {
                         <StatusLight
                           key="status"
                           status="red"
-                          label={messages.over(formatAmount(line.forecast - line.amount, language))}
+                          label={messages.over({ amount: formatAmount(line.forecast - line.amount, language) })}
                         />
                       ) : (
                         <StatusLight key="status" status="green" label={messages.within} />

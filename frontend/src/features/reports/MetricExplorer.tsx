@@ -30,7 +30,7 @@ const pageSize = 50;
 export function MetricExplorer({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const messages = t.figures;
+  const messages = t.reports;
   const [table, setTable] = useState(false);
   const param = (name: string) => firstParam(search[name]);
   const chosen = {
@@ -76,7 +76,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
           <Button
             key={filter}
             variant="light"
-            aria-label={messages.without(query.data?.where[i] ?? filter)}
+            aria-label={messages.without({ filter: query.data?.where[i] ?? filter })}
             onClick={() => {
               set({ where: reportQuery.where.toSpliced(i, 1) });
             }}
@@ -92,7 +92,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
             <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
             <Section
               title={messages.records}
-              hint={[row && t.common.word(row.label), count.toLocaleString(language)].filter(Boolean).join(': ')}
+              hint={[row && t.term(row.label), count.toLocaleString(language)].filter(Boolean).join(': ')}
               action={
                 row !== undefined && (
                   <Group gap="xs">
@@ -163,15 +163,15 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
         { label: t.fields.number },
         { label: t.fields.title },
         { label: t.fields.status },
-        { label: t.figures.when },
-        { label: t.figures.value, numeric: true },
+        { label: t.reports.when },
+        { label: t.reports.value, numeric: true },
       ]}
       rows={records.map(({ record, at, text }, i) => ({
         key: String(i),
         cells: [
           numberOf(record),
           <RecordLink key={i} record={record} />,
-          t.common.word(record.statusLabel ?? ''),
+          t.term(record.statusLabel ?? ''),
           formatDateTime(new Date(at), language),
           text || '1',
         ],
@@ -217,7 +217,7 @@ function SaveReportButton({
         createReport.mutate();
       }}
     >
-      {t.figures.keep}
+      {t.reports.keep}
     </Button>
   );
 }

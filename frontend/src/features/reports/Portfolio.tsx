@@ -15,10 +15,10 @@ import { ReportsNav } from './ReportsNav';
 export function PortfolioScreen() {
   const t = useText();
   const language = useLanguage();
-  const messages = t.figures;
+  const messages = t.reports;
   const query = useQuery(reportQueries.portfolio(language));
-  const fact = (name: string, value: string) => value !== '' && `${name}: ${t.common.word(value)}`;
-  const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), messages.free];
+  const fact = (name: string, value: string) => value !== '' && `${name}: ${t.term(value)}`;
+  const headings = [t.fields.capacity_hours, t.term('Live'), t.term('Pipeline'), messages.free];
   return (
     <AreaPage title={messages.portfolio} nav={<ReportsNav />} actions={<NewButton kind="service" />}>
       <Loaded query={query}>
@@ -49,7 +49,7 @@ export function PortfolioScreen() {
             <div className={classes.stages}>
               {stages.map(({ label, services }) => (
                 <div key={label}>
-                  <Section title={t.common.word(label)} hint={services.length}>
+                  <Section title={t.term(label)} hint={services.length}>
                     {services.map(({ service, value, risk, cost, effort }) => (
                       <div key={service.id} className={classes.tile}>
                         <RecordLink record={service} />
@@ -58,7 +58,7 @@ export function PortfolioScreen() {
                             fact(messages.value, value),
                             fact(messages.risk, risk),
                             fact(messages.yearCost, cost),
-                            effort > 0 && messages.hours(effort),
+                            effort > 0 && messages.hours({ hours: effort }),
                           ]
                             .filter(Boolean)
                             .join(' · ')}

@@ -1,4 +1,4 @@
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
@@ -7,7 +7,6 @@ export const explorerPath = '/figures/explore';
 /** Navigates between the reporting screens, from dashboards to finance and the portfolio. */
 export function ReportsNav() {
   const t = useText();
-  const language = useLanguage();
   const kinds = [
     useKind('service_target'),
     useKind('report'),
@@ -17,13 +16,13 @@ export function ReportsNav() {
   ];
   return (
     <AreaNav
-      label={t.figures.title}
+      label={t.reports.title}
       links={[
-        { to: '/figures', label: t.figures.dashboards },
-        { to: explorerPath, label: t.figures.explore },
-        ...kinds.map(({ list, plural }) => ({ to: list.to, label: plural[language] })),
-        { to: '/figures/money', label: t.figures.money },
-        { to: '/figures/portfolio', label: t.figures.portfolio },
+        { to: '/figures', label: t.reports.dashboards },
+        { to: explorerPath, label: t.reports.explore },
+        ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
+        { to: '/figures/money', label: t.reports.money },
+        { to: '/figures/portfolio', label: t.reports.portfolio },
       ]}
     />
   );

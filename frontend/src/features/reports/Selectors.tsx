@@ -28,9 +28,9 @@ export function PeriodSelector({
   return (
     <>
       <NativeSelect
-        label={t.figures.period}
+        label={t.reports.period}
         value={isCustomRange ? '' : period}
-        data={[...periods.map(({ key, label }) => ({ value: key, label })), { value: '', label: t.figures.ownPeriod }]}
+        data={[...periods.map(({ key, label }) => ({ value: key, label })), { value: '', label: t.reports.ownPeriod }]}
         onChange={({ currentTarget: { value } }) => {
           onChange({
             period: value || 'all',
@@ -44,7 +44,7 @@ export function PeriodSelector({
           <TextInput
             key={end}
             type="date"
-            label={t.figures[end]}
+            label={t.reports[end]}
             defaultValue={{ from, to }[end]}
             onChange={({ currentTarget: { value } }) => {
               if (value >= '1970') onChange({ period: 'all', from, to, [end]: value });
@@ -64,8 +64,8 @@ export function MetricSelector({
   const language = useLanguage();
   const metrics = useQuery(reportQueries.all(language)).data?.figures ?? [];
   const groupingOptions = (metricName: string) => [
-    { value: '', label: t.figures.ungrouped },
-    ...Object.entries(t.figures.steps).map(([value, label]) => ({ value, label })),
+    { value: '', label: t.reports.ungrouped },
+    ...Object.entries(t.reports.steps).map(([value, label]) => ({ value, label })),
     ...(metrics.find(({ name }) => name === metricName)?.fields ?? []).map(({ key, label }) => ({ value: key, label })),
   ];
   return (
@@ -137,7 +137,7 @@ export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
   const run = () => {
     onChange(!value);
   };
-  useShortcuts([{ keys: 't', label: t.figures.table, group: 'list', run }]);
+  useShortcuts([{ keys: 't', label: t.reports.table, group: 'list', run }]);
   return (
     <Button
       variant={value ? 'light' : 'default'}
@@ -145,7 +145,7 @@ export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
       onClick={run}
       rightSection={<Kbd aria-hidden>t</Kbd>}
     >
-      {t.figures.table}
+      {t.reports.table}
     </Button>
   );
 }

@@ -32,7 +32,7 @@ const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQ
 
 /** Shows whether a target is met, missed or not measured yet, or the error in its definition. */
 function TargetStatus({ target: { reached, mistake } }: { target: Gauge }) {
-  const messages = useText().figures;
+  const messages = useText().reports;
   if (mistake !== undefined) return <span role="alert">{mistake}</span>;
   if (reached === undefined) return <StatusLight status="none" label={messages.unknown} />;
   return <StatusLight status={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
@@ -74,7 +74,7 @@ export function TargetsScreen() {
   const query = useQuery(reportQueries.targets(language));
   return (
     <AreaPage
-      title={kind.plural[language]}
+      title={kind.texts(t).plural}
       nav={<ReportsNav />}
       actions={
         <>
@@ -86,7 +86,7 @@ export function TargetsScreen() {
       <Loaded query={query}>
         {({ targets }) =>
           targets.length === 0 ? (
-            <Empty icon={kind.icon} title={t.figures.noTargets} hint={t.figures.noTargetsHint} />
+            <Empty icon={kind.icon} title={t.reports.noTargets} hint={t.reports.noTargetsHint} />
           ) : (
             <TargetList targets={targets} />
           )
@@ -113,7 +113,7 @@ export function RecordMetric({ record }: SectionProps) {
     <Section title={t.fields.figure} hint={gauge.report?.period}>
       <div>
         {gauge.figure === '' ? (
-          <p>{isReport ? t.figures.serviceHint : t.figures.noFigure}</p>
+          <p>{isReport ? t.reports.serviceHint : t.reports.noFigure}</p>
         ) : (
           <Tile question={toReportQuery(gauge)} />
         )}
@@ -141,7 +141,7 @@ export function RecordMetric({ record }: SectionProps) {
               measuring.mutate();
             }}
           >
-            {t.figures.measure[resultField]}
+            {t.reports.measure[resultField]}
           </Button>
         )}
       </Group>
@@ -163,22 +163,22 @@ export function ServicePerformance({ record }: SectionProps) {
   );
   const customer = findScopeId(where, 'customer');
   return (
-    <Section title={t.figures.title} hint={t.common.word('Last 90 days')}>
+    <Section title={t.reports.title} hint={t.term('Last 90 days')}>
       <div className={classes.tiles}>
         <Tile question={{ figure: 'sla', by: 'clock', period: '90d', where }} />
         <Tile question={{ figure: 'satisfaction', by: 'mark', period: '90d', where }} />
       </div>
       <TargetList targets={targets} />
       <Group mt="sm">
-        {t.figures.lastMonth}{' '}
+        {t.reports.lastMonth}{' '}
         <ReportExportButtons
           question={{ figure: 'service', period: 'last_month', where }}
-          title={t.figures.serviceReport}
+          title={t.reports.serviceReport}
         />
         <NewButton kind={target.kind} />
         {customer !== undefined && (
           <Link to={review.list.to} search={{ view: 'all', filter: `customer:${customer}` }}>
-            {review.plural[language]}
+            {review.texts(t).plural}
           </Link>
         )}
       </Group>

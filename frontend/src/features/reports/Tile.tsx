@@ -2,7 +2,7 @@ import { Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { reportQueries } from '@/bridge/reports';
-import { fieldLabel } from '@/lib/i18n';
+import { useFieldLabelByName } from '@/records/kinds';
 import { useLanguage, useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
 import { Chart, type ChartProps } from './Chart';
@@ -16,13 +16,13 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
   const { report, question } = chart;
   const { label, by, total, before, better } = report;
   const trend = total === null || before?.value == null ? undefined : Math.sign(total - before.value);
-  const verdict = [t.figures.worse, '', t.figures.better][(trend ?? 0) * better + 1];
+  const verdict = [t.reports.worse, '', t.reports.better][(trend ?? 0) * better + 1];
   return (
     <section className={classes.tile} aria-label={[label, by, ...report.where].filter(Boolean).join(' · ')}>
       <h2>
         {label}{' '}
         <span className={classes.small}>
-          {[by !== '' && t.figures.by(by), ...report.where].filter(Boolean).join(' · ')}
+          {[by !== '' && t.reports.by({ dimension: by }), ...report.where].filter(Boolean).join(' · ')}
         </span>
       </h2>
       <Group gap="0 12px" align="baseline">
@@ -36,7 +36,8 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
         </Link>
         {trend !== undefined && before !== undefined && (
           <span className={classes.small} title={before.label}>
-            {['▼', '=', '▲'][trend + 1]} {[verdict, t.figures.before(before.text)].filter(Boolean).join(', ')}
+            {['▼', '=', '▲'][trend + 1]}{' '}
+            {[verdict, t.reports.before({ value: before.text })].filter(Boolean).join(', ')}
           </span>
         )}
       </Group>
@@ -60,15 +61,16 @@ export function Tile({
     { ...tileQuery, where: [...(tileQuery.where ?? []), ...dashboardFilters.filter(isSupported)] },
     metric,
   );
+  const labelByName = useFieldLabelByName();
   const ignoredFilters = dashboardFilters
     .filter((filter) => !isSupported(filter))
-    .map((filter) => fieldLabel(t, filter.split('=')[0] ?? '', filter));
+    .map((filter) => labelByName(filter.split('=')[0] ?? ''));
   const { data, error } = useQuery({ ...reportQueries.report(reportQuery, language), enabled: metric !== undefined });
   if (data === undefined || error !== null)
     return (
       <div className={classes.tile} aria-busy={error === null}>
         <h2>{metric?.label ?? tileQuery.figure}</h2>
-        <p className="muted">{error === null ? t.figures.reckoning : describeError(error).message}</p>
+        <p className="muted">{error === null ? t.reports.reckoning : describeError(error).message}</p>
       </div>
     );
   return (
@@ -76,7 +78,7 @@ export function Tile({
       report={data}
       question={reportQuery}
       table={table}
-      note={ignoredFilters.length > 0 ? t.figures.unfiltered(ignoredFilters.join(', ')) : ''}
+      note={ignoredFilters.length > 0 ? t.reports.unfiltered({ filters: ignoredFilters.join(', ') }) : ''}
     />
   );
 }

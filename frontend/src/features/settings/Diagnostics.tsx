@@ -25,7 +25,7 @@ export function Diagnostics() {
       text,
       'text/plain',
     ).then((savedPath) => {
-      if (savedPath !== null) toast({ tone: 'good', message: t.exchange.exported(savedPath) });
+      if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
     }, toastError);
   };
   return (

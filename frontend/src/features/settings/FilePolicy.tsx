@@ -96,7 +96,9 @@ function FilePolicyForm({ policy }: { policy: Policy }) {
           )}
         </>
       )}
-      <p className="muted num">{t.attachments.figures(here, files, formatFileSize(bytes, language))}</p>
+      <p className="muted num">
+        {t.attachments.figures({ downloaded: here, total: files, size: formatFileSize(bytes, language) })}
+      </p>
     </div>
   );
 }

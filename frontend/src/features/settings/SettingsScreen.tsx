@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
+import { errorMessage, languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { usePrefs, useSavePrefs } from '@/state/prefs';
 import { activeShortcuts } from '@/state/shortcuts';
@@ -89,12 +90,11 @@ function Appearance() {
             aria-label={t.settings.language}
             value={prefs.language}
             onChange={(language) => {
-              save({ language: language === 'de' || language === 'en' ? language : 'system' });
+              save({ language });
             }}
             data={[
               { value: 'system', label: t.settings.system },
-              { value: 'en', label: 'English' },
-              { value: 'de', label: 'Deutsch' },
+              ...languages.map(({ tag, name }) => ({ value: tag, label: name })),
             ]}
           />
         </SettingRow>
@@ -195,7 +195,7 @@ function HealthCheck() {
         {check.data !== undefined && (
           <>
             <p className={classes.verdict}>
-              {failedCount === 0 ? t.settings.allFine : t.settings.someTrouble(failedCount)}
+              {failedCount === 0 ? t.settings.allFine : t.settings.someTrouble({ count: failedCount })}
             </p>
             <ul className={classes.checks}>
               {checks.map((result, i) => (
@@ -205,7 +205,7 @@ function HealthCheck() {
                   ) : (
                     <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.settings.trouble} />
                   )}{' '}
-                  <span>{t.errors.said(result.name, result.sentence)}</span>
+                  <span>{errorMessage(t, result.name, result.sentence)}</span>
                 </li>
               ))}
             </ul>

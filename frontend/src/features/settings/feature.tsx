@@ -6,7 +6,7 @@ export const settings: Feature = {
   navEntries: [
     {
       to: '/settings',
-      label: { en: 'Settings', de: 'Einstellungen' },
+      label: (t) => t.navigation.settings,
       icon: IconSettings,
       key: 'e',
       administrative: true,

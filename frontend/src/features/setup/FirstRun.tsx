@@ -59,8 +59,8 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
           />
         )}
         <footer className={classes.footer}>
-          <span>{t.setup.folder(setup.dataFolder)}</span>
-          <span>{t.setup.version(setup.version)}</span>
+          <span>{t.setup.folder({ path: setup.dataFolder })}</span>
+          <span>{t.setup.version({ version: setup.version })}</span>
         </footer>
       </div>
     </main>

@@ -55,7 +55,7 @@ export function PassphraseFields({
         onChange={(e) => {
           passphrase.setValue(e.currentTarget.value);
         }}
-        error={submitted && short ? t.setup.passphraseShort(minPassphraseLength) : undefined}
+        error={submitted && short ? t.setup.passphraseShort({ count: minPassphraseLength }) : undefined}
         autoComplete="new-password"
         autoFocus={autoFocus}
       />
@@ -147,7 +147,7 @@ export function EncryptionOptions({
         <PassphraseFields
           passphrase={unlockMethod.passphrase}
           label={t.setup.passphrase}
-          hint={t.setup.passphraseHint(minPassphraseLength)}
+          hint={t.setup.passphraseHint({ count: minPassphraseLength })}
           submitted={unlockMethod.submitted}
           autoFocus
         />

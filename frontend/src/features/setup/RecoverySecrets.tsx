@@ -64,7 +64,7 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
     if (written) onContinue();
   };
   const both = code !== '' && siteKey !== '';
-  const heading = both ? t.setup.secretsTitle : code === '' ? t.care.keyTitle : t.setup.recoveryTitle;
+  const heading = both ? t.setup.secretsTitle : code === '' ? t.clusterHealth.keyTitle : t.setup.recoveryTitle;
   return (
     <div className={classes.panel}>
       <IconKey size={40} stroke={1.5} className={classes.key} aria-hidden />
@@ -72,11 +72,15 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
         {heading}
       </h1>
       <form className={classes.form} onSubmit={submit} aria-label={heading}>
-        {siteKey !== '' && <SecretBlock name={t.care.key} purpose={t.care.keyWhy} value={siteKey} heading={both} />}
+        {siteKey !== '' && (
+          <SecretBlock name={t.clusterHealth.key} purpose={t.clusterHealth.keyWhy} value={siteKey} heading={both} />
+        )}
         {code !== '' && (
           <SecretBlock name={t.setup.recoveryCode} purpose={t.setup.recoveryWhy} value={code} heading={both} />
         )}
-        <p className="muted">{both ? t.setup.secretsKeep : code === '' ? t.care.keyKeep : t.setup.recoveryKeep}</p>
+        <p className="muted">
+          {both ? t.setup.secretsKeep : code === '' ? t.clusterHealth.keyKeep : t.setup.recoveryKeep}
+        </p>
         <Checkbox
           label={both ? t.setup.secretsWritten : t.setup.recoveryWritten}
           checked={written}

@@ -40,8 +40,8 @@ export function Unlock({ setup, onReady }: UnlockProps) {
           />
         )}
         <footer className={classes.footer}>
-          <span>{t.setup.folder(setup.dataFolder)}</span>
-          <span>{t.setup.version(setup.version)}</span>
+          <span>{t.setup.folder({ path: setup.dataFolder })}</span>
+          <span>{t.setup.version({ version: setup.version })}</span>
         </footer>
       </div>
     </main>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { Setup } from '@/bridge/api.gen';
+import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
 import classes from './setup.module.css';
@@ -48,10 +49,11 @@ export function SetupError({
   const t = useText();
   if (problem === null) return null;
   const fallback = problem.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
-  const message = problem.message === '' ? fallback : t.errors.said(problem.code, problem.message);
+  const message = problem.message === '' ? fallback : errorMessage(t, problem.code, problem.message);
   return (
     <div role="alert" className={classes.problem}>
-      {messageOverrides[problem.code] ?? message} <span className={classes.code}>{t.errors.code(problem.code)}</span>
+      {messageOverrides[problem.code] ?? message}{' '}
+      <span className={classes.code}>{t.errors.code({ code: problem.code })}</span>
     </div>
   );
 }

@@ -19,7 +19,9 @@ export function ConfirmedAssets({ found }: { found: CountedAssets }) {
           </li>
         ))}
       </ul>
-      {found.total > found.assets.length && <p className="faint">{t.stock.more(found.total - found.assets.length)}</p>}
+      {found.total > found.assets.length && (
+        <p className="faint">{t.stock.more({ count: found.total - found.assets.length })}</p>
+      )}
     </details>
   );
 }

@@ -35,7 +35,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
       {line.outcome === 'unknown' ? (
         <span className={classes.what}>
           <b className="num">{line.code.code}</b>
-          <span className="muted">{t.stock.seenBy(line.code.by)}</span>
+          <span className="muted">{t.stock.seenBy({ names: line.code.by })}</span>
         </span>
       ) : (
         <AssetSummary asset={line.asset} />
@@ -46,7 +46,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
           size="sm"
           variant="subtle"
           color="gray"
-          aria-label={t.stock.lostTitle(line.asset.title)}
+          aria-label={t.stock.lostTitle({ name: line.asset.title })}
           onClick={remove}
         >
           {t.stock.lost}
@@ -56,7 +56,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
         {fixLabels[line.outcome]}
       </Button>
       {line.outcome === 'unknown' && (
-        <ActionIcon size={36} aria-label={t.stock.misread(line.code.code)} onClick={remove}>
+        <ActionIcon size={36} aria-label={t.stock.misread({ code: line.code.code })} onClick={remove}>
           <IconX size={18} stroke={1.5} />
         </ActionIcon>
       )}
@@ -68,7 +68,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
 export function AssetSummary({ asset }: { asset: CountedAsset }) {
   const t = useText();
   const place = asset.location === '' ? t.stock.belongsNowhere : asset.location;
-  const seen = asset.by.length === 0 ? '' : t.stock.seenBy(asset.by.join(', '));
+  const seen = asset.by.length === 0 ? '' : t.stock.seenBy({ names: asset.by.join(', ') });
   return (
     <span className={classes.what}>
       <span>

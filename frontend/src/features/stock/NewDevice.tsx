@@ -40,7 +40,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
     }
   };
   return (
-    <Dialog opened onClose={close} title={t.stock.addTitle(code)} size="sm">
+    <Dialog opened onClose={close} title={t.stock.addTitle({ code })} size="sm">
       <form
         className={classes.form}
         onSubmit={(event) => {

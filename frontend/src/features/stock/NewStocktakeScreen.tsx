@@ -49,7 +49,7 @@ export function NewStocktakeScreen() {
             <>
               {option.value}
               <span className="muted">
-                {t.stock.devicesThere(places.find(({ name }) => name === option.value)?.devices ?? 0)}
+                {t.stock.devicesThere({ count: places.find(({ name }) => name === option.value)?.devices ?? 0 })}
               </span>
             </>
           )}

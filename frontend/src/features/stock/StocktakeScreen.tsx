@@ -103,10 +103,10 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
         t.stock.done,
       );
     } else {
-      const reason = t.stock.lostReason(
-        stocktake.place,
-        new Date().toLocaleDateString(undefined, { timeZone: siteZone() }),
-      );
+      const reason = t.stock.lostReason({
+        location: stocktake.place,
+        date: new Date().toLocaleDateString(undefined, { timeZone: siteZone() }),
+      });
       await editRecords([line.asset.id], retireAsLost(reason), `${t.stock.lost}: ${line.asset.title}`);
     }
     setLast(null);
@@ -133,7 +133,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
   return (
     <Page
       title={stocktake.place}
-      count={t.stock.seenOf(stocktake.expected - stocktake.missing.total, stocktake.expected)}
+      count={t.stock.seenOf({ seen: stocktake.expected - stocktake.missing.total, total: stocktake.expected })}
       narrow
       actions={
         <>
@@ -177,7 +177,9 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       <LastScan scanned={last} />
       {stocktake.rounds.length > 1 && (
         <p className="muted">
-          {stocktake.rounds.map((round) => t.stock.round(round.by?.title ?? t.common.system, round.seen)).join(' · ')}
+          {stocktake.rounds
+            .map((round) => t.stock.round({ name: round.by?.title ?? t.common.system, seen: round.seen }))
+            .join(' · ')}
         </p>
       )}
       {discrepancies.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.allRight} compact />}
@@ -201,7 +203,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
                 />
               ))}
             </ul>
-            {total > inGroup.length && <p className="faint">{t.stock.more(total - inGroup.length)}</p>}
+            {total > inGroup.length && <p className="faint">{t.stock.more({ count: total - inGroup.length })}</p>}
           </section>
         );
       })}

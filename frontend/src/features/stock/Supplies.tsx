@@ -69,7 +69,7 @@ export function SupplyStock({ record }: SectionProps) {
 function SupplyRow({ supply }: { supply: SupplyView }) {
   const [sign, setSign] = useState<Booking['sign'] | null>(null);
   const t = useText();
-  const details = [supply.store, supply.minimum === 0 ? '' : t.stock.minimumIs(supply.minimum)];
+  const details = [supply.store, supply.minimum === 0 ? '' : t.stock.minimumIs({ count: supply.minimum })];
   return (
     <li>
       <span className={classes.what}>
@@ -79,11 +79,11 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
         <span className="muted">{details.filter((part) => part !== '').join(' · ')}</span>
       </span>
       {supply.low && <ToneBadge tone="risk" icon={IconAlertTriangleFilled} label={t.stock.low} />}
-      <b className="num">{t.stock.left(supply.quantity)}</b>
+      <b className="num">{t.stock.left({ count: supply.quantity })}</b>
       <Button
         variant="default"
         size="compact-sm"
-        aria-label={t.stock.takeOutOf(supply.title)}
+        aria-label={t.stock.takeOutOf({ name: supply.title })}
         onClick={() => {
           setSign(-1);
         }}
@@ -93,7 +93,7 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
       <Button
         variant="default"
         size="compact-sm"
-        aria-label={t.stock.putInto(supply.title)}
+        aria-label={t.stock.putInto({ name: supply.title })}
         onClick={() => {
           setSign(1);
         }}
@@ -131,7 +131,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
       opened
       onClose={close}
       size="sm"
-      title={sign < 0 ? t.stock.takeOutOf(supply.title) : t.stock.putInto(supply.title)}
+      title={sign < 0 ? t.stock.takeOutOf({ name: supply.title }) : t.stock.putInto({ name: supply.title })}
     >
       <form
         className={classes.form}
@@ -142,7 +142,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
       >
         <WholeNumberInput
           label={t.stock.pieces}
-          error={tooFew && t.stock.tooFew(supply.quantity)}
+          error={tooFew && t.stock.tooFew({ count: supply.quantity })}
           upTo={1_000_000}
           value={amount}
           onChange={setAmount}

@@ -25,14 +25,14 @@ interface BackupDialogProps {
 export function BackupDialog({ opened, file, keyMissing, close, createKey }: BackupDialogProps) {
   const t = useText();
   return (
-    <Dialog opened={opened} onClose={close} title={t.care.backupTitle}>
+    <Dialog opened={opened} onClose={close} title={t.clusterHealth.backupTitle}>
       {opened &&
         (keyMissing ? (
           <>
-            <p>{t.care.keyFirst}</p>
+            <p>{t.clusterHealth.keyFirst}</p>
             <Group mt="lg">
               <Button onClick={createKey} data-autofocus>
-                {t.care.makeKey}
+                {t.clusterHealth.makeKey}
               </Button>
               <Button variant="default" onClick={close}>
                 {t.common.cancel}
@@ -69,9 +69,12 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
   };
   const choose = () => {
     const name = file.split(/[\\/]/).at(-1) ?? '';
-    chooseFile({ title: t.care.backupTitle, name, kind: t.care.kind, extensions: ['age'] }).then((path) => {
-      if (path !== null) setFile(path);
-    }, toastError);
+    chooseFile({ title: t.clusterHealth.backupTitle, name, kind: t.clusterHealth.kind, extensions: ['age'] }).then(
+      (path) => {
+        if (path !== null) setFile(path);
+      },
+      toastError,
+    );
   };
   if (result !== null) {
     return (
@@ -79,7 +82,7 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
         <ToneBadge
           tone="good"
           icon={IconCircleCheck}
-          label={t.care.done(formatFileSize(result.bytes, language), result.files)}
+          label={t.clusterHealth.done({ size: formatFileSize(result.bytes, language), files: result.files })}
           wrap
         />
         <p className="muted mono" style={{ overflowWrap: 'anywhere' }}>
@@ -87,7 +90,7 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
         </p>
         <Group mt="lg">
           <Button onClick={close} data-autofocus>
-            {t.care.keyDone}
+            {t.clusterHealth.keyDone}
           </Button>
         </Group>
       </div>
@@ -95,11 +98,11 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
   }
   return (
     <form onSubmit={submit}>
-      <p className="muted">{t.care.backupWhy}</p>
+      <p className="muted">{t.clusterHealth.backupWhy}</p>
       <TextInput
         mt="md"
-        label={t.care.file}
-        description={t.care.fileHint}
+        label={t.clusterHealth.file}
+        description={t.clusterHealth.fileHint}
         value={file}
         onChange={(event) => {
           setFile(event.currentTarget.value);
@@ -112,17 +115,17 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
       />
       {inWindow() && (
         <Button mt={6} size="compact-sm" variant="subtle" onClick={choose} disabled={busy}>
-          {t.care.choose}
+          {t.clusterHealth.choose}
         </Button>
       )}
       {busy && (
         <p className="muted" role="status">
-          {t.care.working}
+          {t.clusterHealth.working}
         </p>
       )}
       <Group mt="lg">
         <Button type="submit" loading={busy} disabled={file.trim() === ''}>
-          {t.care.start}
+          {t.clusterHealth.start}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -74,18 +74,23 @@ function IncompleteBundle({ info }: { info: BundleInfo }) {
   return (
     <li>
       <span>
-        <b>{t.bundles.from(bundleAuthor(info))}</b>{' '}
+        <b>{t.bundles.from({ device: bundleAuthor(info) })}</b>{' '}
         <span className="muted">
           <RelativeTime at={info.made} />
         </span>{' '}
-        · {t.bundles.missing(info.missing ?? [], info.parts)}
+        ·{' '}
+        {t.bundles.missing({
+          count: (info.missing ?? []).length,
+          parts: t.list((info.missing ?? []).map(String)),
+          total: info.parts,
+        })}
       </span>
       <Button
         size="compact-xs"
         variant="subtle"
         color="gray"
         onClick={discard}
-        aria-label={t.bundles.forgetFor(bundleAuthor(info))}
+        aria-label={t.bundles.forgetFor({ device: bundleAuthor(info) })}
       >
         {t.bundles.forget}
       </Button>

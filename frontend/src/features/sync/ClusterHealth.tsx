@@ -40,22 +40,22 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
         recheck={() => void health.refetch()}
       />
       {children}
-      <Section title={t.care.title} hint={t.care.hint}>
+      <Section title={t.clusterHealth.title} hint={t.clusterHealth.hint}>
         <Loaded query={health} lines={4}>
           {(facts) => (
             <dl className={classes.facts}>
               <Fact
-                name={t.care.health}
+                name={t.clusterHealth.health}
                 action={
                   <Button variant="default" size="compact-sm" onClick={() => void navigate({ to: '/settings' })}>
-                    {t.remedies.check}
+                    {t.errorActions.check}
                   </Button>
                 }
               >
                 <CheckSummary checks={facts.checks} />
               </Fact>
               <Fact
-                name={t.care.nodes}
+                name={t.clusterHealth.nodes}
                 action={
                   <Button
                     variant="default"
@@ -64,17 +64,17 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                       openTab('members');
                     }}
                   >
-                    {t.care.seeNodes}
+                    {t.clusterHealth.seeNodes}
                   </Button>
                 }
               >
                 <NodeSummary members={members.data} />
               </Fact>
-              <Fact name={t.care.reformed}>
+              <Fact name={t.clusterHealth.reformed}>
                 <RecoveryHistory recoveries={facts.recoveries} />
               </Fact>
               <Fact
-                name={t.care.key}
+                name={t.clusterHealth.key}
                 action={
                   facts.makesKeys &&
                   facts.mayManage && (
@@ -85,22 +85,22 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                         setOpen('key');
                       }}
                     >
-                      {facts.recoveryKey === null ? t.care.makeKey : t.care.newKey}
+                      {facts.recoveryKey === null ? t.clusterHealth.makeKey : t.clusterHealth.newKey}
                     </Button>
                   )
                 }
               >
                 {facts.recoveryKey === null ? (
-                  t.care.noKey
+                  t.clusterHealth.noKey
                 ) : (
                   <>
-                    {t.care.keyMade} <RelativeTime at={facts.recoveryKey} />
+                    {t.clusterHealth.keyMade} <RelativeTime at={facts.recoveryKey} />
                   </>
                 )}
-                {!facts.makesKeys && <span className="muted"> · {t.care.keyElsewhere}</span>}
+                {!facts.makesKeys && <span className="muted"> · {t.clusterHealth.keyElsewhere}</span>}
               </Fact>
               <Fact
-                name={t.care.backup}
+                name={t.clusterHealth.backup}
                 action={
                   facts.mayManage && (
                     <Button
@@ -110,7 +110,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                         setOpen('backup');
                       }}
                     >
-                      {t.care.backUp}
+                      {t.clusterHealth.backUp}
                     </Button>
                   )
                 }
@@ -166,7 +166,7 @@ function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   const { data } = useQuery(queries.sync());
   const isExcluded = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
   const problemCount = (checks ?? []).filter((check) => !check.ok).length + (isExcluded ? 1 : 0);
-  return <>{problemCount === 0 ? t.care.fine : t.care.troubles(problemCount)}</>;
+  return <>{problemCount === 0 ? t.clusterHealth.fine : t.clusterHealth.troubles({ count: problemCount })}</>;
 }
 
 /** Says how many nodes respond and which is the leader. Nodes whose health is unknown count as responding. */
@@ -174,15 +174,18 @@ function NodeSummary({ members }: { members: Members | undefined }) {
   const t = useText();
   const all = members?.members ?? [];
   if (members === undefined) return null;
-  if (all.length === 0) return <>{t.care.alone}</>;
+  if (all.length === 0) return <>{t.clusterHealth.alone}</>;
   const leader = all.find((member) => member.leader)?.name;
   return (
     <>
-      {t.care.answer(all.filter((member) => member.healthy || member.unknown === true).length, all.length)}
+      {t.clusterHealth.answer({
+        reachable: all.filter((member) => member.healthy || member.unknown === true).length,
+        total: all.length,
+      })}
       {members.seen === true ? (
-        <span className="muted"> · {t.care.seenOnly}</span>
+        <span className="muted"> · {t.clusterHealth.seenOnly}</span>
       ) : (
-        <> · {leader === undefined ? t.care.noLeader : t.care.leads(leader)}</>
+        <> · {leader === undefined ? t.clusterHealth.noLeader : t.clusterHealth.leads({ name: leader })}</>
       )}
     </>
   );
@@ -192,11 +195,11 @@ function NodeSummary({ members }: { members: Members | undefined }) {
 function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }) {
   const t = useText();
   const last = recoveries.at(-1);
-  if (last === undefined) return <span className="muted">{t.care.never}</span>;
+  if (last === undefined) return <span className="muted">{t.clusterHealth.never}</span>;
   return (
     <>
-      {t.care.times(recoveries.length)}, {t.care.lastOn} <RelativeTime at={last.at} />
-      {last.device !== '' && ` ${t.care.from(last.device)}`}
+      {t.clusterHealth.times({ count: recoveries.length })}, {t.clusterHealth.lastOn} <RelativeTime at={last.at} />
+      {last.device !== '' && ` ${t.clusterHealth.from({ device: last.device })}`}
     </>
   );
 }
@@ -205,7 +208,7 @@ function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }
 function LastBackup({ facts }: { facts: CareFacts }) {
   const t = useText();
   if (facts.backup === undefined || facts.backup === null)
-    return <>{facts.node ? t.care.noBackup : <span className="muted">{t.care.otherDevices}</span>}</>;
+    return <>{facts.node ? t.clusterHealth.noBackup : <span className="muted">{t.clusterHealth.otherDevices}</span>}</>;
   return (
     <>
       <RelativeTime at={facts.backup.at} />{' '}
@@ -221,14 +224,14 @@ function RenumberedRecords() {
   const records = query.data?.records ?? [];
   if (records.length === 0) return null;
   return (
-    <Section title={t.care.renumbered} hint={t.care.renumberedHint(records.length)}>
+    <Section title={t.clusterHealth.renumbered} hint={t.clusterHealth.renumberedHint({ count: records.length })}>
       <div className={classes.long}>
-        <table className={classes.table} aria-label={t.care.renumbered}>
+        <table className={classes.table} aria-label={t.clusterHealth.renumbered}>
           <thead>
             <tr>
-              <th>{t.care.was}</th>
-              <th>{t.care.now}</th>
-              <th>{t.care.about}</th>
+              <th>{t.clusterHealth.was}</th>
+              <th>{t.clusterHealth.now}</th>
+              <th>{t.clusterHealth.about}</th>
             </tr>
           </thead>
           <tbody>

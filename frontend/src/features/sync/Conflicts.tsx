@@ -85,7 +85,7 @@ function Conflict({ item }: { item: ConflictView }) {
       <RecordHeading record={item.record} />
       <ConflictCard
         text={item.rule === 'text'}
-        label={fieldLabel(t, item.field, item.label)}
+        label={fieldLabel(t, item.label)}
         current={toSide(item.shown)}
         others={(item.others ?? []).map(toSide)}
         resolve={(value, display) =>

@@ -14,7 +14,11 @@ import classes from './sync.module.css';
 export function DeviceSitesDialog({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
-    <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.standing.title(device.name)}>
+    <Dialog
+      opened={device !== null}
+      onClose={close}
+      title={device === null ? '' : t.deviceSites.title({ name: device.name })}
+    >
       {device !== null && <SitesForm key={device.id} device={device} close={close} />}
     </Dialog>
   );
@@ -46,8 +50,8 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
   return (
     <form onSubmit={submit}>
       <TextInput
-        label={t.standing.name}
-        description={t.standing.nameHint}
+        label={t.deviceSites.name}
+        description={t.deviceSites.nameHint}
         value={name}
         maxLength={64}
         required
@@ -59,8 +63,8 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
       />
       <Select
         mt="md"
-        label={t.standing.home}
-        description={t.standing.homeHint}
+        label={t.deviceSites.home}
+        description={t.deviceSites.homeHint}
         data={codes}
         value={site}
         allowDeselect={false}
@@ -70,17 +74,17 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
       />
       <TagsInput
         mt="md"
-        label={t.standing.further}
-        description={t.standing.furtherHint}
+        label={t.deviceSites.further}
+        description={t.deviceSites.furtherHint}
         data={codes.filter((code) => code !== site)}
         value={sites}
         maxTags={7}
         onChange={setSites}
       />
-      {sitesChanged && <p className={`muted ${classes.after ?? ''}`}>{t.standing.effect}</p>}
+      {sitesChanged && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.effect}</p>}
       <Group mt="lg">
         <Button type="submit" disabled={site === '' || name.trim() === ''}>
-          {t.standing.act}
+          {t.deviceSites.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}
@@ -97,7 +101,7 @@ export function MemberAddressDialog({ member, close }: { member: Member | null; 
     <Dialog
       opened={member !== null}
       onClose={close}
-      title={member === null ? '' : t.standing.addressTitle(member.name)}
+      title={member === null ? '' : t.deviceSites.addressTitle({ name: member.name })}
     >
       {member !== null && <AddressForm key={member.id} member={member} close={close} />}
     </Dialog>
@@ -120,7 +124,7 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
     <form onSubmit={submit}>
       <TextInput
         label={t.sync.address}
-        description={t.standing.addressHint}
+        description={t.deviceSites.addressHint}
         value={address}
         required
         data-autofocus
@@ -130,7 +134,7 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
       />
       <Group mt="lg">
         <Button type="submit" disabled={address.trim() === ''}>
-          {t.standing.act}
+          {t.deviceSites.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

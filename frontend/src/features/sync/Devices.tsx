@@ -125,7 +125,9 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                             <ToneBadge
                               tone="risk"
                               icon={IconClockExclamation}
-                              label={t.shutOut.clockOff(device.clockOff ?? 0)}
+                              label={((device.clockOff ?? 0) < 0 ? t.revocation.clockBehind : t.revocation.clockAhead)({
+                                minutes: Math.round(Math.abs(device.clockOff ?? 0) / 60),
+                              })}
                             />
                           ) : (
                             (device.leftBehind ?? '') !== '' && (
@@ -148,12 +150,12 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                               size="compact-xs"
                               variant="subtle"
                               color="gray"
-                              aria-label={t.standing.openFor(displayName(device))}
+                              aria-label={t.deviceSites.openFor({ name: displayName(device) })}
                               onClick={() => {
                                 setEditing(device);
                               }}
                             >
-                              {t.standing.open}
+                              {t.deviceSites.open}
                             </Button>
                           )}
                           {canRevoke && device.id !== ownDeviceId && !isRevoked(device) && (
@@ -161,12 +163,12 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                               size="compact-xs"
                               variant="subtle"
                               color="gray"
-                              aria-label={t.shutOut.openFor(displayName(device))}
+                              aria-label={t.revocation.openFor({ name: displayName(device) })}
                               onClick={() => {
                                 setRevoking(device);
                               }}
                             >
-                              {t.shutOut.open}
+                              {t.revocation.open}
                             </Button>
                           )}
                         </td>
@@ -230,7 +232,7 @@ function CopiedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean
   };
   return (
     <>
-      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.shutOut.copied} />
+      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.revocation.copied} />
       {mayRevoke && (
         <div>
           <Button
@@ -238,9 +240,9 @@ function CopiedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean
             size="compact-xs"
             variant="default"
             onClick={settle}
-            aria-label={t.shutOut.settleCopyFor(device.name)}
+            aria-label={t.revocation.settleCopyFor({ name: device.name })}
           >
-            {t.shutOut.settleCopy}
+            {t.revocation.settleCopy}
           </Button>
         </div>
       )}
@@ -253,7 +255,7 @@ function LeftBehindBadge({ device, onRejoin }: { device: Device; onRejoin: (() =
   const t = useText();
   return (
     <>
-      <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.shutOut.leftBehind} />
+      <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.revocation.leftBehind} />
       {onRejoin !== undefined && (
         <div>
           <Button
@@ -261,9 +263,9 @@ function LeftBehindBadge({ device, onRejoin }: { device: Device; onRejoin: (() =
             size="compact-xs"
             variant="default"
             onClick={onRejoin}
-            aria-label={t.standing.backFor(device.name)}
+            aria-label={t.deviceSites.backFor({ name: device.name })}
           >
-            {t.standing.back}
+            {t.deviceSites.back}
           </Button>
         </div>
       )}
@@ -283,11 +285,11 @@ function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolea
       <ToneBadge
         tone="bad"
         icon={IconAlertTriangle}
-        label={device.shutOut === 'compromised' ? t.shutOut.states.compromised : t.shutOut.states.left}
+        label={device.shutOut === 'compromised' ? t.revocation.states.compromised : t.revocation.states.left}
       />
       <div className="muted">
         {device.revoked}
-        {device.wipe === true && ` · ${t.shutOut.wiping}`}
+        {device.wipe === true && ` · ${t.revocation.wiping}`}
       </div>
       {mayRevoke && device.role !== 'node' && (
         <Button
@@ -295,9 +297,9 @@ function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolea
           size="compact-xs"
           variant="default"
           onClick={reinstate}
-          aria-label={t.shutOut.letInFor(device.name)}
+          aria-label={t.revocation.letInFor({ name: device.name })}
         >
-          {t.shutOut.letIn}
+          {t.revocation.letIn}
         </Button>
       )}
     </>
@@ -324,9 +326,9 @@ export function ClusterMembers() {
           ) : (
             <>
               {warning !== undefined && warning !== '' && (
-                <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`}>{t.errors.said('nodes', warning)}</p>
+                <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`}>{warning}</p>
               )}
-              {seen === true && <p className={`muted ${classes.said ?? ''}`}>{t.care.seenOnly}</p>}
+              {seen === true && <p className={`muted ${classes.said ?? ''}`}>{t.clusterHealth.seenOnly}</p>}
               <table className={classes.table} aria-label={t.sync.members}>
                 <thead>
                   <tr>
@@ -378,7 +380,7 @@ export function ClusterMembers() {
       >
         {removing !== null && (
           <>
-            <p>{t.sync.removeSure(removing.name)}</p>
+            <p>{t.sync.removeSure({ name: removing.name })}</p>
             <Group mt="md">
               <Button
                 color="red"
@@ -465,9 +467,9 @@ function MemberRow({
               variant="subtle"
               color="gray"
               onClick={move}
-              aria-label={t.standing.addressFor(member.name)}
+              aria-label={t.deviceSites.addressFor({ name: member.name })}
             >
-              {t.standing.addressOpen}
+              {t.deviceSites.addressOpen}
             </Button>
           )}
           {!readOnly && !member.leader && (

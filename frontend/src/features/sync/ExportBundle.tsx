@@ -192,7 +192,7 @@ function SaveBundle({ id, result, close }: { id: string; result: BundleWriteResu
     )
       .then((savedPath) => {
         if (savedPath === null) return;
-        toast({ tone: 'good', message: t.bundles.saved(savedPath) });
+        toast({ tone: 'good', message: t.bundles.saved({ path: savedPath }) });
         close();
       }, toastError)
       .finally(() => {
@@ -202,21 +202,25 @@ function SaveBundle({ id, result, close }: { id: string; result: BundleWriteResu
   return (
     <div>
       <div role="status">
-        <ToneBadge tone="good" icon={IconCircleCheck} label={t.bundles.written(formatFileSize(bytes, language))} />
+        <ToneBadge
+          tone="good"
+          icon={IconCircleCheck}
+          label={t.bundles.written({ size: formatFileSize(bytes, language) })}
+        />
       </div>
       <ul className={classes.counts}>
         {describeBundleContents(t, result.spaces ?? [], result.files).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
-      {result.filesAbsent > 0 && <p className={classes.warn}>{t.bundles.absent(result.filesAbsent)}</p>}
+      {result.filesAbsent > 0 && <p className={classes.warn}>{t.bundles.absent({ count: result.filesAbsent })}</p>}
       {(result.spaces ?? []).some((space) => space.incomplete) && (
         <p className={classes.warn}>{t.bundles.incomplete}</p>
       )}
-      <p className="muted">{t.bundles.readers(result.readers)}</p>
+      <p className="muted">{t.bundles.readers({ count: result.readers })}</p>
       <Group mt="lg">
         <Button onClick={save} loading={busy} data-autofocus>
-          {t.bundles.save(parts.length)}
+          {t.bundles.save({ count: parts.length })}
         </Button>
         <Button variant="default" onClick={close}>
           {t.bundles.close}

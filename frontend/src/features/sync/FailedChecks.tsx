@@ -2,7 +2,8 @@ import { Button } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import type { Check } from '@/bridge/api.gen';
-import { type Remedy, remedyOf } from '@/lib/i18n/areas/faults';
+import { errorMessage } from '@/lib/i18n';
+import { type Remedy, remedyOf } from '@/lib/i18n/faults';
 import { createStore, useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -29,7 +30,7 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
   if (failed.length === 0) return null;
   const copy = (check: Check) => {
     navigator.clipboard.writeText(`${check.sentence} (${check.name})`).then(() => {
-      toast({ tone: 'good', message: t.care.copied });
+      toast({ tone: 'good', message: t.clusterHealth.copied });
     }, toastError);
   };
   const remedyActions: Record<Remedy, (check: Check) => void> = {
@@ -67,12 +68,12 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
     return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && mayCreateKey)) ? 'nodes' : wanted;
   };
   return (
-    <section aria-label={t.care.needs} className={classes.faults}>
+    <section aria-label={t.clusterHealth.needs} className={classes.faults}>
       <ul>
         {failed.map((check, i) => {
-          const sentence = t.errors.said(check.name, check.sentence);
+          const sentence = errorMessage(t, check.name, check.sentence);
           const remedy = permittedRemedy(check);
-          const label = remedy === 'again' ? t.care.lookAgain : t.remedies[remedy];
+          const label = remedy === 'again' ? t.clusterHealth.lookAgain : t.errorActions[remedy];
           return (
             <li key={`${check.name}-${String(i)}`}>
               <IconAlertTriangle size={16} stroke={1.5} aria-hidden />

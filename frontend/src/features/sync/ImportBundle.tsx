@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { BundleInfo, BundleReadResult } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
+import { errorMessage } from '@/lib/i18n';
 import { waitForBundle, uploadBundleFiles } from '@/state/bundles';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -76,7 +77,7 @@ function ImportSteps({ close }: { close: () => void }) {
           onChange={(files) => {
             if (files.length > 0) importFiles(files).catch(toastError);
           }}
-          inputProps={{ 'aria-label': t.exchange.file }}
+          inputProps={{ 'aria-label': t.importExport.file }}
         >
           {(props) => (
             <Button
@@ -84,7 +85,7 @@ function ImportSteps({ close }: { close: () => void }) {
               variant={needsFiles ? 'filled' : 'default'}
               leftSection={<IconFile size={16} stroke={1.5} aria-hidden />}
             >
-              {read === null ? t.exchange.chooseFile : hasMissingParts ? t.bundles.readMissing : t.bundles.another}
+              {read === null ? t.importExport.chooseFile : hasMissingParts ? t.bundles.readMissing : t.bundles.another}
             </Button>
           )}
         </FileButton>
@@ -121,10 +122,10 @@ export function BundleImportResult({ result }: { result: BundleReadResult }) {
         .filter((file) => file.state === 'refused')
         .map((file) => (
           <div key={file.name} className={classes.refused}>
-            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.bundles.refused(file.name)} />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.bundles.refused({ name: file.name })} />
             <p>
-              {t.errors.said(file.trouble?.code ?? '', file.trouble?.sentence ?? '')}{' '}
-              <span className="faint mono">{t.errors.code(file.trouble?.code ?? '')}</span>
+              {errorMessage(t, file.trouble?.code ?? '', file.trouble?.sentence ?? '')}{' '}
+              <span className="faint mono">{t.errors.code({ code: file.trouble?.code ?? '' })}</span>
             </p>
           </div>
         ))}
@@ -141,9 +142,9 @@ function BundleSummary({ info }: { info: BundleInfo }) {
   const outcome = summariseImport(t, info);
   const missing = info.missing ?? [];
   return (
-    <section aria-label={t.bundles.from(bundleAuthor(info))}>
+    <section aria-label={t.bundles.from({ device: bundleAuthor(info) })}>
       <h3 className={classes.subhead}>
-        {t.bundles.from(bundleAuthor(info))}{' '}
+        {t.bundles.from({ device: bundleAuthor(info) })}{' '}
         <span className="muted">
           {t.bundles.made} <RelativeTime at={info.made} />
         </span>
@@ -163,11 +164,15 @@ function BundleSummary({ info }: { info: BundleInfo }) {
       ))}
       {info.trouble !== undefined && info.trouble !== null && (
         <p className={classes.warn}>
-          {t.errors.said(info.trouble.code, info.trouble.sentence)}{' '}
-          <span className="faint mono">{t.errors.code(info.trouble.code)}</span>
+          {errorMessage(t, info.trouble.code, info.trouble.sentence)}{' '}
+          <span className="faint mono">{t.errors.code({ code: info.trouble.code })}</span>
         </p>
       )}
-      {missing.length > 0 && <p className={classes.warn}>{t.bundles.missing(missing, info.parts)}</p>}
+      {missing.length > 0 && (
+        <p className={classes.warn}>
+          {t.bundles.missing({ count: missing.length, parts: t.list(missing.map(String)), total: info.parts })}
+        </p>
+      )}
       {info.closed > 0 && <p className="muted">{t.bundles.closed}</p>}
     </section>
   );

@@ -9,11 +9,17 @@ export function InitialSync({ progress: arrival }: { progress: Arrival }) {
   const t = useText();
   const hasAllRecords = arrival.records >= arrival.of;
   const rate =
-    arrival.secondsLeft > 0 ? ` · ${t.sync.arrivalRate(arrival.perSecond, formatDuration(arrival.secondsLeft))}` : '';
+    arrival.secondsLeft > 0
+      ? ` · ${t.sync.arrivalRate({ perSecond: arrival.perSecond, duration: formatDuration(arrival.secondsLeft) })}`
+      : '';
   return (
     <div className={classes.arriving}>
       <Progress value={(100 * arrival.records) / arrival.of} aria-label={t.sync.arriving} />
-      <p>{hasAllRecords ? t.sync.historyArriving : `${t.sync.arrived(arrival.records, arrival.of)}${rate}`}</p>
+      <p>
+        {hasAllRecords
+          ? t.sync.historyArriving
+          : `${t.sync.arrived({ count: arrival.records, total: arrival.of })}${rate}`}
+      </p>
       {!hasAllRecords && <p className="muted">{t.sync.arrivingHint}</p>}
     </div>
   );

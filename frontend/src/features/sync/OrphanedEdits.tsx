@@ -25,11 +25,11 @@ export function groupByMissingRecord(edits: readonly PendingEdit[]): PendingEdit
 export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; blockedCount: number }) {
   const t = useText();
   const client = useQueryClient();
-  const title = t.waiting.goneTitle(edits.length);
+  const title = t.pendingEdits.goneTitle({ count: edits.length });
   const enteredText = edits.flatMap((edit) => edit.texts.map((entry) => entry.text)).join('\n\n');
   const discard = () => {
     api.discardEdits(edits.map((edit) => edit.edit)).then(() => {
-      toast({ tone: 'good', message: t.waiting.givenUp });
+      toast({ tone: 'good', message: t.pendingEdits.givenUp });
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);
   };
@@ -40,17 +40,17 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
         <span>{title}</span>
       </div>
       <div>
-        {t.waiting.gone} {t.waiting.behindCount(blockedCount)}
+        {t.pendingEdits.gone} {t.pendingEdits.behindCount({ count: blockedCount })}
       </div>
       {edits.map((edit) => (
         <div key={edit.edit} className={classes.held}>
           <div className={classes.heldMeta}>
-            {actionLabel(t, edit.action)} · {t.ticket.by(edit.by?.title ?? t.common.system)} ·{' '}
-            <RelativeTime at={edit.at} /> · {t.ticket.on(edit.device)}
+            {actionLabel(t, edit.action)} · {t.ticket.by({ person: edit.by?.title ?? t.common.system })} ·{' '}
+            <RelativeTime at={edit.at} /> · {t.ticket.on({ device: edit.device })}
           </div>
           {edit.texts.map((entry, i) => (
             <div key={i} className={classes.parkedText}>
-              <span className={classes.heldMeta}>{fieldLabel(t, entry.field, entry.label)}: </span>
+              <span className={classes.heldMeta}>{fieldLabel(t, entry.label)}: </span>
               {entry.text}
             </div>
           ))}
@@ -60,9 +60,9 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
         <ConfirmButton
           size="compact-xs"
           variant="filled"
-          label={t.waiting.giveUp}
-          confirm={t.waiting.giveUpDo}
-          message={t.waiting.giveUpAsk}
+          label={t.pendingEdits.giveUp}
+          confirm={t.pendingEdits.giveUpDo}
+          message={t.pendingEdits.giveUpAsk}
           onConfirm={discard}
           objectName={title}
         />
@@ -70,7 +70,7 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
           <CopyButton value={enteredText}>
             {({ copied, copy }) => (
               <Button size="compact-xs" variant="default" onClick={copy}>
-                {copied ? t.common.copied : t.waiting.copyText}
+                {copied ? t.common.copied : t.pendingEdits.copyText}
               </Button>
             )}
           </CopyButton>

@@ -15,7 +15,10 @@ export function PeerMap({ status }: { status: SyncStatus }) {
   return (
     <figure
       className={classes.map}
-      aria-label={t.peerMap.title(peers.filter((peer) => peer.connected).length, status.peers.length)}
+      aria-label={t.peerMap.title({
+        connected: peers.filter((peer) => peer.connected).length,
+        total: status.peers.length,
+      })}
     >
       <div className={classes.own}>
         <IconDeviceLaptop size={20} stroke={1.5} aria-hidden />

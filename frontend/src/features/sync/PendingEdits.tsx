@@ -46,11 +46,11 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
             <table className={classes.table} aria-label={t.sync.waiting}>
               <thead>
                 <tr>
-                  <th>{t.waiting.what}</th>
-                  <th>{t.waiting.record}</th>
+                  <th>{t.pendingEdits.what}</th>
+                  <th>{t.pendingEdits.record}</th>
                   <th>{t.sync.person}</th>
                   <th>{t.sync.device}</th>
-                  <th>{t.waiting.since}</th>
+                  <th>{t.pendingEdits.since}</th>
                 </tr>
               </thead>
               <tbody>
@@ -67,7 +67,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
                           record={edit.record}
                         >{`${edit.record.number ?? ''} ${edit.record.title}`}</RecordLink>
                         {edit.newer && <div className={classes.warn}>{t.sync.newer}</div>}
-                        {edit.behind !== undefined && <div className="muted">{t.waiting.behind}</div>}
+                        {edit.behind !== undefined && <div className="muted">{t.pendingEdits.behind}</div>}
                       </td>
                       <td>{edit.by?.title ?? t.common.system}</td>
                       <td className="muted">{edit.device}</td>
@@ -98,7 +98,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
 
 /** Names the fields that an edit set, to distinguish edits of the same record. */
 function describeFields(t: Catalogue, edit: PendingEdit): string {
-  const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.field, entry.label)))];
+  const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.label)))];
   return names.length === 0
     ? ''
     : `: ${names.slice(0, maxFieldNames).join(', ')}${names.length > maxFieldNames ? '…' : ''}`;

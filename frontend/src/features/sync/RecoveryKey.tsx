@@ -42,20 +42,20 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
     <Dialog
       opened={opened}
       onClose={hasKey ? confirmSaved : close}
-      title={hasKey ? t.care.keyTitle : t.care.makeKey}
+      title={hasKey ? t.clusterHealth.keyTitle : t.clusterHealth.makeKey}
       closeOnEscape={!hasKey}
       closeOnClickOutside={!hasKey}
       withCloseButton={!hasKey}
       size="lg"
     >
-      <p className="muted">{t.care.keyWhy}</p>
+      <p className="muted">{t.clusterHealth.keyWhy}</p>
       {hasKey ? (
         <>
-          <Secret label={t.care.key} value={key} />
-          <p className="muted">{t.care.keyKeep}</p>
+          <Secret label={t.clusterHealth.key} value={key} />
+          <p className="muted">{t.clusterHealth.keyKeep}</p>
           <Checkbox
             mt="md"
-            label={t.care.written}
+            label={t.clusterHealth.written}
             checked={written}
             onChange={(event) => {
               setWritten(event.currentTarget.checked);
@@ -64,16 +64,16 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
           />
           <Group mt="lg">
             <Button onClick={confirmSaved} disabled={!written}>
-              {t.care.keyDone}
+              {t.clusterHealth.keyDone}
             </Button>
           </Group>
         </>
       ) : (
         <>
-          {replacing && <p>{t.care.newKeySure}</p>}
+          {replacing && <p>{t.clusterHealth.newKeySure}</p>}
           <Group mt="lg">
             <Button onClick={createKey} loading={busy} data-autofocus>
-              {replacing ? t.care.newKey : t.care.makeKey}
+              {replacing ? t.clusterHealth.newKey : t.clusterHealth.makeKey}
             </Button>
             <Button variant="default" onClick={close}>
               {t.common.cancel}

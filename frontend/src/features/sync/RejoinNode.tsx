@@ -11,7 +11,11 @@ import classes from './sync.module.css';
 export function RejoinNode({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
-    <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.standing.backTitle(device.name)}>
+    <Dialog
+      opened={device !== null}
+      onClose={close}
+      title={device === null ? '' : t.deviceSites.backTitle({ name: device.name })}
+    >
       {device !== null && <RejoinSteps key={device.id} device={device} close={close} />}
     </Dialog>
   );
@@ -35,17 +39,17 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
   };
   return (
     <>
-      <p>{command === '' ? t.standing.backWhy : t.standing.backDo(device.name)}</p>
+      <p>{command === '' ? t.deviceSites.backWhy : t.deviceSites.backDo({ name: device.name })}</p>
       {command !== '' && (
         <Code block mt="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
           {command}
         </Code>
       )}
-      {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.standing.backFolder}</p>}
+      {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.backFolder}</p>}
       <Group mt="lg">
         {command === '' ? (
           <Button onClick={createCommand} loading={busy} data-autofocus>
-            {t.standing.backMake}
+            {t.deviceSites.backMake}
           </Button>
         ) : (
           <CopyButton value={command}>

@@ -12,7 +12,11 @@ import { Dialog } from '@/ui/Dialog';
 export function RevokeDevice({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
-    <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.shutOut.title(device.name)}>
+    <Dialog
+      opened={device !== null}
+      onClose={close}
+      title={device === null ? '' : t.revocation.title({ name: device.name })}
+    >
       {device !== null && <RevokeForm key={device.id} device={device} close={close} />}
     </Dialog>
   );
@@ -34,22 +38,27 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
   };
   return (
     <form onSubmit={submit}>
-      <p className="muted">{t.shutOut.effect}</p>
+      <p className="muted">{t.revocation.effect}</p>
       <Radio.Group
-        label={t.shutOut.how}
+        label={t.revocation.how}
         value={as}
         onChange={(value) => {
           setAs(value === 'compromised' ? value : 'left');
         }}
         mt="sm"
       >
-        <Radio value="left" mt="xs" label={t.shutOut.left} description={t.shutOut.leftHint} />
-        <Radio value="compromised" mt="xs" label={t.shutOut.compromised} description={t.shutOut.compromisedHint} />
+        <Radio value="left" mt="xs" label={t.revocation.left} description={t.revocation.leftHint} />
+        <Radio
+          value="compromised"
+          mt="xs"
+          label={t.revocation.compromised}
+          description={t.revocation.compromisedHint}
+        />
       </Radio.Group>
       <TextInput
         mt="md"
-        label={t.shutOut.why}
-        description={t.shutOut.whyHint}
+        label={t.revocation.why}
+        description={t.revocation.whyHint}
         value={reason}
         maxLength={500}
         required
@@ -60,8 +69,8 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
       />
       <Checkbox
         mt="md"
-        label={t.shutOut.wipe}
-        description={t.shutOut.wipeHint}
+        label={t.revocation.wipe}
+        description={t.revocation.wipeHint}
         checked={wipe}
         onChange={(event) => {
           setWipe(event.currentTarget.checked);
@@ -69,7 +78,7 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
       />
       <Group mt="lg">
         <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.shutOut.act}
+          {t.revocation.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

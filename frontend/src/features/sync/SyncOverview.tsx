@@ -5,7 +5,8 @@ import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { Peer, SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
-import { remedyOf } from '@/lib/i18n/areas/faults';
+import { errorMessage } from '@/lib/i18n';
+import { remedyOf } from '@/lib/i18n/faults';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -140,15 +141,15 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
         )}
         {!paused && peer.error !== undefined && peer.error !== null && (
           <div className="muted">
-            {t.errors.said(peer.error.code, peer.error.sentence)}{' '}
-            <span className="faint mono">{t.errors.code(peer.error.code)}</span>
+            {errorMessage(t, peer.error.code, peer.error.sentence)}{' '}
+            <span className="faint mono">{t.errors.code({ code: peer.error.code })}</span>
           </div>
         )}
         {!peer.connected && !paused && (
           <div>
             {remedyOf(peer.error?.code ?? '') === 'check' ? (
               <Button mt={4} size="compact-xs" variant="default" onClick={() => void navigate({ to: '/settings' })}>
-                {t.remedies.check}
+                {t.errorActions.check}
               </Button>
             ) : (
               <Button
@@ -156,7 +157,7 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
                 size="compact-xs"
                 variant="default"
                 onClick={retryNow}
-                aria-label={t.peerMap.tryNowFor(peer.name)}
+                aria-label={t.peerMap.tryNowFor({ name: peer.name })}
               >
                 {t.peerMap.tryNow}
               </Button>

@@ -4,6 +4,7 @@ import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
@@ -105,14 +106,14 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
     >
       <div>
         <p className={classes.state} role="status">
-          {t.errors.said(status.state, status.sentence)}
+          {errorMessage(t, status.state, status.sentence)}
         </p>
         {status.decisions > 0 && openConflicts !== undefined && (
           <Button size="compact-sm" mt={4} onClick={openConflicts}>
             {t.frame.short.decide}
           </Button>
         )}
-        {status.leftBehind === true && <p className="muted">{t.standing.backElsewhere}</p>}
+        {status.leftBehind === true && <p className="muted">{t.deviceSites.backElsewhere}</p>}
         {status.embedded && (status.peers ?? []).length === 0 && <p className="muted">{t.sync.embeddedHint}</p>}
       </div>
       <Switch label={t.sync.workOffline} description={t.sync.workOfflineHint} checked={paused} onChange={toggle} />

@@ -1,5 +1,5 @@
 import type { BundleInfo, BundleSpace } from '@/bridge/api.gen';
-import type { Catalogue } from '@/lib/i18n';
+import { type Catalogue, errorMessage } from '@/lib/i18n';
 
 /** Names a bundle's author: the person and the device, as far as they are known on this device. */
 export function bundleAuthor(info: BundleInfo): string {
@@ -15,10 +15,10 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, n) => a
 export function describeBundleContents(t: Catalogue, spaces: readonly BundleSpace[], files: number): string[] {
   const [tentative, committed] = [sum(spaces.map((space) => space.waiting)), sum(spaces.map((space) => space.agreed))];
   const texts = [
-    ...(tentative > 0 ? [t.bundles.waiting(tentative)] : []),
-    ...(committed > 0 ? [t.bundles.agreedCount(committed)] : []),
+    ...(tentative > 0 ? [t.bundles.waiting({ count: tentative })] : []),
+    ...(committed > 0 ? [t.bundles.agreedCount({ count: committed })] : []),
     ...(spaces.some((space) => space.whole) ? [t.bundles.whole] : []),
-    ...(files > 0 ? [t.bundles.fileCount(files)] : []),
+    ...(files > 0 ? [t.bundles.fileCount({ count: files })] : []),
   ];
   return texts.length > 0 ? texts : [t.bundles.nothing];
 }
@@ -42,19 +42,19 @@ export function summariseImport(t: Catalogue, info: BundleInfo): ImportOutcome {
     total((space) => space.left + space.agreedLeft),
   ];
   const texts = [
-    ...(tentative > 0 ? [t.bundles.newWaiting(tentative)] : []),
-    ...(committed > 0 ? [t.bundles.newAgreed(committed)] : []),
+    ...(tentative > 0 ? [t.bundles.newWaiting({ count: tentative })] : []),
+    ...(committed > 0 ? [t.bundles.newAgreed({ count: committed })] : []),
     ...(taken.some((space) => space.whole) ? [t.bundles.whole] : []),
-    ...(info.newFiles > 0 ? [t.bundles.newFiles(info.newFiles)] : []),
-    ...(aside > 0 ? [t.bundles.aside(aside)] : []),
-    ...(skipped > 0 ? [t.bundles.left(skipped)] : []),
+    ...(info.newFiles > 0 ? [t.bundles.newFiles({ count: info.newFiles })] : []),
+    ...(aside > 0 ? [t.bundles.aside({ count: aside })] : []),
+    ...(skipped > 0 ? [t.bundles.left({ count: skipped })] : []),
   ];
   const missing = (info.missing ?? []).length > 0;
   return {
     texts,
     skipReasons: [
       ...new Set(
-        taken.flatMap((space) => (space.why ?? []).map((reason) => t.errors.said(reason.code, reason.sentence))),
+        taken.flatMap((space) => (space.why ?? []).map((reason) => errorMessage(t, reason.code, reason.sentence))),
       ),
     ],
     nothingNew: !info.changed && skipped === 0 && !missing && (info.trouble === undefined || info.trouble === null),

@@ -11,24 +11,21 @@ export const sync: Feature = {
     {
       kind: 'device',
       icon: IconDeviceLaptop,
-      singular: { en: 'Device', de: 'Gerät' },
-      plural: { en: 'Devices', de: 'Geräte' },
+      texts: (t) => t.kinds.device,
       list: { to: '/sync', search: { tab: 'devices' } },
       page: '/sync',
     },
     {
       kind: 'invite',
       icon: IconMailOpened,
-      singular: { en: 'Invite', de: 'Einladung' },
-      plural: { en: 'Invites', de: 'Einladungen' },
+      texts: (t) => t.kinds.invite,
       list: { to: '/sync', search: { tab: 'invites' } },
       page: '/sync',
     },
     {
       kind: 'cluster',
       icon: IconServer2,
-      singular: { en: 'Cluster', de: 'Verbund' },
-      plural: { en: 'Nodes', de: 'Knoten' },
+      texts: (t) => t.kinds.cluster,
       list: { to: '/sync', search: { tab: 'members' } },
       page: '/sync',
     },
@@ -36,7 +33,7 @@ export const sync: Feature = {
   navEntries: [
     {
       to: '/sync',
-      label: { en: 'Sync', de: 'Abgleich' },
+      label: (t) => t.navigation.sync,
       icon: IconCloudNetwork,
       key: 's',
       administrative: true,

@@ -52,7 +52,7 @@ export function AffectedServices({ ticket, mayEdit }: AffectedServicesProps) {
     if (added.length === 0) return;
     toast({
       tone: 'good',
-      message: t.impact.affectedAdded(added.length),
+      message: t.impact.affectedAdded({ count: added.length }),
       action: {
         label: t.common.undo,
         run: () => {
@@ -63,7 +63,14 @@ export function AffectedServices({ ticket, mayEdit }: AffectedServicesProps) {
   };
   useShortcuts(
     canAdd
-      ? [{ keys: shortcutKey, label: t.impact.addAffected(suggestions.length), group: 'ticket', run: () => void add() }]
+      ? [
+          {
+            keys: shortcutKey,
+            label: t.impact.addAffected({ count: suggestions.length }),
+            group: 'ticket',
+            run: () => void add(),
+          },
+        ]
       : [],
   );
   if (!hasLinkedAsset || suggestions.length === 0) return null;
@@ -76,7 +83,9 @@ export function AffectedServices({ ticket, mayEdit }: AffectedServicesProps) {
             <RecordLink record={suggestion} className="ellipsis" />
           </li>
         ))}
-        {suggestions.length > maxShown && <li className="faint">{t.impact.more(suggestions.length - maxShown)}</li>}
+        {suggestions.length > maxShown && (
+          <li className="faint">{t.impact.more({ count: suggestions.length - maxShown })}</li>
+        )}
       </ul>
       <div className={classes.inRow}>
         {canAdd && (
@@ -86,7 +95,7 @@ export function AffectedServices({ ticket, mayEdit }: AffectedServicesProps) {
             onClick={() => void add()}
             rightSection={<Kbd size="xs">{shortcutKey}</Kbd>}
           >
-            {t.impact.addAffected(suggestions.length)}
+            {t.impact.addAffected({ count: suggestions.length })}
           </Button>
         )}
         <Link to="/impact/$id" params={{ id: ticket.id }} title={t.impact.open} aria-label={t.impact.open}>

@@ -21,7 +21,7 @@ export function Alerts({ id }: { id: string }) {
   return (
     <Section
       title={t.monitoring.alerts}
-      hint={[t.monitoring.tally(firing, cleared), unlisted > 0 && t.monitoring.unlisted(unlisted)]
+      hint={[t.monitoring.tally({ firing, cleared }), unlisted > 0 && t.monitoring.unlisted({ count: unlisted })]
         .filter(Boolean)
         .join(', ')}
       action={
@@ -37,9 +37,9 @@ export function Alerts({ id }: { id: string }) {
               <RecordLink record={alert} />
               <div className="muted">
                 {[
-                  t.common.word(severity),
-                  end === undefined ? t.continuity.since(time(start)) : `${time(start)} – ${time(end)}`,
-                  count > 1 && t.monitoring.times(count),
+                  t.term(severity),
+                  end === undefined ? t.continuity.since({ time: time(start) }) : `${time(start)} – ${time(end)}`,
+                  count > 1 && t.monitoring.times({ count }),
                 ]
                   .filter(Boolean)
                   .join(' · ')}
@@ -48,7 +48,7 @@ export function Alerts({ id }: { id: string }) {
             <ToneBadge
               tone={end === undefined ? 'bad' : 'good'}
               icon={end === undefined ? IconBellRinging : IconCheck}
-              label={t.common.word(alert.statusLabel ?? '')}
+              label={t.term(alert.statusLabel ?? '')}
             />
           </li>
         ))}

@@ -5,6 +5,7 @@ import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { trackBulkEdit } from '@/state/bulk';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -35,21 +36,21 @@ export function ChildTickets({ ticket }: { ticket: TicketView }) {
   const close = () => {
     setDialogOpen(false);
   };
-  useShortcuts(canReply ? [{ keys: '', label: t.parts.answer, group: 'ticket', run: openDialog }] : []);
+  useShortcuts(canReply ? [{ keys: '', label: t.childTickets.answer, group: 'ticket', run: openDialog }] : []);
   if (children.length === 0) return null;
   return (
     <Section
-      title={t.parts.title}
-      hint={t.parts.progress(open.length, children.length)}
+      title={t.childTickets.title}
+      hint={t.childTickets.progress({ open: open.length, total: children.length })}
       action={
         canReply && (
           <Button size="compact-sm" variant="default" onClick={openDialog}>
-            {t.parts.answer}…
+            {t.childTickets.answer}…
           </Button>
         )
       }
     >
-      <ul className={classes.parts} aria-label={t.parts.title}>
+      <ul className={classes.parts} aria-label={t.childTickets.title}>
         {[...open, ...children.filter((child) => !isOpen(child))].map((child) => (
           <li key={child.id}>
             <RecordLink record={child} className={classes.partTitle ?? ''}>
@@ -65,7 +66,7 @@ export function ChildTickets({ ticket }: { ticket: TicketView }) {
           </li>
         ))}
       </ul>
-      <Dialog opened={dialogOpen} onClose={close} title={t.parts.answerTitle(open.length)}>
+      <Dialog opened={dialogOpen} onClose={close} title={t.childTickets.answerTitle({ count: open.length })}>
         <BulkReplyForm ticket={ticket} close={close} />
       </Dialog>
     </Section>
@@ -111,7 +112,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
       const { changed } = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
       dropDraft();
       close();
-      toastWithUndo(t, t.parts.done(changed), undo);
+      toastWithUndo(t, t.childTickets.done({ count: changed }), undo);
     } catch (error) {
       toastError(error);
     }
@@ -120,7 +121,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
   return (
     <form onSubmit={(event) => void send(event)} style={{ display: 'grid', gap: 12 }}>
       <Textarea
-        label={t.parts.text}
+        label={t.childTickets.text}
         value={draft.text}
         autosize
         minRows={4}
@@ -131,7 +132,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
         }}
       />
       <Checkbox
-        label={t.parts.resolve}
+        label={t.childTickets.resolve}
         checked={draft.resolve !== ''}
         disabled={codes.length === 0}
         onChange={(event) => {
@@ -141,7 +142,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
       {draft.resolve !== '' && (
         <Select
           label={t.fields.resolution_code}
-          data={codes.map((code) => ({ value: code.key, label: t.common.word(code.label) }))}
+          data={codes.map((code) => ({ value: code.key, label: t.term(code.label) }))}
           value={draft.resolve}
           allowDeselect={false}
           onChange={(resolve) => {
@@ -150,7 +151,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
         />
       )}
       <Checkbox
-        label={t.parts.itself}
+        label={t.childTickets.itself}
         checked={draft.itself}
         onChange={(event) => {
           setDraft({ ...draft, itself: event.currentTarget.checked });
@@ -158,17 +159,23 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
       />
       {dryRun.data !== undefined && draft.text.trim() !== '' && (
         <div role="status">
-          {dryRun.data.changed > 0 && <div>{t.parts.fits(dryRun.data.changed, debouncedDraft.resolve !== '')}</div>}
+          {dryRun.data.changed > 0 && (
+            <div>
+              {(debouncedDraft.resolve !== '' ? t.childTickets.fitsAndResolves : t.childTickets.fits)({
+                count: dryRun.data.changed,
+              })}
+            </div>
+          )}
           {dryRun.data.reasons.map((reason) => (
             <div key={reason.sentence} className="muted">
-              {t.parts.refused(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
+              {t.childTickets.refused({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
             </div>
           ))}
         </div>
       )}
       <Group gap={8}>
         <Button type="submit" loading={busy} disabled={draft.text.trim() === '' || dryRun.data?.changed === 0}>
-          {t.parts.send}
+          {t.childTickets.send}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

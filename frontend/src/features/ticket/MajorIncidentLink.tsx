@@ -14,7 +14,7 @@ export function MajorIncidentLink({ id }: { id: string }) {
   const t = useText();
   const { major, reasons = [] } = useQuery(continuityQueries.ticketMajor(id)).data ?? {};
   const propose = useCreateAndOpen(() => continuityApi.proposeMajor(id));
-  useShortcuts([{ keys: '', label: t.majors.propose, group: 'ticket', run: propose }]);
+  useShortcuts([{ keys: '', label: t.majorIncidents.propose, group: 'ticket', run: propose }]);
   if (major === undefined ? reasons.length === 0 : major.status === 'rejected') return null;
   return (
     <Group gap="xs">
@@ -23,16 +23,16 @@ export function MajorIncidentLink({ id }: { id: string }) {
           <ToneBadge
             tone="risk"
             icon={IconUrgent}
-            label={`${t.majors.maybe}: ${reasons.map((reason) => t.majors.reasons[reason]).join(', ')}`}
+            label={`${t.majorIncidents.maybe}: ${reasons.map((reason) => t.majorIncidents.reasons[reason]).join(', ')}`}
             wrap
           />
           <ProposeMajorIncidentButton incident={id} />
         </>
       ) : (
         <>
-          <ToneBadge tone="bad" icon={IconUrgent} label={t.majors.one} />
+          <ToneBadge tone="bad" icon={IconUrgent} label={t.majorIncidents.one} />
           <RecordLink record={major}>
-            {numberOf(major)} · {t.common.word(major.statusLabel ?? '')}
+            {numberOf(major)} · {t.term(major.statusLabel ?? '')}
           </RecordLink>
         </>
       )}

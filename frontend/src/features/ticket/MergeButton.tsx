@@ -26,16 +26,16 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
   const close = () => {
     setOpen(false);
   };
-  useShortcuts(canMerge ? [{ keys: '', label: t.merging.open, group: 'ticket', run: show }] : []);
+  useShortcuts(canMerge ? [{ keys: '', label: t.ticketMerge.open, group: 'ticket', run: show }] : []);
   if (!canMerge) return null;
   return (
     <>
-      <Tooltip label={t.merging.open}>
-        <ActionIcon aria-label={t.merging.open} onClick={show}>
+      <Tooltip label={t.ticketMerge.open}>
+        <ActionIcon aria-label={t.ticketMerge.open} onClick={show}>
           <IconArrowMerge size={18} stroke={1.5} />
         </ActionIcon>
       </Tooltip>
-      <Dialog opened={open} onClose={close} title={t.merging.title(1, numberOf(ticket))}>
+      <Dialog opened={open} onClose={close} title={t.ticketMerge.title({ count: 1, number: numberOf(ticket) })}>
         <MergeForm ids={[ticket.id]} close={close} />
       </Dialog>
     </>
@@ -56,7 +56,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
         { records: [ticket.id] },
         { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
       );
-      toast({ tone: 'good', message: t.merging.undone(numberOf(ticket)) });
+      toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
     } catch (error) {
       toastError(error);
     }
@@ -65,7 +65,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
   if (!canEdit) return null;
   return (
     <Button variant="subtle" size="compact-xs" loading={busy} onClick={() => void undo()}>
-      {t.merging.undo}
+      {t.ticketMerge.undo}
     </Button>
   );
 }
@@ -82,7 +82,7 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
           icon={<IconArrowMerge size={18} stroke={1.5} aria-hidden />}
           title={
             <span className={classes.merged}>
-              {t.merging.merged} <RecordLink record={into}>{`${numberOf(into)} ${into.title}`.trim()}</RecordLink>
+              {t.ticketMerge.merged} <RecordLink record={into}>{`${numberOf(into)} ${into.title}`.trim()}</RecordLink>
               {into.status !== undefined && (
                 <StatusBadge
                   status={into.status}
@@ -93,12 +93,12 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
             </span>
           }
         >
-          {t.merging.mergedHint} <UndoMerge ticket={ticket} />
+          {t.ticketMerge.mergedHint} <UndoMerge ticket={ticket} />
         </Alert>
       )}
       {(merged ?? []).length > 0 && (
-        <section aria-label={t.merging.here}>
-          <h2 className={classes.groupTitle}>{t.merging.here}</h2>
+        <section aria-label={t.ticketMerge.here}>
+          <h2 className={classes.groupTitle}>{t.ticketMerge.here}</h2>
           <ul className={classes.mergedList}>
             {(merged ?? []).map((source) => {
               const peopleWaiting = [source.caller, ...(source.watchers ?? [])].filter(
@@ -109,7 +109,12 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
                   <span>
                     <RecordLink record={source}>{`${numberOf(source)} ${source.title}`.trim()}</RecordLink>{' '}
                     {peopleWaiting.length > 0 && (
-                      <span className="muted">{t.merging.waits([...new Set(peopleWaiting)].join(', '))}</span>
+                      <span className="muted">
+                        {t.ticketMerge.waits({
+                          names: [...new Set(peopleWaiting)].join(', '),
+                          count: new Set(peopleWaiting).size,
+                        })}
+                      </span>
                     )}
                   </span>
                   <UndoMerge ticket={source} />

@@ -112,7 +112,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
           <FieldConflict
             field={status}
             label={t.fields.status}
-            display={t.common.word(ticket.status.label)}
+            display={t.term(ticket.status.label)}
             resolve={(value, display) => void edits.resolveConflict(status, value, display)}
           />
         )}

@@ -101,7 +101,7 @@ function useCreateProblem(incidents: string[]) {
     try {
       const problem = await api.createProblem(incidents);
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', message: t.problems.made(problem.title) });
+      toast({ tone: 'good', message: t.problems.made({ title: problem.title }) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);
@@ -117,7 +117,11 @@ function SimilarIncidents({ group, id }: { group: ProblemCandidate; id: string }
   const others = group.incidents.filter((incident) => incident.id !== id);
   return (
     <section aria-label={t.problems.candidates} className={classes.articles}>
-      <span className="muted">{t.problems.alike(others.length, group.words.join(' '))}</span>
+      <span className="muted">
+        {group.words.join(' ') === ''
+          ? t.problems.alike({ count: others.length })
+          : t.problems.alikeWithKeywords({ count: others.length, keywords: group.words.join(' ') })}
+      </span>
       <ul>
         {others.slice(0, maxShown).map((incident) => (
           <li key={incident.id}>

@@ -41,12 +41,15 @@ export function RequesterDevices({
       <ul className={classes.devices}>
         {data.rows.map((device) => {
           const existingLink = links.find((candidate) => candidate.record.id === device.id);
-          const label = existingLink === undefined ? t.assets.isAbout(device.title) : t.links.remove(device.title);
+          const label =
+            existingLink === undefined
+              ? t.assets.isAbout({ name: device.title })
+              : t.links.remove({ record: device.title });
           return (
             <li key={device.id}>
               <RecordLink record={device} className="ellipsis" />
               <span className="faint ellipsis">
-                {[t.common.word(device.words['class'] ?? ''), device.words['asset_tag']].filter(Boolean).join(' · ')}
+                {[t.term(device.words['class'] ?? ''), device.words['asset_tag']].filter(Boolean).join(' · ')}
               </span>
               {mayEdit && (
                 <Tooltip label={label}>

@@ -26,7 +26,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
       ? [
           {
             keys: '',
-            label: t.moving.open,
+            label: t.siteTransfer.open,
             group: 'ticket',
             run: () => {
               setOpen(true);
@@ -38,9 +38,9 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
   if (!canTransfer) return null;
   return (
     <>
-      <Tooltip label={t.moving.open}>
+      <Tooltip label={t.siteTransfer.open}>
         <ActionIcon
-          aria-label={t.moving.open}
+          aria-label={t.siteTransfer.open}
           onClick={() => {
             setOpen(true);
           }}
@@ -53,7 +53,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
         onClose={() => {
           setOpen(false);
         }}
-        title={t.moving.title(numberOf(ticket))}
+        title={t.siteTransfer.title({ number: numberOf(ticket) })}
       >
         <TransferForm
           ticket={ticket}
@@ -91,8 +91,8 @@ function TransferForm({
   return (
     <form onSubmit={submit}>
       <Select
-        label={t.moving.site}
-        placeholder={t.moving.choose}
+        label={t.siteTransfer.site}
+        placeholder={t.siteTransfer.choose}
         value={site}
         onChange={setSite}
         required
@@ -104,12 +104,12 @@ function TransferForm({
         }))}
       />
       <div className={classes.effects}>
-        <p className="muted">{t.moving.effect}</p>
-        <p className="muted">{t.moving.late}</p>
+        <p className="muted">{t.siteTransfer.effect}</p>
+        <p className="muted">{t.siteTransfer.late}</p>
       </div>
       <Group mt="lg">
         <Button type="submit" disabled={site === null}>
-          {t.moving.act}
+          {t.siteTransfer.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}
@@ -130,10 +130,12 @@ export function TransferNotice({ ticket }: { ticket: TicketView }) {
           variant="light"
           icon={<IconArrowRight size={18} stroke={1.5} aria-hidden />}
           title={
-            isNonEmpty(movedTo.number) ? t.moving.moved(movedTo.name, movedTo.number) : t.moving.moving(movedTo.name)
+            isNonEmpty(movedTo.number)
+              ? t.siteTransfer.moved({ site: movedTo.name, number: movedTo.number })
+              : t.siteTransfer.moving({ site: movedTo.name })
           }
         >
-          {isNonEmpty(movedTo.number) ? t.moving.movedHint : t.moving.movingHint}
+          {isNonEmpty(movedTo.number) ? t.siteTransfer.movedHint : t.siteTransfer.movingHint}
           {isSet(movedTo.ticket) && (
             <div>
               <RecordLink record={movedTo.ticket}>{movedTo.ticket.number ?? movedTo.ticket.title}</RecordLink>
@@ -143,7 +145,7 @@ export function TransferNotice({ ticket }: { ticket: TicketView }) {
       )}
       {isSet(movedFrom) && (
         <p className="muted">
-          {t.moving.from(movedFrom.name)}
+          {t.siteTransfer.from({ site: movedFrom.name })}
           {isSet(movedFrom.ticket) && (
             <>
               {' '}

@@ -57,7 +57,7 @@ function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: stri
       <SlaTimer timer={current} start={start} />
       {earlier.length > 0 && (
         <details className={classes.earlier}>
-          <summary>{t.ticket.earlierClocks(earlier.length, breachedCount)}</summary>
+          <summary>{t.ticket.earlierClocks({ count: earlier.length, breached: breachedCount })}</summary>
           {earlier.map((clock, i) => (
             <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} timer={clock} start={start} />
           ))}
@@ -85,7 +85,7 @@ function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>
         <StateIcon size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
-        <span>{t.common.word(timer.label)}</span>
+        <span>{t.term(timer.label)}</span>
         <span className="muted">{t.ticket.clockState[timer.state]}</span>
         <span className={classes.clockWhen}>{due !== null && !ended && <RelativeTime at={timer.due} />}</span>
       </div>
@@ -104,7 +104,7 @@ function SlaTimer({ timer, start }: { timer: SlaClock; start: string }) {
           {t.ticket.why}
         </button>
       )}
-      {open && <div className={classes.explained}>{t.errors.said('', timer.explain)}</div>}
+      {open && <div className={classes.explained}>{timer.explain}</div>}
     </div>
   );
 }

@@ -53,7 +53,7 @@ export function SuggestedArticles({ ticket, searchText, replyText, insertReply }
         {articles.map((suggestion) => (
           <li key={suggestion.article.id}>
             <RecordLink record={suggestion.article} className="ellipsis" />
-            {suggestion.helped > 0 && <span className="faint">{t.ticket.helped(suggestion.helped)}</span>}
+            {suggestion.helped > 0 && <span className="faint">{t.ticket.helped({ count: suggestion.helped })}</span>}
             <Button size="compact-xs" variant="default" onClick={() => void insertArticle(suggestion)}>
               {t.ticket.answerWith}
             </Button>

@@ -11,7 +11,7 @@ import { Section } from '@/ui/page';
 
 /** Shows the requester's satisfaction rating of a resolved ticket, or offers to record one. */
 export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
-  const messages = useText().figures;
+  const messages = useText().reports;
   const { open = false, rating, by } = useQuery(reportQueries.survey(id)).data ?? {};
   const [dialogOpen, setDialogOpen] = useState(false);
   if (!open || (rating === undefined && !mayRecord)) return null;
@@ -30,8 +30,8 @@ export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
       ) : (
         <p className={shared.said}>
           {[
-            messages.marked(rating.mark),
-            rating.recommend !== undefined && messages.recommended(rating.recommend),
+            messages.marked({ rating: rating.mark }),
+            rating.recommend !== undefined && messages.recommended({ score: rating.recommend }),
             rating.text,
           ]
             .filter(Boolean)
@@ -56,7 +56,7 @@ const isText = (value: unknown) => typeof value === 'string';
 /** Records a satisfaction rating from 1 to 5, with an optional recommendation score from 0 to 10 and a comment. */
 function SurveyDialog({ id, onClose }: { id: string; onClose: () => void }) {
   const t = useText();
-  const messages = t.figures;
+  const messages = t.reports;
   const [score, setScore] = useState('');
   const [recommend, setRecommend] = useState('');
   const [text, setText, drop] = useDraft<string>(`${id}/survey`, '', isText);

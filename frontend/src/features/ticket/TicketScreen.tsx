@@ -153,7 +153,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 <TitleField recordId={ticket.id} field={title} edits={edits} openSignal={titleSignal} />
               )}
               <div className={classes.meta}>
-                <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(author)}</span>
+                <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: author })}</span>
                 <RelativeTime at={ticket.createdAt} timed />
                 {(ticket.duplicateOf ?? []).map((ref) => (
                   <span key={ref.id}>
@@ -274,7 +274,7 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
       {conflicts > 0 && (
         <span className={classes.warn}>
           <IconGitMerge size={16} stroke={1.5} aria-hidden />
-          {t.ticket.conflictCount(conflicts)}
+          {t.ticket.conflictCount({ count: conflicts })}
         </span>
       )}
       <span className={classes.topActions}>

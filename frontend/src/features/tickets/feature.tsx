@@ -1,11 +1,12 @@
 import { IconBookmark, IconInbox, IconShoppingBag, IconTicket } from '@tabler/icons-react';
+import type { Catalogue } from '@/lib/i18n';
 import { readTicketQuery, ticketParams } from '@/lib/ticketQuery';
-import { useLanguage } from '@/state/language';
+import { useText } from '@/state/language';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { TicketsScreen } from './TicketsScreen';
 
-const ticketsLabel = { en: 'Tickets', de: 'Tickets' };
-const requestsLabel = { en: 'Requests', de: 'Anfragen' };
+const ticketsLabel = (t: Catalogue) => t.navigation.tickets;
+const requestsLabel = (t: Catalogue) => t.navigation.requests;
 
 /** The ticket lists. The ticket page and the new-ticket form are separate features. */
 export const tickets: Feature = {
@@ -13,32 +14,29 @@ export const tickets: Feature = {
     {
       kind: 'incident',
       icon: IconTicket,
-      singular: { en: 'Incident', de: 'Störung' },
-      plural: { en: 'Incidents', de: 'Störungen' },
+      texts: (t) => t.kinds.incident,
       list: { to: '/tickets', search: { kind: 'incident' } },
       page: '/tickets/$id',
       form: { to: '/tickets/new' },
       typeAheadField: 'new-ticket',
-      inNewMenu: { en: 'Something is broken', de: 'Etwas ist kaputt' },
+      inNewMenu: true,
       imported: true,
     },
     {
       kind: 'request',
       icon: IconShoppingBag,
-      singular: { en: 'Request', de: 'Anfrage' },
-      plural: requestsLabel,
+      texts: (t) => t.kinds.request,
       list: { to: '/requests' },
       page: '/tickets/$id',
       form: { to: '/tickets/new', search: { kind: 'request' } },
       typeAheadField: 'new-ticket',
-      inNewMenu: { en: 'Someone needs something', de: 'Jemand braucht etwas' },
+      inNewMenu: true,
       imported: true,
     },
     {
       kind: 'view', // Selected above the lists; it has no navigation entry.
       icon: IconBookmark,
-      singular: { en: 'Saved view', de: 'Gespeicherte Ansicht' },
-      plural: { en: 'Saved views', de: 'Gespeicherte Ansichten' },
+      texts: (t) => t.kinds.view,
       list: { to: '/tickets' },
       page: '/tickets',
     },
@@ -57,7 +55,7 @@ export const tickets: Feature = {
 function TicketsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen
-      title={ticketsLabel[useLanguage()]}
+      title={ticketsLabel(useText())}
       query={readTicketQuery(search)}
       onQuery={(next) => {
         setSearch(ticketParams(next));
@@ -70,7 +68,7 @@ function TicketsRoute({ search, setSearch }: ScreenProps) {
 function RequestsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen
-      title={requestsLabel[useLanguage()]}
+      title={requestsLabel(useText())}
       only="request"
       query={readTicketQuery(search)}
       onQuery={(next) => {

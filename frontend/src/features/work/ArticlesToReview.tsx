@@ -17,20 +17,21 @@ export function ArticlesToReview() {
   const waiting = useQuery(queries.articlesToReview()).data ?? [];
   if (waiting.length === 0) return null;
   return (
-    <Section title={t.knowledgeCare.waits} hint={t.knowledgeCare.waitsHint}>
-      <ul className={classes.lines} aria-label={t.knowledgeCare.waits}>
+    <Section title={t.knowledgeReview.waits} hint={t.knowledgeReview.waitsHint}>
+      <ul className={classes.lines} aria-label={t.knowledgeReview.waits}>
         {waiting.map(({ article, reviewOn, remarks }) => (
           <li key={article.id} className={classes.article}>
             <IconBook2 size={16} stroke={1.5} aria-hidden />
             <span className="num muted">{article.number ?? ''}</span>
             <RecordLink record={article} className={classes.decisionTitle ?? ''} />
             <span className="muted ellipsis">
-              {remarks[0] !== undefined && t.knowledgeCare.said(remarks[0].text, remarks.length)}
+              {remarks[0] !== undefined &&
+                t.knowledgeReview.said({ text: remarks[0].text, others: remarks.length - 1 })}
             </span>
             <span className={classes.risk}>
               {reviewOn !== undefined && (
                 <>
-                  {t.knowledgeCare.due} {relativeDay(storedDateToInstant(new Date(reviewOn)), now, language)}
+                  {t.knowledgeReview.due} {relativeDay(storedDateToInstant(new Date(reviewOn)), now, language)}
                 </>
               )}
             </span>

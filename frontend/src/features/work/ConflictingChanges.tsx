@@ -17,7 +17,7 @@ export function ConflictingChanges() {
           <li key={change.id} className={classes.approval}>
             <span className="num muted">{numberOf(change)}</span>
             <RecordLink record={change} className={classes.decisionTitle ?? ''} />
-            <span className="muted">{t.changes.inTheWay(clashes.length)}</span>
+            <span className="muted">{t.changes.inTheWay({ count: clashes.length })}</span>
           </li>
         ))}
       </ul>

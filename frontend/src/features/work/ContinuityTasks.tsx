@@ -27,12 +27,12 @@ export function ContinuityTasks() {
         {exercises.map(({ plan, due }) => (
           <li key={plan.id}>
             <RecordLink record={plan} className={shared.wide ?? ''} />
-            <span className="muted">{t.continuity.due(formatDate(new Date(due), language))}</span>
+            <span className="muted">{t.continuity.due({ date: formatDate(new Date(due), language) })}</span>
           </li>
         ))}
         {pack !== undefined && (
           <li>
-            <Link to="/continuity/pack">{t.errors.said('', pack)}</Link>
+            <Link to="/continuity/pack">{pack}</Link>
           </li>
         )}
       </ul>

@@ -32,9 +32,12 @@ export function ContractReminders() {
             <IconFileText size={16} stroke={1.5} aria-hidden />
             <span className="num muted">{reminder.contract.number ?? ''}</span>
             <RecordLink record={reminder.contract} className={classes.decisionTitle ?? ''} />
-            <span className={classes.risk} title={t.contracts.sendBy(formatIsoDay(reminder.sendBy, language))}>
+            <span
+              className={classes.risk}
+              title={t.contracts.sendBy({ date: formatIsoDay(reminder.sendBy, language) })}
+            >
               {t.contracts.noticeUntil} {formatIsoDay(reminder.noticeUntil, language)},{' '}
-              {t.contracts.daysLeft(reminder.daysLeft)}
+              {reminder.daysLeft < 0 ? t.contracts.deadlinePassed : t.contracts.daysLeft({ days: reminder.daysLeft })}
             </span>
             <Button
               size="compact-xs"

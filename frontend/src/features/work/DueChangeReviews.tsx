@@ -20,7 +20,7 @@ export function DueChangeReviews() {
             <span className="num muted">{numberOf(change)}</span>
             <RecordLink record={change} className={classes.decisionTitle ?? ''} />
             {by !== null && (
-              <span className="muted">{t.changes.reviewBy(formatDateOrTime(new Date(by), language))}</span>
+              <span className="muted">{t.changes.reviewBy({ date: formatDateOrTime(new Date(by), language) })}</span>
             )}
           </li>
         ))}

@@ -14,7 +14,7 @@ export function DueItems() {
   const paging = useShowMore(useQuery(reportQueries.due()).data?.due ?? [], 8);
   if (paging.all === 0) return null;
   return (
-    <Section title={t.figures.due}>
+    <Section title={t.reports.due}>
       <ul className={shared.lines}>
         {paging.shown.map(({ record, what, on }) => (
           <li key={record.id + what}>
@@ -22,7 +22,7 @@ export function DueItems() {
               <RecordLink record={record} />
             </div>
             <span className="muted">
-              {t.common.word(what)}
+              {t.term(what)}
               {on !== undefined && ` · ${formatDateOrTime(new Date(on), language)}`}
             </span>
           </li>

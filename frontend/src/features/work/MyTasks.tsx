@@ -48,7 +48,7 @@ function OpenTasks({ view, unassignedOnly = false, title, hint }: OpenTasksProps
       hint={hint}
       action={
         <Link to="/tasks" search={{ view }}>
-          {t.tickets.work.seeAll(data.total)}
+          {t.tickets.work.seeAll({ count: data.total })}
         </Link>
       }
     >
@@ -74,7 +74,7 @@ function TaskRow({ row }: { row: RecordRow }) {
       <Checkbox
         size="xs"
         checked={false}
-        aria-label={t.tasks.done(row.title)}
+        aria-label={t.tasks.done({ title: row.title })}
         onChange={() => void toggleTask(client, { id: row.id, status: 'open' })}
       />
       <RecordLink record={row} className={classes.decisionTitle ?? ''} />

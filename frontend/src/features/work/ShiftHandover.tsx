@@ -23,13 +23,13 @@ export function ShiftHandover() {
   const close = () => {
     setOpen(false);
   };
-  useShortcuts([{ keys: '', label: t.handover.open, group: 'list', run: show }]);
+  useShortcuts([{ keys: '', label: t.shiftHandover.open, group: 'list', run: show }]);
   return (
     <>
       <Button variant="default" size="compact-sm" onClick={show}>
-        {t.handover.open}…
+        {t.shiftHandover.open}…
       </Button>
-      <Dialog opened={open} onClose={close} title={t.handover.title} size="lg">
+      <Dialog opened={open} onClose={close} title={t.shiftHandover.title} size="lg">
         <NoteForm close={close} />
       </Dialog>
     </>
@@ -55,11 +55,13 @@ function NoteForm({ close }: { close: () => void }) {
     if (busy || text.trim() === '') return;
     setBusy(true);
     try {
-      const title = t.handover.named(siteFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format());
+      const title = t.shiftHandover.named({
+        date: siteFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format(),
+      });
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
       updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
       close();
-      toast({ tone: 'good', message: t.handover.left });
+      toast({ tone: 'good', message: t.shiftHandover.left });
     } catch (error) {
       toastError(error);
     }
@@ -69,10 +71,10 @@ function NoteForm({ close }: { close: () => void }) {
     <form onSubmit={(event) => void submit(event)} style={{ display: 'grid', gap: 12 }}>
       {teams.length > 0 && (
         <Select
-          label={t.handover.team}
+          label={t.shiftHandover.team}
           data={[
             ...teams.map((option) => ({ value: option.id, label: option.title })),
-            { value: everyone, label: t.handover.everyone },
+            { value: everyone, label: t.shiftHandover.everyone },
           ]}
           value={team === '' ? everyone : team}
           allowDeselect={false}
@@ -82,8 +84,8 @@ function NoteForm({ close }: { close: () => void }) {
         />
       )}
       <Textarea
-        label={t.handover.text}
-        description={data?.tickets.length === 0 ? t.handover.none : t.handover.hint}
+        label={t.shiftHandover.text}
+        description={data?.tickets.length === 0 ? t.shiftHandover.none : t.shiftHandover.hint}
         value={text}
         autosize
         minRows={6}
@@ -95,7 +97,7 @@ function NoteForm({ close }: { close: () => void }) {
       />
       <Group gap={8}>
         <Button type="submit" loading={busy} disabled={text.trim() === ''}>
-          {t.handover.act}
+          {t.shiftHandover.act}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

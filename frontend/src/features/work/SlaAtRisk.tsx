@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
+import { describeThreshold } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
@@ -14,13 +15,13 @@ export function SlaAtRisk() {
   const notices = useQuery(queries.slaNotifications()).data ?? [];
   if (notices.length === 0) return null;
   return (
-    <Section title={t.levels.runningOut} hint={t.levels.runningOutHint}>
-      <ul className={classes.lines} aria-label={t.levels.runningOut}>
+    <Section title={t.sla.runningOut} hint={t.sla.runningOutHint}>
+      <ul className={classes.lines} aria-label={t.sla.runningOut}>
         {notices.slice(0, maxShown).map(({ id, record, party, label, step, due }) => (
           <li key={id} className={classes.approval}>
             <span className="num muted">{record.number ?? ''}</span>
             <RecordLink record={record} className={classes.decisionTitle ?? ''} />
-            <span className={classes.risk}>{t.levels.step(party ?? t.common.word(label), step ?? '')}</span>
+            <span className={classes.risk}>{describeThreshold(t, party ?? t.term(label), step ?? '')}</span>
             <RelativeTime at={due} className="muted" />
           </li>
         ))}

@@ -119,7 +119,7 @@ function SeeAll({ view, total }: { view: BuiltInView; total: number }) {
   const t = useText();
   return total === 0 ? null : (
     <Link to="/tickets" search={{ view }}>
-      {t.tickets.work.seeAll(total)}
+      {t.tickets.work.seeAll({ count: total })}
     </Link>
   );
 }
@@ -157,13 +157,13 @@ function SyncConflicts() {
       key: `${item.record.id}/${item.field}`,
       icon: IconGitMerge,
       record: item.record,
-      words: t.tickets.work.twoValues(fieldLabel(t, item.field, item.label)),
+      words: t.tickets.work.twoValues({ field: fieldLabel(t, item.label) }),
     })),
     ...parked.map((item) => ({
       key: item.edit,
       icon: IconHandStop,
       record: item.record,
-      words: t.ticket.parkedTitle(actionLabel(t, item.action)),
+      words: t.ticket.parkedTitle({ action: actionLabel(t, item.action) }),
     })),
   ];
   return (

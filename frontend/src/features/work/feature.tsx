@@ -7,7 +7,7 @@ import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
   navEntries: [
-    { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: MyWorkCount },
+    { to: '/my-work', label: (t) => t.navigation.myWork, icon: IconBriefcase, key: 'm', badge: MyWorkCount },
   ],
   screens: [{ path: '/my-work', show: WorkScreen }],
 };

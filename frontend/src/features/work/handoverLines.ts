@@ -11,11 +11,11 @@ export function handoverLines(t: Catalogue, language: string, shift: AttentionLi
   const reasonFor = ({ heldUntil, due }: AttentionView) => {
     const at = new Date(heldUntil ?? due ?? now);
     const when = formatDateTime(at, language);
-    if (heldUntil !== undefined) return t.handover.held(when);
-    return at < now ? t.handover.overdue(when) : t.handover.due(when);
+    if (heldUntil !== undefined) return t.shiftHandover.held({ time: when });
+    return at < now ? t.shiftHandover.overdue({ time: when }) : t.shiftHandover.due({ time: when });
   };
   const lines = shift.tickets.map((ticket) => `${numberOf(ticket)} ${ticket.title} (${reasonFor(ticket)})`);
-  if (shift.moreComing > 0) lines.push(t.handover.moreComing(shift.moreComing));
-  if (shift.moreOverdue > 0) lines.push(t.handover.moreOverdue(shift.moreOverdue));
+  if (shift.moreComing > 0) lines.push(t.shiftHandover.moreComing({ count: shift.moreComing }));
+  if (shift.moreOverdue > 0) lines.push(t.shiftHandover.moreOverdue({ count: shift.moreOverdue }));
   return lines.map((line) => `- ${line}\n`).join('');
 }

@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { faults, remedies, remedyOf } from './areas/faults';
+import { textsIn } from '.';
+import { remedyOf } from './faults';
 
+const [en, de] = [textsIn('en'), textsIn('de')];
+const faults = en.errorCodes;
 const repoRoot = join(import.meta.dirname, '../../../..');
 
 /** Error codes that never appear in the UI, with the reason. */
@@ -72,12 +75,15 @@ describe('every error code that can reach the UI', () => {
     ).toEqual([]);
   });
 
-  it.each(Object.entries(faults))('%s has a full sentence and a button in both languages', (code, { en, de }) => {
-    expect(en).toMatch(/^[A-Z].*\.$/);
-    expect(de).toMatch(/^[A-ZÄÖÜ].*\.$/);
-    expect(de).not.toBe(en);
-    const remedy = remedyOf(code);
-    expect(remedies.en[remedy]).not.toBe('');
-    expect(remedies.de[remedy]).not.toBe(remedies.en[remedy]);
-  });
+  it.each(Object.keys(faults) as (keyof typeof faults)[])(
+    '%s has a full sentence and a button in both languages',
+    (code) => {
+      expect(en.errorCodes[code]).toMatch(/^[A-Z].*\.$/);
+      expect(de.errorCodes[code]).toMatch(/^[A-ZÄÖÜ].*\.$/);
+      expect(de.errorCodes[code]).not.toBe(en.errorCodes[code]);
+      const remedy = remedyOf(code);
+      expect(en.errorActions[remedy]).not.toBe('');
+      expect(de.errorActions[remedy]).not.toBe(en.errorActions[remedy]);
+    },
+  );
 });

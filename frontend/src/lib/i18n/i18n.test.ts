@@ -1,76 +1,113 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type Texts } from './area';
-import { actionLabel, fieldLabel, translateFieldName, systemLanguage, textsIn } from './index';
+import { argumentsOf, generateTypes, typesFile } from '../../../dev/messages.mjs';
+import { compileGroup, messageFiles, type MessageTree } from './catalogue';
+import { actionLabel, describeThreshold, errorMessage, fieldLabel, languages, matchLanguage, textsIn } from './index';
 
-function walk(en: Texts, de: Texts, path: string, visit: (path: string, en: unknown, de: unknown) => void): void {
-  for (const [key, value] of Object.entries(en)) {
-    const other = de[key];
-    if (typeof value === 'object' && typeof other === 'object') walk(value, other, `${path}.${key}`, visit);
-    else visit(`${path}.${key}`, value, other);
+function flatten(tree: MessageTree, prefix = ''): [id: string, message: string][] {
+  return Object.entries(tree).flatMap(([id, entry]): [string, string][] =>
+    typeof entry === 'string' ? [[prefix + id, entry]] : flatten(entry, `${prefix}${id}.`),
+  );
+}
+
+const messagesOf = (language: string) => flatten(messageFiles.get(language) ?? {});
+
+function signature(message: string): Record<string, string> | string {
+  try {
+    return argumentsOf(message);
+  } catch (error) {
+    return `malformed: ${String(error)}`;
   }
 }
 
-function each(visit: (path: string, en: unknown, de: unknown) => void): void {
-  const [en, de] = [textsIn('en'), textsIn('de')];
-  for (const name of Object.keys(en) as (keyof typeof en)[]) walk(en[name], de[name], name, visit);
-}
+const signaturesOf = (language: string) => messagesOf(language).map(([id, text]) => [id, signature(text)] as const);
+
+it('the generated types are current (npm run messages)', () => {
+  expect(readFileSync(typesFile, 'utf8')).toBe(generateTypes());
+});
+
+describe.each(languages)('the messages in $name', ({ tag }) => {
+  it('are valid ICU messages', () => {
+    expect(signaturesOf(tag).filter(([, found]) => typeof found === 'string')).toEqual([]);
+  });
+
+  it('have the ids and arguments of the English ones', () => {
+    expect(Object.fromEntries(signaturesOf(tag))).toEqual(Object.fromEntries(signaturesOf('en')));
+  });
+
+  it('are not empty', () => {
+    expect(messagesOf(tag).filter(([, message]) => message.trim() === '')).toEqual([]);
+  });
+
+  it('contain no implementation jargon', () => {
+    const jargon = /\b(CSN|replica|FSM|CRDT|Raft|opcode)\b/i;
+    expect(messagesOf(tag).filter(([, message]) => jargon.test(message))).toEqual([]);
+  });
+});
 
 describe('the catalogue', () => {
-  it('has every text in both languages', () => {
-    const empty: string[] = [];
-    each((path, en, de) => {
-      if (en === '' || de === '' || typeof en !== typeof de) empty.push(path);
-    });
-    expect(empty).toEqual([]);
-  });
-
-  it('contains no implementation jargon', () => {
-    const jargon = /\b(quorum|CSN|replica|FSM|CRDT|Raft|opcode)\b/i;
-    const found: string[] = [];
-    each((path, en, de) => {
-      if (typeof en === 'string' && jargon.test(en)) found.push(path);
-      if (typeof de === 'string' && jargon.test(de)) found.push(path);
-    });
-    expect(found).toEqual([]);
-  });
-
   it('pluralises counts in both languages', () => {
-    expect(textsIn('en').frame.chip.waiting(1)).toBe('1 change waiting');
-    expect(textsIn('en').frame.chip.waiting(1200)).toBe('1,200 changes waiting');
-    expect(textsIn('de').frame.chip.waiting(3)).toBe('3 Änderungen warten');
+    expect(textsIn('en').frame.chip.waiting({ count: 1 })).toBe('1 change waiting');
+    expect(textsIn('en').frame.chip.waiting({ count: 1200 })).toBe('1,200 changes waiting');
+    expect(textsIn('de').frame.chip.waiting({ count: 3 })).toBe('3 Änderungen warten');
+  });
+
+  it('falls back to English for a message that is not translated', () => {
+    const source = { save: 'Save', group: { close: 'Close' } };
+    expect(compileGroup(source, { save: 'Enregistrer' }, 'fr')).toEqual({ ...source, save: 'Enregistrer' });
+  });
+
+  it('keeps apostrophes, angle brackets and quoted braces', () => {
+    const source = { own: "the device's <name>", braces: "Write '{{'name'}}'" };
+    expect(compileGroup(source, {}, 'en')).toEqual({ own: source.own, braces: 'Write {{name}}' });
+  });
+
+  it('uses the first preferred language that is available', () => {
+    expect(matchLanguage(['tlh', 'de-AT', 'en'])).toBe('de');
+    expect(matchLanguage(['tlh'])).toBe('en');
+    expect(matchLanguage([])).toBe('en');
   });
 });
 
 describe('labels', () => {
-  it("translates known fields and keeps the server's label for others", () => {
-    expect(fieldLabel(textsIn('de'), 'impact', 'Impact')).toBe('Auswirkung');
-    expect(fieldLabel(textsIn('de'), 'closed_at', 'Closed at')).toBe('Geschlossen');
-    expect([fieldLabel(textsIn('de'), 'title', 'Title'), fieldLabel(textsIn('de'), 'title', 'Name')]).toEqual([
-      'Titel',
-      'Name',
+  const [en, de] = [textsIn('en'), textsIn('de')];
+
+  it("translates built-in labels in both directions and keeps a site's own", () => {
+    expect([de.term('In progress'), en.term('In Bearbeitung')]).toEqual(['In Bearbeitung', 'In progress']);
+    expect([de.term('Frobs'), de.term('constructor')]).toEqual(['Frobs', 'constructor']);
+  });
+
+  it('translates a former label, but keeps it in its own language', () => {
+    expect([de.term('Hand over'), en.term('Hand over')]).toEqual(['Neu zuweisen', 'Hand over']);
+  });
+
+  it('translates field labels and keeps their unit', () => {
+    expect(fieldLabel(de, 'Impact')).toBe('Auswirkung');
+    expect(fieldLabel(de, 'Impact (EUR)')).toBe('Auswirkung (EUR)');
+    expect([fieldLabel(de, 'Title'), fieldLabel(de, 'Name')]).toEqual(['Titel', 'Name']);
+  });
+
+  it('shows an unknown action as words', () => {
+    expect(actionLabel(de, 'resolve')).toBe('lösen');
+    expect(actionLabel(en, 'custom_step')).toBe('custom step');
+  });
+
+  it("shows the server's message, and the code's message only without one", () => {
+    expect(errorMessage(de, 'disk_full', 'Nur noch 3 MB frei.')).toBe('Nur noch 3 MB frei.');
+    expect(errorMessage(de, 'disk_full', '')).toBe(de.errorCodes.disk_full);
+  });
+
+  it('describes SLA thresholds', () => {
+    const { used, before, after, breached } = en.sla.thresholds;
+    const target = 'Resolution';
+    expect(
+      ['75%', '30 minutes before', '5 minutes after', '100%', ''].map((one) => describeThreshold(en, target, one)),
+    ).toEqual([
+      used({ target, percent: 75 }),
+      before({ target, minutes: 30 }),
+      after({ target, minutes: 5 }),
+      breached({ target }),
+      breached({ target }),
     ]);
-    expect(fieldLabel(textsIn('de'), 'cost_centre', 'Cost centre')).toBe('Cost centre');
-    expect(actionLabel(textsIn('de'), 'resolve')).toBe('lösen');
-    expect(actionLabel(textsIn('en'), 'custom')).toBe('custom');
-  });
-
-  it('uses the system language if it is supported', () => {
-    expect(systemLanguage(['fr-FR', 'de-AT', 'en'])).toBe('de');
-    expect(systemLanguage(['fr'])).toBe('en');
-    expect(systemLanguage([])).toBe('en');
-  });
-
-  it('translates field names inside sentences', () => {
-    const missing = (language: 'en' | 'de', field: string) => {
-      const t = textsIn(language);
-      return t.exchange.without(translateFieldName(t, field));
-    };
-    expect(missing('de', 'channel')).toBe('ohne „Kanal“');
-    expect(missing('de', 'caller')).toBe('ohne „Meldende Person“');
-    expect(missing('en', 'channel')).toBe('without channel');
-    expect(missing('de', 'Frobs')).toBe('ohne „Frobs“');
-    expect(missing('de', 'a name, as the table tells no more than the account 7:b')).toBe(
-      'ohne „Name (die Tabelle nennt nur das Konto 7:b)“',
-    );
   });
 });

@@ -30,7 +30,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
             {t.requests.until} <RelativeTime at={approval.until} />
           </span>
         )}
-        {approval.late > 0 && <span className="muted">{t.requests.late(approval.late)}</span>}
+        {approval.late > 0 && <span className="muted">{t.requests.late({ count: approval.late })}</span>}
       </div>
       {approval.noApprover === true && (
         <Alert
@@ -49,7 +49,10 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       {approval.groups.map((group, i) => (
         <div key={i}>
           <div className="muted">
-            {t.common.word(group.label)} · {t.requests.agreed(group.yes, group.needed, group.people.length)}
+            {t.term(group.label)} ·{' '}
+            {group.needed === group.people.length
+              ? t.requests.agreed({ approved: group.yes, needed: group.needed })
+              : t.requests.agreedOfAsked({ approved: group.yes, needed: group.needed, asked: group.people.length })}
             {group.advisory === true && ` · ${t.requests.advice}`}
           </div>
           <ul className={classes.people}>
@@ -65,7 +68,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       ))}
       {approval.may && (
         <>
-          {approval.for !== undefined && <span>{t.requests.youFor(approval.for.title)}</span>}
+          {approval.for !== undefined && <span>{t.requests.youFor({ name: approval.for.title })}</span>}
           {approval.escalated === true && <span>{t.requests.escalated}</span>}
           <Vote id={id} approval={approval} keyboard />
         </>
@@ -82,7 +85,7 @@ function VoterRow({ voter, children }: { voter: Voter; children: ReactNode }) {
       <span>{voter.person.title}</span>{' '}
       <span className="muted">
         {voter.vote === undefined ? t.requests.open : t.requests.vote[voter.vote]}
-        {voter.by !== undefined && ` ${t.requests.inPlace(voter.by.title)}`}
+        {voter.by !== undefined && ` ${t.requests.inPlace({ name: voter.by.title })}`}
       </span>{' '}
       {voter.at !== undefined && (
         <span className="muted">

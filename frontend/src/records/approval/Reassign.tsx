@@ -23,7 +23,7 @@ export function Reassign({ id, approver }: ReassignProps) {
   const close = () => {
     setOpened(false);
   };
-  const title = approver === undefined ? labels.assign : labels.reassignFrom(approver.title);
+  const title = approver === undefined ? labels.assign : labels.reassignFrom({ name: approver.title });
   return (
     <>
       <Button

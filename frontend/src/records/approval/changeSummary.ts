@@ -1,5 +1,5 @@
 import type { ChangeSummary } from '@/bridge/api.gen';
-import type { Catalogue, Language } from '@/lib/i18n';
+import { type Catalogue, labelOf, type Language } from '@/lib/i18n';
 import { formatDateOrTime } from '@/lib/time';
 
 /** Summarises a change in one line, for approvers who vote without opening it. */
@@ -9,10 +9,10 @@ export const formatChangeSummary = (
   { emergency, start, risk, clashes }: ChangeSummary,
 ): string =>
   [
-    emergency && t.common.word('Emergency'),
+    emergency && t.term('Emergency'),
     start !== null && formatDateOrTime(new Date(start), language),
-    risk !== '' && `${t.changes.risk}: ${t.changes.bands(risk)}`,
-    clashes > 0 && t.changes.inTheWay(clashes),
+    risk !== '' && `${t.changes.risk}: ${labelOf(t.changes.bands, risk)}`,
+    clashes > 0 && t.changes.inTheWay({ count: clashes }),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -7,6 +7,7 @@ import type { Attachment } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { formatFileProgress, formatFileSize } from '@/lib/fileSize';
+import { errorMessage } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -32,7 +33,7 @@ export function Attachments({ id }: { id: string }) {
   const attachAll = (files: NamedFile[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
-      if (attached > 0) toast({ tone: 'good', message: t.attachments.attached(attached) });
+      if (attached > 0) toast({ tone: 'good', message: t.attachments.attached({ count: attached }) });
     });
   };
   const isDraggingOver = useDroppedFiles(t.attachments.screenshot, attachAll, () => {
@@ -121,7 +122,12 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
   return (
     <li className={classes.row}>
       {file.picture && ready ? (
-        <button type="button" className={classes.thumb} aria-label={t.attachments.show(file.name)} onClick={show}>
+        <button
+          type="button"
+          className={classes.thumb}
+          aria-label={t.attachments.show({ name: file.name })}
+          onClick={show}
+        >
           <img src={api.attachmentUrl(id, file.item)} alt="" loading="lazy" />
         </button>
       ) : (
@@ -137,7 +143,7 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
         <span className={classes.meta}>
           <span className="num">{formatFileSize(file.size, language)}</span>
           <span>{file.media}</span>
-          {file.by !== null && <span>{t.attachments.by(file.by.title)}</span>}
+          {file.by !== null && <span>{t.attachments.by({ person: file.by.title })}</span>}
           <RelativeTime at={file.at} />
           {file.on !== undefined && <RecordLink record={file.on}>{file.on.number ?? file.on.title}</RecordLink>}
         </span>
@@ -145,7 +151,11 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
       </div>
       <span className={classes.actions}>
         {ready ? (
-          <ActionIcon aria-label={t.attachments.save(file.name)} title={t.attachments.saveShort} onClick={save}>
+          <ActionIcon
+            aria-label={t.attachments.save({ name: file.name })}
+            title={t.attachments.saveShort}
+            onClick={save}
+          >
             <IconDownload size={16} stroke={1.5} />
           </ActionIcon>
         ) : (
@@ -164,11 +174,12 @@ function DownloadProgress({ file }: { file: Attachment }) {
   const [part, whole] = formatFileProgress(file.received, file.size, language);
   const why = {
     coming: t.attachments.coming,
-    waiting: t.attachments.waiting(file.device.name),
+    waiting:
+      file.device.name === '' ? t.attachments.waitingForAnyDevice : t.attachments.waiting({ device: file.device.name }),
     elsewhere: t.attachments.elsewhere,
     here: '',
   }[file.state];
-  const text = `${t.attachments.progress(part, whole)}, ${why}`;
+  const text = `${t.attachments.progress({ received: part, total: whole })}, ${why}`;
   if (file.received === 0 && file.state !== 'coming')
     return <span className={`${classes.bar ?? ''} ${classes.absent ?? ''}`}>{why}</span>;
   return (
@@ -192,7 +203,12 @@ function FetchButton({ id, file }: { id: string; file: Attachment }) {
     api.fetchAttachment(id, file.item).then((all) => client.setQueryData(keys.attachments(id), all), toastError);
   };
   return (
-    <Button variant="default" size="compact-xs" onClick={fetchNow} aria-label={t.attachments.fetchOf(file.name)}>
+    <Button
+      variant="default"
+      size="compact-xs"
+      onClick={fetchNow}
+      aria-label={t.attachments.fetchOf({ name: file.name })}
+    >
       {t.attachments.fetch}
     </Button>
   );
@@ -222,11 +238,13 @@ function UploadRow({ upload }: { upload: PendingUpload }) {
               aria-label={upload.name}
               transitionDuration={100}
             />
-            <span>{t.attachments.progress(part, whole)}</span>
+            <span>{t.attachments.progress({ received: part, total: whole })}</span>
           </span>
         ) : (
           <span className={classes.wrong} role="alert">
-            {failed.message === '' ? t.errors.code(failed.code) : t.errors.said(failed.code, failed.message)}
+            {failed.message === ''
+              ? t.errors.code({ code: failed.code })
+              : errorMessage(t, failed.code, failed.message)}
           </span>
         )}
       </div>
@@ -236,13 +254,13 @@ function UploadRow({ upload }: { upload: PendingUpload }) {
             variant="default"
             size="compact-xs"
             onClick={() => void retryUpload(client, upload.item)}
-            aria-label={t.attachments.retryOf(upload.name)}
+            aria-label={t.attachments.retryOf({ name: upload.name })}
           >
             {t.attachments.retry}
           </Button>
         )}
         <ActionIcon
-          aria-label={t.attachments.cancelOf(upload.name)}
+          aria-label={t.attachments.cancelOf({ name: upload.name })}
           title={t.attachments.cancel}
           onClick={() => {
             cancelUpload(upload.item);

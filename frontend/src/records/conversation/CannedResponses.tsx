@@ -21,9 +21,7 @@ export function useCannedResponses(
   const words = (match?.[2] ?? '').toLowerCase();
   const { data } = useQuery({ ...queries.cannedResponses(id), enabled: match !== null });
   const matches = (data?.replies ?? [])
-    .filter(
-      (response) => (response.note === true) === note && t.common.word(response.label).toLowerCase().includes(words),
-    )
+    .filter((response) => (response.note === true) === note && t.term(response.label).toLowerCase().includes(words))
     .slice(0, maxSuggestions);
   return useSuggestions(
     text,
@@ -32,8 +30,8 @@ export function useCannedResponses(
       ? []
       : matches.map((reply) => ({
           key: reply.key,
-          title: t.common.word(reply.label),
-          hint: (reply.says.length > 0 ? reply.says.map(t.common.word).join(' · ') : reply.text.split('\n')[0]) ?? '',
+          title: t.term(reply.label),
+          hint: (reply.says.length > 0 ? reply.says.map(t.term).join(' · ') : reply.text.split('\n')[0]) ?? '',
           choose: () => {
             onSelect(text.slice(0, match.index) + (match[1] ?? '') + reply.text, reply);
           },

@@ -173,7 +173,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
           <span className={classes.composerHint}>
-            {t.ticket.changesAlong(draft.along.says.map(t.common.word).join(' · '))}
+            {t.ticket.changesAlong({ edits: draft.along.says.map(t.term).join(' · ') })}
           </span>
           <Button
             variant="subtle"

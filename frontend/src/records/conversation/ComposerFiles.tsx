@@ -34,7 +34,7 @@ export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFi
                 )}
                 <ActionIcon
                   size={24}
-                  aria-label={t.remove(name)}
+                  aria-label={t.remove({ name })}
                   onClick={() => {
                     files.remove(item);
                   }}
@@ -59,7 +59,7 @@ export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFi
               key={file.item}
               size="compact-xs"
               variant="default"
-              aria-label={t.include(file.name)}
+              aria-label={t.include({ name: file.name })}
               onClick={() => {
                 files.include(file);
               }}

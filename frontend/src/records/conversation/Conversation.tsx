@@ -83,7 +83,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
         <span className={classes.entryMeta}>{reply ? t.ticket.wroteReply : t.ticket.wroteNote}</span>
         {entry.on !== undefined && (
           <RecordLink record={entry.on} className={classes.entryMeta ?? ''}>
-            {t.merging.on(entry.on.number ?? entry.on.title)}
+            {t.ticketMerge.on({ number: entry.on.number ?? entry.on.title })}
           </RecordLink>
         )}
         <span className={classes.entryRight}>
@@ -102,9 +102,9 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
         </span>
       </div>
       {isErased(entry.text) ? (
-        <span className="faint">{t.removal.removed}</span>
+        <span className="faint">{t.erasure.removed}</span>
       ) : entry.takenBack === true ? (
-        <span className="faint">{t.parts.takenBack}</span>
+        <span className="faint">{t.childTickets.takenBack}</span>
       ) : entry.html === '' ? (
         <div className="prose" style={{ whiteSpace: 'pre-wrap' }}>
           {entry.text}
@@ -139,7 +139,7 @@ function EventGroup({ rows }: { rows: HistoryEntry[] }) {
           setOpen(!open);
         }}
       >
-        <Arrow size={13} stroke={1.5} aria-hidden /> {t.ticket.events(edits.length)}
+        <Arrow size={13} stroke={1.5} aria-hidden /> {t.ticket.events({ count: edits.length })}
       </button>
       {open && (
         <ul className={classes.eventList}>

@@ -70,7 +70,9 @@ export function Presence({ id, text }: { id: string; text: string }) {
       {shown.length > 0 && (
         <>
           <StatusIcon size={14} stroke={1.5} aria-hidden />
-          {writing.length > 0 ? t.presence.writes(names, writing.length) : t.presence.here(names, others.length)}
+          {writing.length > 0
+            ? t.presence.writes({ names, count: writing.length })
+            : t.presence.here({ names, count: others.length })}
         </>
       )}
     </div>

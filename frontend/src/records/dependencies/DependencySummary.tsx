@@ -43,7 +43,7 @@ export function DependencySummary({ id }: { id: string }) {
                 </li>
               ))}
               {breaks.peopleCount > shownMax && (
-                <li className="faint">{t.impact.more(breaks.peopleCount - shownMax)}</li>
+                <li className="faint">{t.impact.more({ count: breaks.peopleCount - shownMax })}</li>
               )}
             </ul>
           </div>
@@ -74,7 +74,9 @@ function DependencyList({ title, graph, none }: { title: string; graph: ImpactVi
           {shown.map((node) => (
             <DependencyRow key={node.record.id} node={node} />
           ))}
-          {graph.total > shown.length && <li className="faint">{t.impact.more(graph.total - shown.length)}</li>}
+          {graph.total > shown.length && (
+            <li className="faint">{t.impact.more({ count: graph.total - shown.length })}</li>
+          )}
         </ul>
       )}
     </div>

@@ -16,7 +16,7 @@ export function OpenWorkBadge({ node }: { node: ImpactNode }) {
     <ToneBadge
       tone={tone}
       icon={tone === 'bad' ? IconAlertTriangle : IconTool}
-      label={t.impact.openWork(node.workCount)}
+      label={t.impact.openWork({ count: node.workCount })}
     />
   );
 }

@@ -37,10 +37,10 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
   const t = useText();
   if (text) {
     return (
-      <div className={classes.card} role="group" aria-label={t.ticket.conflictTitle(label)}>
+      <div className={classes.card} role="group" aria-label={t.ticket.conflictTitle({ field: label })}>
         <div className={classes.cardTitle}>
           <IconGitMerge size={16} stroke={1.5} aria-hidden />
-          <span>{t.ticket.conflictTitle(label)}</span>
+          <span>{t.ticket.conflictTitle({ field: label })}</span>
         </div>
         <TextMerge
           key={[current, ...others].map((side) => side.key).join()}
@@ -58,10 +58,10 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
   const values = sides.map((side) => (side.display === '' ? t.ticket.emptyValue : side.display));
   const short = distinguishingLabels(values, shortMax);
   return (
-    <div className={classes.card} role="group" aria-label={t.ticket.conflictTitle(label)}>
+    <div className={classes.card} role="group" aria-label={t.ticket.conflictTitle({ field: label })}>
       <div className={classes.cardTitle}>
         <IconGitMerge size={16} stroke={1.5} aria-hidden />
-        <span>{t.ticket.conflictTitle(label)}</span>
+        <span>{t.ticket.conflictTitle({ field: label })}</span>
       </div>
       <div className={classes.sides}>
         {sides.map((side, i) => {
@@ -73,8 +73,8 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
                 {values[i]}
               </div>
               <div className={classes.heldMeta}>
-                {t.ticket.by(side.by)} · <RelativeTime at={side.at} />
-                {side.device === '' ? '' : ` · ${t.ticket.on(side.device)}`}
+                {t.ticket.by({ person: side.by })} · <RelativeTime at={side.at} />
+                {side.device === '' ? '' : ` · ${t.ticket.on({ device: side.device })}`}
               </div>
               <div className={classes.heldActions}>
                 <Button
@@ -84,7 +84,7 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
                     resolve(side.value, side.display);
                   }}
                 >
-                  {i === 0 ? t.ticket.keep(words) : t.ticket.use(words)}
+                  {i === 0 ? t.ticket.keep({ value: words }) : t.ticket.use({ value: words })}
                 </Button>
               </div>
             </div>
@@ -102,7 +102,7 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
 
 /** Returns a function that translates the display values of a field type, or undefined if they need no translation. */
 export function valueTranslator(t: Catalogue, type: string): ((display: string) => string) | undefined {
-  if (type === 'choice') return t.common.word;
+  if (type === 'choice') return t.term;
   return type === 'flag' ? (display) => (display === 'true' ? t.common.yes : t.common.no) : undefined;
 }
 

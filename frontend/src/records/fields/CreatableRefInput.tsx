@@ -23,14 +23,14 @@ export function CreatableRefInput({ target, ...field }: PickerProps & { target: 
     try {
       const { id } = await api.create(target, { id: newId(), action: 'create', fields: { title } });
       void client.invalidateQueries({ queryKey: keys.listOf(target) });
-      toast({ tone: 'good', message: t.newTicket.created(title) });
+      toast({ tone: 'good', message: t.newTicket.created({ number: title }) });
       choose(id, title);
     } catch (error) {
       toastError(error);
     }
     setAdding(false);
   };
-  const label = target === 'supplier' ? t.assets.addSupplier : t.plans.makeRole;
+  const label = (name: string) => (target === 'supplier' ? t.assets.addSupplier : t.plans.makeRole)({ name });
   const beyond = { label, run: (title: string) => void add(title), explicitOnly: true };
   return (
     <div data-settling={adding || undefined}>

@@ -45,7 +45,7 @@ export function DateTimeInput({ label, day, dateOnly = false, value, onChange }:
       {!dateOnly && (
         <TextInput
           type="time"
-          aria-label={t.common.timeOf(label)}
+          aria-label={t.common.timeOf({ label })}
           flex="0 1 96px"
           value={shown}
           onChange={(e) => {

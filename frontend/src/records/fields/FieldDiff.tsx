@@ -14,11 +14,11 @@ export function FieldDiff({ changed }: { changed: readonly DifferenceView[] }) {
   const format = (value: string, day = false) => {
     if (day && value !== '') return formatDate(storedDateToInstant(new Date(value)), language);
     if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return formatDateTime(new Date(value), language);
-    return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
+    return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.term(value);
   };
   return changed.map((difference, i) => (
     <div key={i} className={classes.held}>
-      <div className={classes.heldMeta}>{fieldLabel(t, difference.field, difference.label)}</div>
+      <div className={classes.heldMeta}>{fieldLabel(t, difference.label)}</div>
       <div className={classes.parkedText}>
         {diffWords(format(difference.then, difference.day), format(difference.now, difference.day)).map((segment, n) =>
           segment.op === '+' ? (

@@ -39,7 +39,7 @@ export function LongText({
   openSignal = 0,
 }: LongTextProps) {
   const t = useText();
-  const label = fieldLabel(t, field.name, field.label);
+  const label = fieldLabel(t, field.label);
   const edit = useFieldEdit(recordId, field, edits);
   const text = typeof field.value === 'string' ? field.value : '';
   const { begin } = edit;
@@ -110,7 +110,7 @@ export function LongText({
           </button>
         )
       ) : isErased(text) ? (
-        <span className="faint">{t.removal.removed}</span>
+        <span className="faint">{t.erasure.removed}</span>
       ) : html === undefined || field.pending ? (
         <MarkdownPreview text={text} />
       ) : (

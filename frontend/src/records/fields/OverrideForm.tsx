@@ -57,7 +57,7 @@ export function OverrideForm({ title, action, record, edits, shown, reason, clos
             spec={spec}
             value={values[i] ?? null}
             onChange={i === 0 ? setChosen : setReasonText}
-            error={tried && isBlank(values[i]) ? t.newTicket.missing(spec.label) : undefined}
+            error={tried && isBlank(values[i]) ? t.newTicket.missing({ label: spec.label }) : undefined}
           />
         ))}
         <Group gap={8}>

@@ -1,7 +1,7 @@
 import { Button, CopyButton, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
 import type { ParkedEdit } from '@/bridge/api.gen';
-import { actionLabel, fieldLabel } from '@/lib/i18n';
+import { actionLabel, errorMessage, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -47,19 +47,19 @@ export function ParkedCard({
       return (
         linked && (
           <Button {...look} key={action} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
-            {t.waiting.change}
+            {t.pendingEdits.change}
           </Button>
         )
       );
     return (
       options.retry !== null && (
         <Button {...look} key={action} onClick={retry} loading={busy}>
-          {t.waiting[options.retry]}
+          {t.pendingEdits[options.retry]}
         </Button>
       )
     );
   };
-  const title = t.ticket.parkedTitle(actionLabel(t, parked.action));
+  const title = t.ticket.parkedTitle({ action: actionLabel(t, parked.action) });
   const typed = parked.texts.map((entry) => entry.text).join('\n\n');
   const proposed = parked.proposed ?? [];
   const otherTexts = parked.texts.filter((entry) => !proposed.some(({ field }) => field === entry.field));
@@ -69,19 +69,19 @@ export function ParkedCard({
         <IconHandStop size={16} stroke={1.5} aria-hidden />
         <span>{title}</span>
       </div>
-      <div>{t.errors.said(parked.reason.code, parked.reason.sentence)}</div>
+      <div>{errorMessage(t, parked.reason.code, parked.reason.sentence)}</div>
       <FieldDiff changed={parked.changed ?? []} />
       <ProposedValues values={proposed} />
       {otherTexts.map((entry, i) => (
         <div key={i} className={classes.held}>
-          <div className={classes.heldMeta}>{fieldLabel(t, entry.field, entry.label)}</div>
+          <div className={classes.heldMeta}>{fieldLabel(t, entry.label)}</div>
           <div className={classes.parkedText}>{entry.text}</div>
         </div>
       ))}
-      {parked.kept && typed !== '' && <div>{t.waiting.keptAlready}</div>}
+      {parked.kept && typed !== '' && <div>{t.pendingEdits.keptAlready}</div>}
       <div className={classes.heldMeta}>
-        {t.ticket.by(parked.by?.title ?? t.common.unknownPerson)} · <RelativeTime at={parked.at} /> ·{' '}
-        {t.ticket.on(parked.device)}
+        {t.ticket.by({ person: parked.by?.title ?? t.common.unknownPerson })} · <RelativeTime at={parked.at} /> ·{' '}
+        {t.ticket.on({ device: parked.device })}
       </div>
       <Group gap={6}>
         {[first, ...actions.filter((action) => action !== first)].map(renderAction)}
@@ -102,7 +102,7 @@ export function ParkedCard({
           isTicket(parked) &&
           parked.reason.code !== 'device_compromised' && (
             <Button size="compact-xs" variant="default" onClick={keepNote} disabled={busy}>
-              {t.waiting.keepNote}
+              {t.pendingEdits.keepNote}
             </Button>
           )}
         {typed !== '' && (

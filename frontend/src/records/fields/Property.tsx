@@ -121,7 +121,9 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
         display={editing.display ?? ''}
         onChange={(id, display) => void edit.commit(id, display)}
         onClose={edit.leave}
-        {...(addNew === undefined ? {} : { fallbackAction: { label: t.picker.addPerson, run: add } })}
+        {...(addNew === undefined
+          ? {}
+          : { fallbackAction: { label: (name: string) => t.picker.addPerson({ name }), run: add } })}
       />
     );
   }

@@ -17,25 +17,27 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
     if (proposal.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
     if (proposal.type === 'flag' || proposal.field === 'votes')
       return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : value;
-    return proposal.type === 'choice' ? t.common.word(value) : value;
+    return proposal.type === 'choice' ? t.term(value) : value;
   };
   const line = (proposal: ProposedValue, caption: string, words: string[] | null) => (
     <div className={classes.parkedText}>
       <span className={classes.heldMeta}>{caption}: </span>
-      <span>{words?.length ? words.map((value) => formatValue(proposal, value)).join(', ') : t.waiting.noValue}</span>
+      <span>
+        {words?.length ? words.map((value) => formatValue(proposal, value)).join(', ') : t.pendingEdits.noValue}
+      </span>
     </div>
   );
   return values.map((proposal, i) => (
     <div key={i} className={classes.held}>
       <div className={classes.heldMeta}>
         {proposal.record !== undefined && `${proposal.record.number ?? proposal.record.title} · `}
-        {fieldLabel(t, proposal.field, proposal.label)}
+        {fieldLabel(t, proposal.label)}
       </div>
-      {proposal.effect !== 'add' && line(proposal, t.waiting.currentValue, proposal.current)}
+      {proposal.effect !== 'add' && line(proposal, t.pendingEdits.currentValue, proposal.current)}
       {proposal.effect === 'erase' ? (
-        <strong>{t.waiting.erasesValue}</strong>
+        <strong>{t.pendingEdits.erasesValue}</strong>
       ) : (
-        line(proposal, t.waiting.proposedValue, proposal.proposed)
+        line(proposal, t.pendingEdits.proposedValue, proposal.proposed)
       )}
     </div>
   ));

@@ -61,7 +61,13 @@ function useOptions(target: Target, typed: string): OptionResults {
   // An empty query runs no search, so the previous result stays a placeholder indefinitely.
   const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
   if (isListKind(kind))
-    return { options: rankByLabel(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
+    return {
+      options: rankByLabel(
+        asOptions(listed.data?.rows ?? [], (name) => t.people.offeredInactive({ name })),
+        q,
+      ),
+      settled,
+    };
   // Label suppliers by name only, so that an exact match is not offered for creation.
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };

@@ -33,7 +33,7 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
       <div className={classes.columns}>
         {base !== undefined && (
           <div className={classes.column}>
-            <div className={classes.head}>{t.merge.before}</div>
+            <div className={classes.head}>{t.textMerge.before}</div>
             <div className={classes.text}>{base === '' ? t.ticket.emptyValue : base}</div>
           </div>
         )}
@@ -56,11 +56,12 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
         ))}
       </div>
       <div className="muted">
-        <ins className={classes.added}>{t.merge.added}</ins> · <del className={classes.removed}>{t.merge.removed}</del>
+        <ins className={classes.added}>{t.textMerge.added}</ins> ·{' '}
+        <del className={classes.removed}>{t.textMerge.removed}</del>
       </div>
       <Textarea
-        label={t.merge.together(label)}
-        description={merged.clashes === 0 ? t.merge.apart : t.merge.clashes(merged.clashes)}
+        label={t.textMerge.together({ label })}
+        description={merged.clashes === 0 ? t.textMerge.apart : t.textMerge.clashes({ count: merged.clashes })}
         value={text ?? merged.text}
         autosize
         minRows={3}
@@ -76,7 +77,7 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
           resolve(text ?? merged.text);
         }}
       >
-        {t.merge.use}
+        {t.textMerge.use}
       </Button>
     </>
   );
@@ -98,8 +99,9 @@ function Version({
   return (
     <div className={classes.column}>
       <div className={classes.head}>
-        <b>{current ? t.ticket.shownNow : t.ticket.other}</b> {t.ticket.by(side.by)} · <RelativeTime at={side.at} />
-        {side.device === '' ? '' : ` · ${t.ticket.on(side.device)}`}
+        <b>{current ? t.ticket.shownNow : t.ticket.other}</b> {t.ticket.by({ person: side.by })} ·{' '}
+        <RelativeTime at={side.at} />
+        {side.device === '' ? '' : ` · ${t.ticket.on({ device: side.device })}`}
       </div>
       <div className={classes.text}>
         {segments.length === 0 && t.ticket.emptyValue}
@@ -111,7 +113,7 @@ function Version({
         variant={current ? 'default' : 'filled'}
         onClick={choose}
       >
-        {current ? t.merge.keepOf(side.by) : t.merge.useOf(side.by)}
+        {current ? t.textMerge.keepOf({ person: side.by }) : t.textMerge.useOf({ person: side.by })}
       </Button>
     </div>
   );

@@ -23,7 +23,7 @@ export function TitleField({
 }) {
   const t = useText();
   const edit = useFieldEdit(recordId, field, edits);
-  const label = fieldLabel(t, field.name, field.label);
+  const label = fieldLabel(t, field.label);
   const text = typeof field.value === 'string' ? field.value : '';
   const begin = edit.begin;
   const readOnly = field.readOnly === true;

@@ -27,14 +27,14 @@ export function CompareVersionsButton({ id, field, label }: { id: string; field:
           setOpened(true);
         }}
       >
-        {t.knowledgeCare.compare(versions.length)}
+        {t.knowledgeReview.compare({ count: versions.length })}
       </Button>
       <Dialog
         opened={opened}
         onClose={() => {
           setOpened(false);
         }}
-        title={t.knowledgeCare.versionsOf(label)}
+        title={t.knowledgeReview.versionsOf({ label })}
         size="xl"
       >
         <Comparison versions={versions} />
@@ -63,11 +63,11 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
         <section
           key={side}
           className={classes.column}
-          aria-label={side === 0 ? t.knowledgeCare.older : t.knowledgeCare.newer}
+          aria-label={side === 0 ? t.knowledgeReview.older : t.knowledgeReview.newer}
         >
           <Select
             size="xs"
-            aria-label={side === 0 ? t.knowledgeCare.older : t.knowledgeCare.newer}
+            aria-label={side === 0 ? t.knowledgeReview.older : t.knowledgeReview.newer}
             data={data}
             value={String(sides[side])}
             allowDeselect={false}

@@ -40,13 +40,12 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
   const own = field.choices ?? [];
   const known = (own.length > 0 ? own : choicesOf(meta, kind, field.name)).map((one) => ({
     ...one,
-    label: t.common.word(one.label),
+    label: t.term(one.label),
   }));
   const listed = known.length === 0 && field.type === 'text' ? listedChoices(meta, kind, field.name) : [];
   return {
     name: field.name,
-    label:
-      field.name === 'title' && peopleKinds.includes(kind) ? t.common.name : fieldLabel(t, field.name, field.label),
+    label: field.name === 'title' && peopleKinds.includes(kind) ? t.common.name : fieldLabel(t, field.label),
     type: listed.length > 0 ? 'choice' : field.type,
     rule:
       field.rule ??
@@ -109,7 +108,7 @@ export function formatFieldValue(
     case 'integer':
       return Number(value).toLocaleString(language);
     case 'choice':
-      return display !== undefined && display !== '' ? t.common.word(display) : choiceLabel(choices, rawText(value));
+      return display !== undefined && display !== '' ? t.term(display) : choiceLabel(choices, rawText(value));
     case 'ref':
       return display ?? '';
     default:

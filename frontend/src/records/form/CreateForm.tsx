@@ -151,7 +151,7 @@ export function CreateForm({
       drop();
       setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
-      toast({ tone: 'good', message: t.newTicket.created(record.title) });
+      toast({ tone: 'good', message: t.newTicket.created({ number: record.title }) });
       onCreated(record);
     } catch (error) {
       toastError(error);
@@ -187,11 +187,13 @@ export function CreateForm({
           clearable
           value={draft.template === '' ? null : (draft.template ?? null)}
           onChange={applyTemplate}
-          data={templates.map((option) => ({ value: option.key, label: t.common.word(option.label) }))}
+          data={templates.map((option) => ({ value: option.key, label: t.term(option.label) }))}
           w={240}
         />
       )}
-      {tasks.length > 0 && <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.comeWith(tasks)}</p>}
+      {tasks.length > 0 && (
+        <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.comeWith({ tasks: tasks.join('; ') })}</p>
+      )}
       {specs.map((spec, i) => {
         const value = { ...initial, ...draft.values }[spec.name] ?? (spec.rule === 'set' ? [] : null);
         if (spec.type === 'markdown') {
@@ -227,7 +229,9 @@ export function CreateForm({
                 set(spec, null, typed);
               }}
               error={
-                tried && spec.required && isBlank(value) ? (missing ?? t.newTicket.missing(spec.label)) : undefined
+                tried && spec.required && isBlank(value)
+                  ? (missing ?? t.newTicket.missing({ label: spec.label }))
+                  : undefined
               }
             />
           </div>

@@ -73,8 +73,8 @@ export function BulkBar(props: BulkProps) {
         action,
         ...(along ?? { changes }),
       });
-      if (changed > 0) toastWithUndo(t, labels.bulkDone(changed), undo);
-      if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed(refused) });
+      if (changed > 0) toastWithUndo(t, labels.bulkDone({ count: changed }), undo);
+      if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
     } catch (error) {
       toastError(error);
     } finally {
@@ -103,11 +103,11 @@ export function BulkBar(props: BulkProps) {
     <>
       {bar && (
         <div className={classes.bulk} role="toolbar" aria-label={t.common.actions}>
-          <strong className="num">{t.common.selected(size)}</strong>
-          {tooMany && <span role="alert">{t.records.bulkTooMany(bulkEditMax)}</span>}
+          <strong className="num">{t.common.selected({ count: size })}</strong>
+          {tooMany && <span role="alert">{t.records.bulkTooMany({ maximum: bulkEditMax })}</span>}
           {!all && total > ids.length && (
             <Button variant="subtle" size="compact-sm" onClick={selectAll}>
-              {t.records.bulkAll(total)}
+              {t.records.bulkAll({ count: total })}
             </Button>
           )}
           {me !== null && assigneeField !== undefined && (
@@ -128,7 +128,7 @@ export function BulkBar(props: BulkProps) {
           {kind?.traits.includes('discussed') === true && dialogButton('reply', t.records.bulkReply)}
           {macros.length > 0 && dialogButton('macro', t.macros.many)}
           {More !== undefined && <More target={target} count={size} />}
-          {mergeable && dialogButton('merge', t.merging.many)}
+          {mergeable && dialogButton('merge', t.ticketMerge.many)}
           {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.behind)}
           <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
             {t.common.clear}
@@ -138,7 +138,7 @@ export function BulkBar(props: BulkProps) {
       <Dialog
         opened={dialog === 'assign'}
         onClose={closeDialog}
-        title={labels.bulkPreview(size, t.tickets.bulkAssign)}
+        title={labels.bulkPreview({ count: size, action: t.tickets.bulkAssign })}
         size="sm"
       >
         <RefInput
@@ -155,7 +155,7 @@ export function BulkBar(props: BulkProps) {
       <Dialog
         opened={dialog === 'tag'}
         onClose={closeDialog}
-        title={labels.bulkPreview(size, t.tickets.bulkTag)}
+        title={labels.bulkPreview({ count: size, action: t.tickets.bulkTag })}
         size="sm"
       >
         <TagForm
@@ -164,7 +164,11 @@ export function BulkBar(props: BulkProps) {
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'reply'} onClose={closeDialog} title={labels.bulkPreview(size, t.records.bulkReply)}>
+      <Dialog
+        opened={dialog === 'reply'}
+        onClose={closeDialog}
+        title={labels.bulkPreview({ count: size, action: t.records.bulkReply })}
+      >
         <BulkReply
           id={ids[0] ?? ''}
           target={target}
@@ -172,7 +176,11 @@ export function BulkBar(props: BulkProps) {
           submit={(reply) => void run('reply', [], { reply })}
         />
       </Dialog>
-      <Dialog opened={dialog === 'macro'} onClose={closeDialog} title={labels.bulkPreview(size, t.macros.many)}>
+      <Dialog
+        opened={dialog === 'macro'}
+        onClose={closeDialog}
+        title={labels.bulkPreview({ count: size, action: t.macros.many })}
+      >
         <BulkMacro
           macros={macros}
           target={target}
@@ -180,7 +188,11 @@ export function BulkBar(props: BulkProps) {
           submit={(macro) => void run('macro', [], { macro })}
         />
       </Dialog>
-      <Dialog opened={dialog === 'merge'} onClose={closeDialog} title={t.merging.title(ids.length, '')}>
+      <Dialog
+        opened={dialog === 'merge'}
+        onClose={closeDialog}
+        title={t.ticketMerge.title({ count: ids.length, number: '' })}
+      >
         <MergeForm
           ids={ids}
           close={(merged) => {
@@ -189,14 +201,18 @@ export function BulkBar(props: BulkProps) {
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'problem'} onClose={closeDialog} title={labels.bulkPreview(size, t.problems.behind)}>
+      <Dialog
+        opened={dialog === 'problem'}
+        onClose={closeDialog}
+        title={labels.bulkPreview({ count: size, action: t.problems.behind })}
+      >
         <ProblemForm ids={ids} close={closeDialog} />
       </Dialog>
       {kind !== undefined && (
         <Dialog
           opened={dialog === 'change'}
           onClose={closeDialog}
-          title={labels.bulkPreview(size, t.records.bulkChange)}
+          title={labels.bulkPreview({ count: size, action: t.records.bulkChange })}
         >
           <BulkEdit
             kind={kind}

@@ -5,7 +5,7 @@ import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { FieldEffect, FieldMeta, FieldValue, KindDetail, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation, Values } from '@/bridge/types';
-import { fieldLabel } from '@/lib/i18n';
+import { errorMessage, fieldLabel } from '@/lib/i18n';
 import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -87,7 +87,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
           rule: 'register',
           choices: kind.fields
             .filter((one) => isBulkEditable(kind, one) || isOverride(one))
-            .map((one) => ({ key: one.name, label: fieldLabel(t, one.name, one.label) })),
+            .map((one) => ({ key: one.name, label: fieldLabel(t, one.label) })),
           target: '',
           required: false,
         }}
@@ -164,17 +164,18 @@ const shownMax = 60;
 /** One line of a bulk preview: a field, its new value, and on how many records it is filled, replaced, cleared or kept. */
 function Effect({ effect }: { effect: FieldEffect }) {
   const t = useText();
-  const { field, label, type, display, filled, replaced, kept } = effect;
-  const value = type === 'choice' ? t.common.word(display) : display;
+  const { label, type, display, filled, replaced, kept } = effect;
+  const value = type === 'choice' ? t.term(display) : display;
   const counts = [
-    filled > 0 && t.records.bulkFilled(filled),
-    replaced > 0 && (display === '' ? t.records.bulkCleared(replaced) : t.records.bulkReplaced(replaced)),
-    kept > 0 && t.records.bulkKept(kept),
+    filled > 0 && t.records.bulkFilled({ count: filled }),
+    replaced > 0 &&
+      (display === '' ? t.records.bulkCleared({ count: replaced }) : t.records.bulkReplaced({ count: replaced })),
+    kept > 0 && t.records.bulkKept({ count: kept }),
   ];
   const shown = value.length > shownMax ? `${value.slice(0, shownMax)}…` : value;
   return (
     <li>
-      {fieldLabel(t, field, label)}
+      {fieldLabel(t, label)}
       {shown !== '' && !unformatted.includes(type) && ` → ${shown}`}: {counts.filter((one) => one !== false).join('; ')}
     </li>
   );
@@ -185,7 +186,7 @@ export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: Li
   const t = useText();
   return (
     <div role="status">
-      <div>{labels.bulkFits(plan.changed)}</div>
+      <div>{labels.bulkFits({ count: plan.changed })}</div>
       {plan.fields.length > 0 && (
         <ul style={{ margin: 0, overflowWrap: 'anywhere' }}>
           {plan.fields.map((effect) => (
@@ -193,17 +194,19 @@ export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: Li
           ))}
         </ul>
       )}
-      {plan.same > 0 && <div className="muted">{labels.bulkSame(plan.same)}</div>}
+      {plan.same > 0 && <div className="muted">{labels.bulkSame({ count: plan.same })}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">
-          {t.records.bulkUnfit(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
+          {t.records.bulkUnfit({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
           <ul style={{ margin: 0 }}>
             {reason.records.slice(0, maxListedRecords).map((record) => (
               <li key={record.id}>
                 {record.number} {record.title}
               </li>
             ))}
-            {reason.count > maxListedRecords && <li>{t.records.bulkOthers(reason.count - maxListedRecords)}</li>}
+            {reason.count > maxListedRecords && (
+              <li>{t.records.bulkOthers({ count: reason.count - maxListedRecords })}</li>
+            )}
           </ul>{' '}
         </div>
       ))}

@@ -38,7 +38,7 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
       <Select
         label={t.ticket.readyReplies}
-        data={replies.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+        data={replies.map((one) => ({ value: one.key, label: t.term(one.label) }))}
         value={key}
         onChange={setKey}
         searchable
@@ -48,7 +48,7 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
         <div>
           <p className="muted">{t.records.bulkReplyLike}</p>
           <blockquote style={{ whiteSpace: 'pre-wrap', margin: 0 }}>{reply.text}</blockquote>
-          {reply.says.length > 0 && <p>{reply.says.map(t.common.word).join(' · ')}</p>}
+          {reply.says.length > 0 && <p>{reply.says.map(t.term).join(' · ')}</p>}
         </div>
       )}
       {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}

@@ -29,9 +29,9 @@ export function formatDateRange(t: Catalogue, language: string, span: string): s
   if (known !== undefined) return t.records.date[known];
   const [from = '', to = from] = span.split('..');
   if (from === to) return formatFilterDay(language, from);
-  if (from === '') return t.records.date.until(formatFilterDay(language, to));
+  if (from === '') return t.records.date.until({ date: formatFilterDay(language, to) });
   return to === ''
-    ? t.records.date.since(formatFilterDay(language, from))
+    ? t.records.date.since({ date: formatFilterDay(language, from) })
     : `${formatFilterDay(language, from)} – ${formatFilterDay(language, to)}`;
 }
 

@@ -6,8 +6,8 @@ import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useAllKinds } from '../kinds';
-import { buildReaderLocale } from '../pdf/readerLocale';
 import type { RecordColumn } from './columns';
+import { exportWords } from './exportWords';
 
 interface ExportButtonProps {
   title: string;
@@ -28,13 +28,13 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
     // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
     const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
     const written = identifiesKind ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
-    const readers = known.map((kind) => buildReaderLocale(t, language, kind.detail, kind.singular[language]));
+    const words = known.flatMap((kind) => exportWords(t, kind.detail, kind.texts(t).singular));
     const address = api.exportUrl({
       ...request,
       title,
       language,
       zone: siteZone(),
-      words: [...new Set(readers.flatMap((reader) => reader.words))],
+      words: [...new Set(words)],
       kind: kinds,
       format,
       columns: written.map((column) => column.id),
@@ -45,7 +45,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
       address,
     ])
       .then((path) => {
-        if (path !== null) toast({ tone: 'good', message: t.exchange.exported(path) });
+        if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
       })
       .catch(toastError);
   };

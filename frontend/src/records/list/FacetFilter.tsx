@@ -25,9 +25,7 @@ export function FacetFilter({ label, facets, translateLabels, chosen, onChange, 
   const missing = chosen
     .filter((key) => !facets.some((facet) => facet.key === key))
     .map((key) => ({ key, label: key, count: 0 }));
-  const all = [...facets, ...missing].map((one) =>
-    translateLabels ? { ...one, label: t.common.word(one.label) } : one,
-  );
+  const all = [...facets, ...missing].map((one) => (translateLabels ? { ...one, label: t.term(one.label) } : one));
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (

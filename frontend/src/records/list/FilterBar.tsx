@@ -26,10 +26,10 @@ export function filterName(t: Catalogue, kind: KindDetail | undefined, field: st
     due: t.tickets.due,
     createdAt: t.tickets.created,
     changedAt: t.tickets.changed,
-    import: t.exchange.importTitle,
+    import: t.importExport.importTitle,
   };
   if (builtInLabels[field] !== undefined) return builtInLabels[field];
-  return fieldLabel(t, field, kind?.fields.find((definition) => definition.name === field)?.label ?? field);
+  return fieldLabel(t, kind?.fields.find((definition) => definition.name === field)?.label ?? field);
 }
 
 /** Returns the name of a kind's workflow state field. */
@@ -99,7 +99,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
           }}
           data={[
             { value: '', label: t.tickets.all },
-            ...(kind?.states ?? []).map(({ key, label }) => ({ value: key, label: t.common.word(label) })),
+            ...(kind?.states ?? []).map(({ key, label }) => ({ value: key, label: t.term(label) })),
           ]}
         />
       )}

@@ -14,8 +14,8 @@ export function formatNumberRange(t: Catalogue, language: string, span: string):
   const format = (bound: string) => Number(bound).toLocaleString(language);
   const [from = '', to = from] = span.split('..');
   if (from === to) return format(from);
-  if (from === '') return t.records.date.until(format(to));
-  return to === '' ? t.records.date.since(format(from)) : `${format(from)} – ${format(to)}`;
+  if (from === '') return t.records.date.until({ date: format(to) });
+  return to === '' ? t.records.date.since({ date: format(from) }) : `${format(from)} – ${format(to)}`;
 }
 
 /** Converts localised input to the API's number format. Returns '' for blank input and null if it is not a number. */

@@ -139,7 +139,7 @@ export function RecordBoard(props: ListLayoutProps) {
             by={by}
             query={query}
             kinds={listing.kinds}
-            label={`${title}: ${t.common.word(column.label)}, ${labels.resultCount(column.count)}`}
+            label={`${title}: ${t.term(column.label)}, ${labels.resultCount({ count: column.count })}`}
             rows={rowsOf}
             moveCheck={
               dragged?.record === undefined || dragged.record === null
@@ -246,7 +246,7 @@ function BoardColumn({
         {column.phase !== undefined && column.phase !== '' ? (
           <StatusBadge status={column.key} label={column.label} phase={column.phase} />
         ) : (
-          <strong className="ellipsis">{t.common.word(column.label)}</strong>
+          <strong className="ellipsis">{t.term(column.label)}</strong>
         )}
         <span className="muted num">{column.count.toLocaleString(language)}</span>
       </header>

@@ -172,7 +172,7 @@ export function RecordCalendar(props: ListLayoutProps) {
         />
         {days.length > 0 && days.every((day) => day.count === 0) && (
           <span className="muted" role="status">
-            {t.records.calendarEmpty(filterName(t, kind, by))}
+            {t.records.calendarEmpty({ date: filterName(t, kind, by) })}
           </span>
         )}
       </div>
@@ -199,7 +199,7 @@ export function RecordCalendar(props: ListLayoutProps) {
           <section
             key={day}
             className={classes.day}
-            aria-label={`${formatCalendarDay(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.labels.resultCount(all)}`}
+            aria-label={`${formatCalendarDay(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.labels.resultCount({ count: all })}`}
             data-day={day}
             data-today={day === today}
             data-beside={span === 'month' && day.slice(0, 7) !== at.slice(0, 7)}
@@ -256,7 +256,7 @@ export function RecordCalendar(props: ListLayoutProps) {
                   openDay(day);
                 }}
               >
-                {t.records.more(all - records.length)}
+                {t.records.more({ count: all - records.length })}
               </button>
             )}
           </section>

@@ -215,7 +215,7 @@ export function RecordTable(props: ListLayoutProps) {
         labels={labels}
       />
       <span className="srOnly" role="status">
-        {pages.total === undefined ? '' : labels.resultCount(total)}
+        {pages.total === undefined ? '' : labels.resultCount({ count: total })}
       </span>
       {pages.total === undefined &&
         (pages.error === null ? <LoadingLines count={10} /> : <ErrorState error={pages.error} retry={pages.refetch} />)}
@@ -275,7 +275,7 @@ function groupColumn(t: Catalogue, language: Language, label: string, groups: re
     before += group.count;
   }
   const starts = [...firsts.keys()];
-  const heads = groups.map((group) => `${t.common.word(group.label)} ${group.count.toLocaleString(language)}`);
+  const heads = groups.map((group) => `${t.term(group.label)} ${group.count.toLocaleString(language)}`);
   const longest = heads.reduce((one, other) => (other.length > one.length ? other : one), '');
   return {
     id: 'group',
@@ -294,7 +294,7 @@ function GroupCell({ group, first }: { group: FacetCount | undefined; first: boo
   const t = useText();
   const language = useLanguage();
   if (group === undefined) return null;
-  const name = t.common.word(group.label);
+  const name = t.term(group.label);
   if (!first) return <span className="faint">{name}</span>;
   return (
     <strong>

@@ -110,7 +110,7 @@ export function RecordsFrame(props: FrameProps) {
       />
       {leftOut.length > 0 && (
         <div className={classes.leftOut} role="status">
-          {t.records.leftOut(leftOut.join(', '))}
+          {t.records.leftOut({ names: leftOut.join(', ') })}
         </div>
       )}
       {Above !== undefined && <Above />}

@@ -177,7 +177,7 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
           type="checkbox"
           className={classes.tick}
           tabIndex={-1}
-          aria-label={t.tickets.selectRow(data.title)}
+          aria-label={t.tickets.selectRow({ title: data.title })}
           checked={selected}
           onChange={(e) => {
             handlers.current.onSelect(
@@ -232,8 +232,8 @@ function HeadCell({
         onClick={() => {
           onSort(id);
         }}
-        aria-label={t.common.sortBy(label)}
-        title={t.common.sortBy(label)}
+        aria-label={t.common.sortBy({ column: label })}
+        title={t.common.sortBy({ column: label })}
       >
         <span className="ellipsis">{label}</span>
         {active && <Arrow size={13} stroke={2} aria-label={down ? t.common.sortedDown : t.common.sortedUp} />}

@@ -71,7 +71,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
   const groups = [
     { label: t.records.view.mine, members: views.filter((view) => view.for === 'person') },
     ...[...new Set(views.filter((view) => view.for === 'team').map((view) => view.teamName))].map((team) => ({
-      label: t.records.view.team(team),
+      label: t.records.view.team({ team }),
       members: views.filter((view) => view.for === 'team' && view.teamName === team),
     })),
     { label: t.records.view.site, members: views.filter((view) => view.for === 'site') },
@@ -79,7 +79,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
   const save = async (view: SavedView) => {
     const updated = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
     if (await edits.change(view.id, updated)) {
-      toast({ tone: 'good', message: t.records.view.saved(view.title) });
+      toast({ tone: 'good', message: t.records.view.saved({ name: view.title }) });
       onView({ ...resetQuery(query, start), saved: view.id });
     }
   };
@@ -192,7 +192,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
                 : await edits.create(view);
             if (stored === null || stored === false) return;
             setDialog(null);
-            toast({ tone: 'good', message: t.records.view.saved(settings.title) });
+            toast({ tone: 'good', message: t.records.view.saved({ name: settings.title }) });
             if (dialog === 'new') onView({ ...resetQuery(query, start), saved: stored });
           }}
         />

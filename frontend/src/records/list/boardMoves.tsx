@@ -21,7 +21,7 @@ export function checkMove(t: Catalogue, record: RecordDetail, field: string, key
   if (state.rule === 'state') {
     const step = record.next.find((transition) => transition.to === key);
     if (step === undefined) return { allowed: false, reason: t.records.boardNoWay };
-    return step.allowed ? { allowed: true, step } : { allowed: false, reason: t.errors.said('', step.reason ?? '') };
+    return step.allowed ? { allowed: true, step } : { allowed: false, reason: step.reason ?? '' };
   }
   return state.readOnly === true ? { allowed: false, reason: t.records.calendarFixed } : { allowed: true };
 }
@@ -50,7 +50,7 @@ export function useBoardMoves(field: string): BoardMoves {
       const state = record.fields.find((candidate) => candidate.name === field);
       if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
       if (!check.allowed) {
-        toast({ tone: 'bad', message: t.records.boardRefused(t.common.word(label), check.reason) });
+        toast({ tone: 'bad', message: t.records.boardRefused({ status: t.term(label), reason: check.reason }) });
         return;
       }
       if (check.step !== undefined && needsTransitionForm(check.step)) {

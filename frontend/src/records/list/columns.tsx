@@ -129,7 +129,7 @@ function Title({ row }: { row: RecordRow }) {
           size={15}
           stroke={1.5}
           className={classes.risk ?? ''}
-          aria-label={t.tickets.rowConflicts(row.conflicts)}
+          aria-label={t.tickets.rowConflicts({ count: row.conflicts })}
         />
       )}
       {row.parked > 0 && (
@@ -137,7 +137,7 @@ function Title({ row }: { row: RecordRow }) {
           size={15}
           stroke={1.5}
           className={classes.risk ?? ''}
-          aria-label={t.tickets.rowParked(row.parked)}
+          aria-label={t.tickets.rowParked({ count: row.parked })}
         />
       )}
       <span className={classes.tags}>
@@ -213,7 +213,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     },
   });
   const status: Omit<RecordColumn, 'id' | 'label'> = {
-    cellText: (r) => t.common.word(r.statusLabel ?? r.status ?? ''),
+    cellText: (r) => t.term(r.statusLabel ?? r.status ?? ''),
     extraWidth: iconWidth,
     shown: true,
     cell: (r) =>
@@ -243,7 +243,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'priority',
       label: t.tickets.priority,
-      cellText: (r) => t.common.word(r.priorityLabel ?? r.priority ?? ''),
+      cellText: (r) => t.term(r.priorityLabel ?? r.priority ?? ''),
       extraWidth: iconWidth,
       shown: true,
       cell: (r) =>
@@ -339,7 +339,7 @@ export function columnsOf(
       (field): RecordColumn =>
         known[field.name] ?? {
           id: field.name,
-          label: fieldLabel(t, field.name, field.label),
+          label: fieldLabel(t, field.label),
           unsorted: !kind.sorts.includes(field.name),
           field: field.name,
           cellText: (row) =>
@@ -356,9 +356,7 @@ export function columnsOf(
     language,
     kind.prefix === undefined || kind.prefix === '' ? ['title'] : ['number', 'title'],
   ).map((column) =>
-    column.id === 'title' && title !== undefined
-      ? { ...column, label: fieldLabel(t, title.name, title.label) }
-      : column,
+    column.id === 'title' && title !== undefined ? { ...column, label: fieldLabel(t, title.label) } : column,
   );
   // If a feature configures columns, only those are visible by default. The others can be enabled.
   const all =

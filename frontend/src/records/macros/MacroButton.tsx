@@ -4,6 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Macro } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { errorMessage } from '@/lib/i18n';
 import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -22,15 +23,18 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
   const [busy, setBusy] = useState(false);
   const offered = macros.length > 0 && !record.archived;
   const run = async (macro: Macro) => {
-    const label = t.common.word(macro.label);
+    const label = t.term(macro.label);
     setBusy(true);
     try {
       const done = await bulkEdit(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
       const [refused] = done.reasons;
       if (refused !== undefined)
-        toast({ tone: 'bad', message: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });
-      else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.same(label) });
-      else toastWithUndo(t, t.macros.did(label), undo);
+        toast({
+          tone: 'bad',
+          message: t.macros.refused({ macro: label, reason: errorMessage(t, refused.code, refused.sentence) }),
+        });
+      else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.same({ macro: label }) });
+      else toastWithUndo(t, t.macros.did({ macro: label }), undo);
     } catch (error) {
       toastError(error);
     }
@@ -46,7 +50,7 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
           { keys: 'm', label: t.macros.open, group: 'ticket', run: show },
           ...macros.map((macro) => ({
             keys: '',
-            label: `${t.macros.many}: ${t.common.word(macro.label)}`,
+            label: `${t.macros.many}: ${t.term(macro.label)}`,
             group: 'ticket' as const,
             run: () => void run(macro),
           })),

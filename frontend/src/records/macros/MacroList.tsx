@@ -50,10 +50,10 @@ export function MacroList({ macros, chosen, busy, choose }: MacroListProps) {
           >
             <span>{macro.digit !== undefined && <Kbd>{macro.digit}</Kbd>}</span>
             <span>
-              {t.common.word(macro.label)}
+              {t.term(macro.label)}
               <div className={classes.does}>
                 {[
-                  ...macro.says.map(t.common.word),
+                  ...macro.says.map(t.term),
                   ...(macro.reply === undefined ? [] : [t.macros.tells]),
                   ...(macro.note === undefined ? [] : [t.macros.notes]),
                 ].join(' · ')}

@@ -97,7 +97,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
   const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const isErasure = first.action === 'redact'; // the value of an erasure is its reason
   const nameOf = (row: HistoryEntry) =>
-    isErasure ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
+    isErasure ? t.erasure.why : only === undefined ? fieldLabel(t, row.label ?? row.field ?? '') : '';
   const lines = listed.map((row) => (
     <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
   ));
@@ -111,10 +111,10 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
             {only === undefined
               ? pastActionLabel(t, first.action)
               : isErasure
-                ? t.removal.did(fieldLabel(t, only.field ?? '', only.label ?? ''))
-                : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
-                    fieldLabel(t, only.field ?? '', only.label ?? ''),
-                  )}
+                ? t.erasure.did({ name: fieldLabel(t, only.label ?? '') })
+                : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)({
+                    field: fieldLabel(t, only.label ?? ''),
+                  })}
           </span>
         </span>
         <span className={classes.meta}>
@@ -126,7 +126,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
       </div>
       {lines.length > openMax ? (
         <details className={classes.more}>
-          <summary>{t.ticket.fieldCount(lines.length)}</summary>
+          <summary>{t.ticket.fieldCount({ count: lines.length })}</summary>
           {lines}
         </details>
       ) : (
@@ -161,11 +161,11 @@ const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'feat
 function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   const t = useText();
   const language = useLanguage();
-  const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.common.word(words));
+  const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.term(words));
   const format = (display: string | undefined, value: unknown) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
     const text = displayText(display, value);
-    if (isErased(text)) return t.removal.removed;
+    if (isErased(text)) return t.erasure.removed;
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);
     return markdownFields.has(row.field ?? '') ? markdownToPlainText(text) : translate(text);

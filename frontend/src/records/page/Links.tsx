@@ -7,7 +7,7 @@ import type { LinkList, RecordSummary, RecordView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
-import type { Catalogue } from '@/lib/i18n';
+import { type Catalogue, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -23,7 +23,7 @@ const linked = 'linked';
 
 /** Returns the translated label of a link type, falling back to the server's label. */
 function linkTypeLabel(t: Catalogue, meaning: { as: string; label: string }): string {
-  return (t.links.meanings as Record<string, string>)[meaning.as] ?? meaning.label;
+  return lookUp(t.links.meanings, meaning.as) ?? t.term(meaning.label);
 }
 
 interface LinkAction {
@@ -81,7 +81,7 @@ export function Links({
     if (!(await editLink({ as, to: other.id }, true))) return;
     toast({
       tone: 'idle',
-      message: t.links.removed(numberOf(other) || other.title),
+      message: t.links.removed({ record: numberOf(other) || other.title }),
       action: { label: t.common.undo, run: () => void editLink({ as, to: other.id }) },
     });
   };
@@ -123,7 +123,7 @@ export function Links({
                     <ActionIcon
                       size={22}
                       className={classes.remove ?? ''}
-                      aria-label={t.links.remove(`${numberOf(other)} ${other.title}`.trim())}
+                      aria-label={t.links.remove({ record: `${numberOf(other)} ${other.title}`.trim() })}
                       onClick={() => void remove(as, other)}
                     >
                       <IconX size={14} stroke={1.5} />

@@ -6,6 +6,7 @@ import type { RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { ticketKinds } from '@/bridge/ticketKinds';
+import { errorMessage } from '@/lib/i18n';
 import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -52,7 +53,11 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     try {
       const { changed } = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
       close(true);
-      toastWithUndo(t, t.merging.done(changed, target === undefined ? '' : numberOf(target)), undo);
+      toastWithUndo(
+        t,
+        t.ticketMerge.done({ count: changed, target: target === undefined ? '' : numberOf(target) }),
+        undo,
+      );
     } catch (error) {
       toastError(error);
     }
@@ -61,8 +66,8 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
   return (
     <form onSubmit={(event) => void merge(event)} style={{ display: 'grid', gap: 12 }}>
       <RefInput
-        label={t.merging.into}
-        placeholder={t.merging.find}
+        label={t.ticketMerge.into}
+        placeholder={t.ticketMerge.find}
         target={ticketKinds}
         {...(several ? {} : { except: ids[0] ?? '' })}
         open={!several}
@@ -75,20 +80,20 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
         <div role="status">
           {plan.data.changed > 0 && (
             <>
-              <div>{t.merging.fits(plan.data.changed, targetLabel)}</div>
-              <div className="muted">{t.merging.effect}</div>
+              <div>{t.ticketMerge.fits({ count: plan.data.changed, target: targetLabel })}</div>
+              <div className="muted">{t.ticketMerge.effect}</div>
             </>
           )}
           {plan.data.reasons.map((reason) => (
             <div key={reason.sentence} className="muted">
-              {t.merging.refused(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
+              {t.ticketMerge.refused({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
             </div>
           ))}
         </div>
       )}
       <Group gap={8}>
         <Button type="submit" loading={busy} disabled={plan.data === undefined || plan.data.changed === 0}>
-          {t.merging.act}
+          {t.ticketMerge.act}
         </Button>
         <Button
           variant="default"

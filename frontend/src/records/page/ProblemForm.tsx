@@ -29,14 +29,14 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
       if (existing === null) {
         const created = await api.createProblem([...ids]);
         updateCachedRecord(client, created);
-        toast({ tone: 'good', message: t.problems.made(created.title) });
+        toast({ tone: 'good', message: t.problems.made({ title: created.title }) });
         close();
         await navigate({ to: pathOf(created) });
         return;
       }
       for (const id of ids) await api.link(id, { as: 'caused_by', to: existing.id });
       for (const id of [...ids, existing.id]) void client.invalidateQueries({ queryKey: keys.record(id) });
-      toast({ tone: 'good', message: t.problems.linked(ids.length, existing.name) });
+      toast({ tone: 'good', message: t.problems.linked({ count: ids.length, title: existing.name }) });
       close();
     } catch (error) {
       toastError(error);

@@ -175,7 +175,7 @@ function LoadedRecordScreen({
               field={field}
               edits={edits}
               html={record.html[field.name]}
-              placeholder={t.record.add(fieldLabel(t, field.name, field.label))}
+              placeholder={t.record.add({ field: fieldLabel(t, field.label) })}
               openSignal={openedTexts.includes(field.name) ? 1 : 0}
             />
           ))}
@@ -191,7 +191,7 @@ function LoadedRecordScreen({
                     setOpenedTexts([...openedTexts, field.name]);
                   }}
                 >
-                  {fieldLabel(t, field.name, field.label)}
+                  {fieldLabel(t, field.label)}
                 </Button>
               ))}
             </div>
@@ -245,7 +245,7 @@ function CreationInfo({ record }: { record: RecordDetail }) {
   const openedBy = record.createdBy?.title ?? (isImported ? '' : t.common.system);
   return (
     <div className={classes.opened}>
-      <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
+      <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: openedBy })}</span>
       <RelativeTime at={record.createdAt} />
       {record.duplicateOf.map((original) => (
         <span key={original.id}>

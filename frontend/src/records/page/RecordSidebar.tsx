@@ -127,8 +127,8 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
       </div>
       <FieldConflict
         field={field}
-        label={fieldLabel(t, field.name, field.label)}
-        display={t.common.word(label)}
+        label={fieldLabel(t, field.label)}
+        display={t.term(label)}
         resolve={(value, display) => void edits.resolveConflict(field, value, display)}
       />
     </div>

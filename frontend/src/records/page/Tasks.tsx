@@ -72,7 +72,11 @@ export function Tasks({ record, mayEdit, merged = [], checklist = false }: Tasks
   return (
     <Section
       title={t.tasks.title}
-      hint={tasks.length === 0 ? undefined : t.tasks.progress(tasks.filter(isTaskFinished).length, tasks.length)}
+      hint={
+        tasks.length === 0
+          ? undefined
+          : t.tasks.progress({ done: tasks.filter(isTaskFinished).length, total: tasks.length })
+      }
     >
       {tasks.length > 0 && (
         <ul className={classes.lines} aria-label={t.tasks.title}>
@@ -120,7 +124,7 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
           size="xs"
           checked={finished}
           disabled={!mayEdit || item.status === 'waiting'}
-          aria-label={t.tasks.done(item.title)}
+          aria-label={t.tasks.done({ title: item.title })}
           onChange={() => void toggleTask(client, item)}
         />
         <RecordLink record={item} className={classes.title ?? ''} />
@@ -132,11 +136,17 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
             {t.tasks.compulsory}
           </span>
         )}
-        {!finished && item.after.length > 0 && <span className={classes.after}>{t.tasks.after(item.after)}</span>}
+        {!finished && item.after.length > 0 && (
+          <span className={classes.after}>
+            {t.tasks.after({ tasks: item.after.map((text) => t.common.quoted({ text })).join(', ') })}
+          </span>
+        )}
         {assignedTo !== '' && !finished && <span className="muted">{assignedTo}</span>}
         {finished && item.steppedAt !== null && (
           <span className="muted">
-            {t.tasks.by(formatDateOrTime(new Date(item.steppedAt), language), item.steppedBy)}
+            {[formatDateOrTime(new Date(item.steppedAt), language), item.steppedBy]
+              .filter((part) => part !== '')
+              .join(', ')}
           </span>
         )}
         {due !== null && !finished && (
@@ -149,7 +159,7 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
             {checklist && item.status === 'open' && <FailTaskButton id={item.id} />}
             <ActionIcon
               size={22}
-              aria-label={t.tasks.details(item.title)}
+              aria-label={t.tasks.details({ title: item.title })}
               aria-expanded={open}
               onClick={() => {
                 setOpen(!open);
@@ -157,10 +167,20 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
             >
               <IconClock size={14} stroke={1.5} />
             </ActionIcon>
-            <ActionIcon size={22} aria-label={t.tasks.earlier(item.title)} disabled={up === undefined} onClick={up}>
+            <ActionIcon
+              size={22}
+              aria-label={t.tasks.earlier({ title: item.title })}
+              disabled={up === undefined}
+              onClick={up}
+            >
               <IconArrowUp size={14} stroke={1.5} />
             </ActionIcon>
-            <ActionIcon size={22} aria-label={t.tasks.later(item.title)} disabled={down === undefined} onClick={down}>
+            <ActionIcon
+              size={22}
+              aria-label={t.tasks.later({ title: item.title })}
+              disabled={down === undefined}
+              onClick={down}
+            >
               <IconArrowDown size={14} stroke={1.5} />
             </ActionIcon>
           </>

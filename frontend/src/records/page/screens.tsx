@@ -4,13 +4,13 @@ import { Navigate, useNavigate } from '@tanstack/react-router';
 import { type ComponentType, type ReactNode, useMemo } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { Language, LocalisedText } from '@/lib/i18n';
+import type { Language, Message } from '@/lib/i18n';
 import { readRecordQuery, recordParams, standardListDefaults } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { CreateForm } from '../form/CreateForm';
 import type { ScreenRoute, ScreenProps, KindConfig } from '../feature';
-import { type ResolvedKind, mayCreate, newRecordLabel, useKind, useRecordPath } from '../kinds';
+import { mayCreate, type ResolvedKind, useKind, useRecordPath } from '../kinds';
 import { Page } from '@/ui/page';
 import { configuredColumns } from '../list/columns';
 import type { ListDefinition } from '../list/listDefinition';
@@ -21,7 +21,7 @@ import { RecordScreen } from './RecordScreen';
 
 interface ScreenOverrides {
   /** the list's title, if it differs from the kind's plural label */
-  title?: LocalisedText;
+  title?: Message;
   list?: ComponentType<ScreenProps>;
   page?: ComponentType<{ id: string }>;
   form?: ComponentType;
@@ -111,7 +111,7 @@ function WithKindDefinition({
   );
 }
 
-type ListProps = Pick<ScreenProps, 'search' | 'setSearch'> & { title?: LocalisedText | undefined };
+type ListProps = Pick<ScreenProps, 'search' | 'setSearch'> & { title?: Message | undefined };
 
 /** The generic list screen of a kind. */
 export function KindList({ kind: name, ...address }: ListProps & { kind: string }) {
@@ -126,17 +126,18 @@ export function KindList({ kind: name, ...address }: ListProps & { kind: string 
 function LoadedKindList({
   kind,
   detail,
-  title = kind.plural,
+  title,
   search,
   setSearch,
 }: ListProps & { kind: ResolvedKind; detail: KindDetail }) {
+  const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const { form, list, start = standardListDefaults } = kind;
   const listing = useMemo(() => buildListDefinition(kind, detail, language), [kind, detail, language]);
   return (
     <RecordsScreen
-      title={title[language]}
+      title={title?.(t) ?? kind.texts(t).plural}
       listing={listing}
       query={readRecordQuery(search, {}, start)}
       onQuery={(next) => {
@@ -151,15 +152,14 @@ function LoadedKindList({
 
 /** Builds a list definition from a kind's configuration and labels. */
 function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: Language): ListDefinition {
-  const { columns, empty, list, start, byState, filters, listActions, listHeader, card } = kind;
+  const { columns, list, start, byState, filters, listActions, listHeader, card } = kind;
   return {
     kinds: [kind.kind],
     address: `${list.to}${formatSearch(list.search ?? {})}`,
-    labels: (t) => ({
-      newOne: newRecordLabel(t, language, kind),
-      emptyTitle: t.records.noneOf(kind.plural[language]),
-      ...(empty === undefined ? {} : { emptyHint: empty[language] }),
-    }),
+    labels: (t) => {
+      const { create, emptyTitle, emptyHint = t.records.emptyHint } = kind.texts(t);
+      return { newOne: create, emptyTitle, emptyHint };
+    },
     ...(columns === undefined ? {} : { columns: (t) => configuredColumns(t, language, detail, columns) }),
     start,
     byState,
@@ -173,7 +173,6 @@ function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: L
 /** The generic creation screen of a kind. It opens the new record afterwards, and shows a notice if the user may not create one. */
 function NewRecordScreen({ kind: name }: { kind: string }) {
   const t = useText();
-  const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   return (
@@ -188,7 +187,7 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
           configuredFields?.filter((name) => all.includes(name) || counters.includes(name)) ?? defaults.first;
         const more = all.filter((name) => !first.includes(name));
         return (
-          <Page title={newRecordLabel(t, language, kind)} narrow>
+          <Page title={kind.texts(t).create} narrow>
             {mayCreate(kind) ? (
               <CreateForm
                 kind={name}

@@ -2,37 +2,40 @@ import { ActionIcon, Menu, Tooltip } from '@mantine/core';
 import { IconPrinter } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
 import type { RecordView } from '@/bridge/api.gen';
+import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useKind } from '../kinds';
 import { numberOf } from '../links';
-import { buildReaderLocale } from './readerLocale';
 import { savePdf } from './savePdf';
 
 /** A menu to save a record as a PDF, with or without internal notes, or to print it. */
 export function PdfMenu({ record }: { record: RecordView }) {
   const t = useText();
   const language = useLanguage();
-  const { detail, singular } = useKind(record.kind);
+  const { detail } = useKind(record.kind);
   const save = (notes: boolean) => {
-    const reader = buildReaderLocale(t, language, detail, singular[language]);
-    void savePdf(t, `${numberOf(record)} ${record.title}`, api.pdfUrl(record.id, { ...reader, notes }));
+    void savePdf(
+      t,
+      `${numberOf(record)} ${record.title}`,
+      api.pdfUrl(record.id, { language, zone: siteZone(), notes }),
+    );
   };
   const print = () => {
     window.print();
   };
   const discussed = detail?.traits.includes('discussed') === true;
   const actions = [
-    { label: t.papers.save, run: () => save(false) },
-    ...(discussed ? [{ label: t.papers.withNotes, run: () => save(true) }] : []),
+    { label: t.pdf.save, run: () => save(false) },
+    ...(discussed ? [{ label: t.pdf.withNotes, run: () => save(true) }] : []),
     { label: t.shortcuts.print, run: print },
   ];
   useShortcuts(actions.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
   return (
     <Menu position="bottom-end">
       <Menu.Target>
-        <Tooltip label={t.papers.title}>
-          <ActionIcon aria-label={t.papers.title}>
+        <Tooltip label={t.pdf.title}>
+          <ActionIcon aria-label={t.pdf.title}>
             <IconPrinter size={18} stroke={1.5} />
           </ActionIcon>
         </Tooltip>

@@ -15,10 +15,10 @@ export async function savePdf(
   const file = `${name.replace(invalidFileNameChars, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {
     const path = await saveDownloads(
-      { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
+      { title: as === 'pdf' ? t.pdf.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
       [address],
     );
-    if (path !== null) toast({ tone: 'good', message: t.exchange.exported(path) });
+    if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
   } catch (error) {
     toastError(error);
   }

@@ -36,7 +36,7 @@ export function LinkedIncidentsNotice({ effect, values }: { effect: ProblemFixEf
               <li key={incident.id}>
                 <span className="num muted">{numberOf(incident)}</span>
                 <span className="ellipsis">{incident.title}</span>
-                <span className="faint">{t.common.word(incident.statusLabel ?? '')}</span>
+                <span className="faint">{t.term(incident.statusLabel ?? '')}</span>
               </li>
             ))}
           </ul>

@@ -52,14 +52,14 @@ export function Priority({
       {priority.key === '' ? (
         <span className="faint">{`${t.fields.priority}: ${t.common.noValue}`}</span>
       ) : (
-        <PriorityBadge priority={priority.key} label={`${t.fields.priority}: ${t.common.word(priority.label)}`} />
+        <PriorityBadge priority={priority.key} label={`${t.fields.priority}: ${t.term(priority.label)}`} />
       )}
       <span className={classes.reason}>
         {priority.overridden
           ? `${t.ticket.priorityChosen} ${priority.reason}`
           : priority.reason === ''
             ? t.ticket.priorityWhy
-            : t.errors.said('', priority.reason)}
+            : priority.reason}
       </span>
       {changeable && (
         <Group gap={8} ml={-8}>

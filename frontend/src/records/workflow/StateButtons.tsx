@@ -64,7 +64,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               size="compact-sm"
               variant={i === 0 && step.to !== retired ? 'filled' : 'default'}
               disabled={!step.allowed || transitions.busy}
-              title={step.allowed ? undefined : t.errors.said('', step.reason ?? '')}
+              title={step.allowed ? undefined : (step.reason ?? '')}
               onClick={(click) => {
                 if (!isRepeatedClick(click)) move(step);
               }}
@@ -87,8 +87,8 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
       )}
       <FieldConflict
         field={field}
-        label={fieldLabel(t, field.name, field.label)}
-        display={t.common.word(shown)}
+        label={fieldLabel(t, field.label)}
+        display={t.term(shown)}
         resolve={(value, display) => void edits.resolveConflict(field, value, display)}
       />
     </div>

@@ -30,7 +30,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
     else
       transitions.run(() =>
         edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
-          display: t.common.word(next.label),
+          display: t.term(next.label),
         }),
       );
   };
@@ -39,7 +39,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
   useShortcuts(
     usable.map((next) => ({
       keys: next === resolving ? 'd' : '',
-      label: `${t.fields.status}: ${t.common.word(next.label)}`,
+      label: `${t.fields.status}: ${t.term(next.label)}`,
       group: 'ticket',
       run: () => {
         move(next);
@@ -56,7 +56,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
             justify="space-between"
             size="sm"
             rightSection={<IconChevronDown size={16} stroke={1.5} aria-hidden />}
-            aria-label={`${t.ticket.changeStatus}: ${t.common.word(status.label)}`}
+            aria-label={`${t.ticket.changeStatus}: ${t.term(status.label)}`}
           >
             <StatusBadge status={status.key} label={status.label} phase={status.phase} />
           </Button>
@@ -70,16 +70,14 @@ export function StatusControl({ record, status, next: available, edits, open, se
                 if (!isRepeatedClick(click)) move(next);
               }}
             >
-              {t.common.word(next.label)}
+              {t.term(next.label)}
               {next.allowed && (next.through ?? []).length > 0 && (
                 <div className={classes.reason}>
-                  {t.ticket.through((next.through ?? []).map(t.common.word).join(', '))}
+                  {t.ticket.through({ states: (next.through ?? []).map(t.term).join(', ') })}
                 </div>
               )}
               {!next.allowed && (
-                <div className={classes.reason}>
-                  {next.reason === undefined ? t.ticket.notAllowed : t.errors.said('', next.reason)}
-                </div>
+                <div className={classes.reason}>{next.reason === undefined ? t.ticket.notAllowed : next.reason}</div>
               )}
             </Menu.Item>
           ))}

@@ -88,12 +88,12 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
   };
   const { send, onKey } = useSubmission(submit);
   return (
-    <Dialog opened onClose={close} title={t.ticket.transitionTitle(t.common.word(next.label))}>
+    <Dialog opened onClose={close} title={t.ticket.transitionTitle({ status: t.term(next.label) })}>
       {/* Ctrl+Enter works from every input inside. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form onSubmit={onSubmit} onKeyDown={onKey} noValidate style={{ display: 'grid', gap: 12 }}>
         {(next.tasks ?? 0) > 0 && (
-          <Alert variant="light" color="yellow" title={t.tasks.stillOpen(next.tasks ?? 0)}>
+          <Alert variant="light" color="yellow" title={t.tasks.stillOpen({ count: next.tasks ?? 0 })}>
             {t.tasks.stillOpenHint}
           </Alert>
         )}
@@ -108,7 +108,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
             onLeftOpen={() => {
               setValues({ ...values, [spec.name]: null });
             }}
-            error={tried && missing.includes(spec) ? t.newTicket.missing(spec.label) : undefined}
+            error={tried && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined}
             minRows={3}
           />
         ))}
@@ -118,7 +118,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
         {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
         <Group gap={8}>
           <Button type="submit" loading={busy}>
-            {t.ticket.transitionGo(t.common.word(next.label))}
+            {t.term(next.label)}
           </Button>
           <Button variant="subtle" color="gray" onClick={close}>
             {t.common.back}

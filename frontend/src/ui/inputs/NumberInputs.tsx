@@ -25,7 +25,7 @@ export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInpu
       onChange={onChange}
       parse={parse}
       format={(number) => formatNumber(number, language, 0)}
-      parseError={upTo === undefined ? t.common.notWhole : t.common.notUpTo(upTo.toLocaleString(language))}
+      parseError={upTo === undefined ? t.common.notWhole : t.common.notUpTo({ maximum: upTo.toLocaleString(language) })}
     />
   );
 }

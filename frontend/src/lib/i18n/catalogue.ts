@@ -1,0 +1,72 @@
+import { IntlMessageFormat } from 'intl-messageformat';
+import { filesByLanguage, type Language, sourceLanguage } from './languages';
+import type { Messages } from './messages.gen';
+import { translateTerm } from './terms';
+
+/** The content of a file in build/locales/<language>/interface: ICU messages by id, possibly in groups. */
+export interface MessageTree {
+  readonly [id: string]: string | MessageTree;
+}
+
+/** The messages of one language. A message with arguments is a function. */
+export interface Catalogue extends Messages {
+  /** Translates a label from the server, such as that of a field or state. A site's own labels stay as they are. */
+  readonly term: (label: string) => string;
+  /** Joins items as in "1, 2 and 3". */
+  readonly list: (items: readonly string[]) => string;
+}
+
+export const messageFiles = filesByLanguage(
+  import.meta.glob<MessageTree>('../../../../build/locales/*/interface/*.json', { eager: true, import: 'default' }),
+);
+
+/** Text that ICU's apostrophes quote, in which braces are literal. */
+const quoted = /''|'[{}](?:''|[^'])*'/g;
+
+/** Compiles a message on its first use. `source` decides whether it takes arguments, as it does for the generated types. */
+function compile(source: string, message: string, language: Language): unknown {
+  let compiled: IntlMessageFormat | undefined;
+  const format = (values?: Record<string, string | number>) => {
+    compiled ??= new IntlMessageFormat(message, language, undefined, { ignoreTag: true });
+    return compiled.format(values);
+  };
+  if (source.replace(quoted, '').includes('{')) return format;
+  return message.includes("'") ? format() : message;
+}
+
+/** Builds a group of messages with the ids of `source`, which also supplies those that the translation lacks. */
+export function compileGroup(source: MessageTree, translation: MessageTree, language: Language): object {
+  const entries = Object.entries(source).map(([id, original]): [string, unknown] => {
+    const translated = translation[id];
+    if (typeof original !== 'string')
+      return [id, compileGroup(original, typeof translated === 'object' ? translated : {}, language)];
+    return typeof translated === 'string'
+      ? [id, compile(original, translated, language)]
+      : [id, compile(original, original, sourceLanguage)];
+  });
+  return Object.fromEntries(entries);
+}
+
+function buildCatalogue(language: Language): Catalogue {
+  const catalogue: Omit<Catalogue, keyof Messages> = {
+    term: (label) => translateTerm(language, label),
+    list: (items) => new Intl.ListFormat(language).format(items),
+  };
+  // A namespace is built when a screen first needs it.
+  for (const [namespace, source] of Object.entries(messageFiles.get(sourceLanguage) ?? {})) {
+    let group: object | undefined;
+    Object.defineProperty(catalogue, namespace, {
+      get: () => (group ??= compileGroup(source, messageFiles.get(language)?.[namespace] ?? {}, language)),
+    });
+  }
+  return catalogue as Catalogue;
+}
+
+const catalogues = new Map<Language, Catalogue>();
+
+/** Returns the message catalogue of a language. */
+export function textsIn(language: Language): Catalogue {
+  const catalogue = catalogues.get(language) ?? buildCatalogue(language);
+  catalogues.set(language, catalogue);
+  return catalogue;
+}

@@ -1,0 +1,37 @@
+/** The tag of a folder in build/locales, such as "de". */
+export type Language = string;
+
+/** The language in which messages are written first. It stands in for any message that a translation lacks. */
+export const sourceLanguage: Language = 'en';
+
+/** Groups the result of `import.meta.glob` over build/locales by language, and each language's files by name without the extension. */
+export function filesByLanguage<T>(files: Record<string, T>): ReadonlyMap<Language, Readonly<Record<string, T>>> {
+  const grouped = new Map<Language, Record<string, T>>();
+  for (const [path, content] of Object.entries(files)) {
+    const [, language = '', name = ''] = /\/locales\/([^/]+)\/(?:.*\/)?([^/]+)\.json$/.exec(path) ?? [];
+    grouped.set(language, { ...grouped.get(language), [name]: content });
+  }
+  return grouped;
+}
+
+const names = filesByLanguage(
+  import.meta.glob<string>('../../../../build/locales/*/language.json', { eager: true, import: 'name' }),
+);
+
+/** The available languages, the source language first, each with its name in that language. */
+export const languages: readonly { tag: Language; name: string }[] = [...names]
+  .map(([tag, files]) => ({ tag, name: files['language'] ?? tag }))
+  .sort((a, b) => Number(b.tag === sourceLanguage) - Number(a.tag === sourceLanguage));
+
+const primarySubtag = (tag: string): string => tag.toLowerCase().replace(/-.*/, '');
+
+/** Returns the available language for the first of the preferred tags that has one, or the source language. */
+export function matchLanguage(preferred: readonly string[]): Language {
+  for (const wanted of preferred) {
+    const found =
+      languages.find(({ tag }) => tag.toLowerCase() === wanted.toLowerCase()) ??
+      languages.find(({ tag }) => primarySubtag(tag) === primarySubtag(wanted));
+    if (found !== undefined) return found.tag;
+  }
+  return sourceLanguage;
+}
