@@ -222,8 +222,8 @@ func deviceChecks(health *store.Health) []Check {
 		name          string
 		trouble, fine i18n.Text
 	}{
-		{"clock", i18n.Verbatim(health.ClockSuspicion), i18n.T("api.checkClock", "The clock is consistent with those of other devices.")},
-		{"folder", i18n.Verbatim(health.FolderWarning), i18n.T("api.checkFolder", "The data folder is on a local disk.")},
+		{"clock", health.ClockSuspicion, i18n.T("api.checkClock", "The clock is consistent with those of other devices.")},
+		{"folder", health.FolderWarning, i18n.T("api.checkFolder", "The data folder is on a local disk.")},
 		{"rebuilt", rebuiltMessage(health.Rebuilt), i18n.T("api.checkDatabase", "The database is complete.")},
 	} {
 		result := Check{Name: check.name, OK: check.trouble.IsZero(), Sentence: check.trouble, About: health.Rebuilt}

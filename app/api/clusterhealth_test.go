@@ -63,7 +63,7 @@ func TestHealthChecksReportProblems(t *testing.T) {
 	if got := failedChecks(deviceChecks(&store.Health{})); len(got) > 0 {
 		t.Errorf("a device that is well: %v", got)
 	}
-	ill := store.Health{ClockSuspicion: "It is 1970.", FolderWarning: "It is away.", Rebuilt: "/old", DiskFull: true}
+	ill := store.Health{ClockSuspicion: i18n.Verbatim("It is 1970."), FolderWarning: i18n.Verbatim("It is away."), Rebuilt: "/old", DiskFull: true}
 	if got := failedChecks(deviceChecks(&ill)); !slices.Equal(got, []string{"clock", "folder", "rebuilt", checkDisk}) {
 		t.Errorf("a device that is ill: %v", got)
 	}

@@ -135,7 +135,7 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 	findings = append(findings, lost...)
 	report := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
-		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: i18n.Verbatim(finding.What)})
+		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
 	}
 	health := v.Store.Health()
 	health.TablesDamaged = false // the findings already report it

@@ -13,7 +13,7 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
-		findings = append(findings, store.Finding{What: lostAttachmentMessage(v, blob.BlobRef, blob.Path).String()})
+		findings = append(findings, store.Finding{What: lostAttachmentMessage(v, blob.BlobRef, blob.Path)})
 	}
 	return findings, err
 }

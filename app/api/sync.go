@@ -210,8 +210,8 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 		status.Device.NamedID = known
 	}
 	health := v.Store.Health()
-	if health.ClockSuspicion != "" {
-		status.Clock = ClockStatus{true, i18n.Verbatim(health.ClockSuspicion)}
+	if !health.ClockSuspicion.IsZero() {
+		status.Clock = ClockStatus{true, health.ClockSuspicion}
 	}
 	if health.TablesDamaged {
 		status.Notices = append(status.Notices, corruptionCheck)

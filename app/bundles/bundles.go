@@ -17,6 +17,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/bundle"
 )
@@ -105,7 +106,7 @@ func (b *Bundles) removeTemporaryFiles() error {
 // folderFault wraps a file error with the advice to check the data folder's permissions and free space. It returns nil for nil.
 func folderFault(err error, op string) error {
 	return fault.Wrap(
-		err, diskfile.Code(err), op, "The data folder cannot be written. Check its permissions and that its disk has room, then try again.",
+		err, diskfile.Code(err), op, i18n.T("bundles.folderFailed", "The data folder cannot be written. Check its permissions and the free disk space, then try again."),
 	)
 }
 
@@ -128,7 +129,7 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.Bundl
 		return api.BundleJob{}, fault.New(
 			fault.Unavailable,
 			"bundles.start",
-			"Several bundles are being written or read already. Wait until one of them is done, or cancel it.",
+			i18n.T("bundles.tooManyJobs", "Several bundles are already being exported or imported. Wait until one has finished, or cancel it."),
 		)
 	}
 	if len(b.jobs) >= jobsMax {
@@ -173,9 +174,8 @@ func setFinalState(view *api.BundleJob, err error) {
 		view.State = "cancelled"
 	default:
 		view.State = "failed"
-		view.Problem = &api.Failure{
-			Type: "about:blank", Title: "Bundle failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "bundles",
-		}
+		view.Problem = api.FailureFrom(err)
+		view.Problem.Title, view.Problem.Status, view.Problem.Op = "Bundle failed", 0, "bundles"
 	}
 }
 
@@ -193,7 +193,7 @@ func (b *Bundles) find(id string) (*job, error) {
 	if j, ok := b.jobs[id]; ok {
 		return j, nil
 	}
-	return nil, fault.New(fault.NotFound, "bundles.find", "This bundle is over or was never begun. Begin again.")
+	return nil, fault.New(fault.NotFound, "bundles.find", i18n.T("bundles.unknownJob", "This export or import has ended or was never started. Start it again."))
 }
 
 // Job returns the state and progress of a job.
@@ -229,7 +229,7 @@ func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.
 	const op = "bundles.Write"
 	options := bundle.ExportRequest{Commits: bundle.CommitSelection(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
 	if request.PartBytes != 0 && request.PartBytes < bundle.PartBytesMin {
-		return api.BundleJob{}, fault.Newf(fault.Invalid, op, "A part has to have at least %d bytes (4 MiB).", bundle.PartBytesMin)
+		return api.BundleJob{}, fault.New(fault.Invalid, op, i18n.T("bundles.partTooSmall", "A part must have at least {{.min}} bytes (4 MiB).", "min", bundle.PartBytesMin))
 	}
 	if request.For != "" {
 		device, err := record.ParseDevice(request.For)
@@ -237,7 +237,7 @@ func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.
 			return api.BundleJob{}, err
 		}
 		if b.config.Bundle.Devices.KeyOf(device) == nil {
-			return api.BundleJob{}, fault.New(fault.NotFound, op, "There is no such device. See the list of devices.")
+			return api.BundleJob{}, fault.New(fault.NotFound, op, i18n.T("bundles.unknownDevice", "There is no such device. Check the list of devices."))
 		}
 		options.For = device
 	}
@@ -272,7 +272,7 @@ func (b *Bundles) replaceLastExport(j *job) error {
 	defer b.mu.Unlock()
 	before := b.jobs[b.lastExport]
 	if before != nil && before.view.State == "running" {
-		return fault.New(fault.Unavailable, op, "Another bundle is being written. Wait until it is done, or cancel it.")
+		return fault.New(fault.Unavailable, op, i18n.T("bundles.exportRunning", "Another bundle is being exported. Wait until it has finished, or cancel it."))
 	}
 	b.lastExport = j.view.ID
 	if before == nil {
@@ -289,11 +289,11 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 		return nil, 0, err
 	}
 	if view.State != "done" || view.Written == nil || number < 1 || number > len(view.Written.Parts) {
-		return nil, 0, fault.New(fault.NotFound, op, "There is no such part.")
+		return nil, 0, fault.New(fault.NotFound, op, i18n.T("bundles.unknownPart", "There is no such part."))
 	}
 	file, err := os.Open(b.path(exportDir, id, bundle.PartName("part", number, 0)))
 	if err != nil {
-		return nil, 0, fault.Wrap(err, fault.NotFound, op, "The parts of this bundle are not here any more. Write it again.")
+		return nil, 0, fault.Wrap(err, fault.NotFound, op, i18n.T("bundles.partsGone", "The parts of this bundle are no longer available. Export it again."))
 	}
 	return file, view.Written.Parts[number-1], nil
 }
@@ -315,7 +315,7 @@ func (b *Bundles) Incomplete() ([]api.BundleInfo, error) {
 func (b *Bundles) Forget(id string) error {
 	raw, err := hex.DecodeString(id)
 	if err != nil || len(raw) != len(bundle.ID{}) {
-		return fault.Newf(fault.Invalid, "bundles.Forget", "%q is not the id of a bundle.", id)
+		return fault.New(fault.Invalid, "bundles.Forget", i18n.T("bundles.invalidID", "“{{.id}}” is not a valid bundle ID.", "id", id))
 	}
 	b.reading.Lock()
 	defer b.reading.Unlock()

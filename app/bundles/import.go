@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/bundle"
 )
 
@@ -24,7 +25,7 @@ func (b *Bundles) RegisterUpload(_ context.Context, file api.BundleFile) (api.Bu
 	defer b.mu.Unlock()
 	if len(b.files) >= filesMax {
 		return file, fault.New(
-			fault.Unavailable, "bundles.Announce", "Too many files are on their way in. Restart Holdfast and read them again.",
+			fault.Unavailable, "bundles.Announce", i18n.T("bundles.tooManyUploads", "Too many files are being uploaded. Restart Holdfast and import them again."),
 		)
 	}
 	b.files[file.ID] = &upload{file: file, path: b.path(uploadDir, file.ID)}
@@ -39,13 +40,13 @@ func (b *Bundles) Chunk(_ context.Context, id string, number int, data []byte) e
 	a := b.files[id]
 	switch {
 	case a == nil || a.claimed:
-		return fault.New(fault.NotFound, op, "This file was never announced, or it was read already. Choose it again.")
+		return fault.New(fault.NotFound, op, i18n.T("bundles.unknownUpload", "This upload was never started, or the file has already been imported. Select the file again."))
 	case number < a.chunks:
 		return nil
 	case number > a.chunks:
-		return fault.New(fault.Conflict, op, "The pieces of the file came in the wrong order. Choose the file again.")
+		return fault.New(fault.Conflict, op, i18n.T("bundles.chunkOrder", "The chunks of the file arrived out of order. Select the file again."))
 	case a.bytes+int64(len(data)) > a.file.Size:
-		return fault.New(fault.Invalid, op, "The file is larger than it said at first. Choose it again.")
+		return fault.New(fault.Invalid, op, i18n.T("bundles.largerThanDeclared", "The file is larger than its declared size. Select it again."))
 	}
 	if err := writeAt(a.path, a.bytes, data); err != nil {
 		return folderFault(err, op)
@@ -112,7 +113,7 @@ func (b *Bundles) claim(ids []string) ([]*upload, error) {
 	for _, id := range ids {
 		a := b.files[id]
 		if a == nil || a.claimed {
-			return nil, fault.New(fault.NotFound, "bundles.Read", "A file is not here, or it was read already. Choose the files again.")
+			return nil, fault.New(fault.NotFound, "bundles.Read", i18n.T("bundles.fileMissing", "A file is missing or has already been imported. Select the files again."))
 		}
 		files = append(files, a)
 	}
@@ -165,10 +166,10 @@ func (i *importer) addToInbox(ctx context.Context, a *upload) error {
 // checkComplete returns an error if the upload is truncated or empty.
 func (u *upload) checkComplete() error {
 	if u.bytes != u.file.Size {
-		return fault.New(bundle.Truncated, "bundles.Read", "The file did not arrive whole. Choose it again.")
+		return fault.New(bundle.Truncated, "bundles.Read", i18n.T("bundles.uploadIncomplete", "The file was not uploaded completely. Select it again."))
 	}
 	if u.chunks == 0 {
-		return fault.New(bundle.NotABundle, "bundles.Read", "This file is empty.")
+		return fault.New(bundle.NotABundle, "bundles.Read", i18n.T("bundles.empty", "This file is empty."))
 	}
 	return nil
 }

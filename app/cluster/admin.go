@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 )
@@ -14,7 +15,7 @@ type Admin struct{ *Service }
 func (a Admin) checkMayManage(op string) error {
 	may, err := a.canManage()
 	if err == nil && !may {
-		err = fault.New(fault.Forbidden, op, "Your roles do not allow you to look after nodes, devices and backups. Ask an administrator.")
+		err = fault.New(fault.Forbidden, op, i18n.T("cluster.manageForbidden", "Your roles do not allow you to manage nodes, devices and backups. Contact an administrator."))
 	}
 	return err
 }

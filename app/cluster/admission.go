@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/storewatch"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -47,7 +48,7 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	}
 	edit, err := r.Desk.Cluster().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
-		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
+		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.MessageOf(err))
 	}
 	if err != nil {
 		return err
@@ -61,7 +62,7 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 }
 
 func errInactiveInvitee(op string) error {
-	return fault.New(desk.PersonInactive, op, "No device can be enrolled for an inactive person. Reactivate the person first.")
+	return fault.New(desk.PersonInactive, op, i18n.T("cluster.inactiveInvitee", "No device can be enrolled for an inactive person. Reactivate the person first."))
 }
 
 // AwaitInviteUse waits until it is committed which device an invite admitted. It fails if that is another device, which happens when a
@@ -72,7 +73,7 @@ func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 		used, err := r.Store.Committed(invite)
 		if err == nil && used != nil && used.Shown(identity.FieldDevice).AsText() != device.String() {
 			err = fault.New(
-				enrol.InviteUsed, op, "This invite was used by another device. Each invite admits one device; ask for a new one.",
+				enrol.InviteUsed, op, i18n.T("cluster.inviteUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one."),
 			)
 		}
 		return used != nil, err
@@ -82,7 +83,7 @@ func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 			err,
 			fault.Unavailable,
 			op,
-			"No sync node could agree to this device in time. Try again with the same invite when the nodes are back.",
+			i18n.T("cluster.admissionTimeout", "No sync node confirmed this device in time. Try again with the same invitation when the nodes are available."),
 		)
 	}
 	return err
@@ -125,7 +126,7 @@ func (a Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 	const op = "program.Invite"
 	if a.issuer == nil {
 		return api.Invite{}, fault.New(
-			fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.",
+			fault.Forbidden, op, i18n.T("cluster.inviteNeedsNode", "Only a sync node can invite devices. Create the invitation on a node."),
 		)
 	}
 	if err := a.checkMayInvite(op); err != nil {
@@ -175,7 +176,7 @@ func (a Admin) checkMayInvite(op string) error {
 		return nil
 	}
 	if may, err := a.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
-		return fault.New(fault.Forbidden, op, "Your roles do not allow you to invite devices. Ask an administrator of your site.")
+		return fault.New(fault.Forbidden, op, i18n.T("cluster.inviteForbidden", "Your roles do not allow you to invite devices. Contact an administrator of your site."))
 	}
 	return nil
 }
@@ -185,7 +186,7 @@ func (a Admin) WithdrawInvite(ctx context.Context, id string) error {
 	const op = "program.WithdrawInvite"
 	raw, err := hex.DecodeString(id)
 	if err != nil || len(raw) != len(enrol.InviteID{}) || a.ledger == nil {
-		return fault.New(enrol.InviteUnknown, op, "This device made no such invite. Take it back where it was made.")
+		return fault.New(enrol.InviteUnknown, op, i18n.T("cluster.foreignInvite", "This invitation was not created on this device. Withdraw it on the device that created it."))
 	}
 	if err := a.checkMayInvite(op); err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
@@ -49,11 +50,10 @@ func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error
 			return err
 		}
 		if len(commits) == 0 {
-			return fault.Newf(
+			return fault.New(
 				store.Trimmed,
 				"program.History",
-				"This device no longer keeps every step of %q. Export the history on a device that was there from the start.",
-				f.Space,
+				i18n.T("cluster.historyTrimmed", "This device no longer has the complete history of “{{.space}}”. Export the history on a device that has been in the cluster from the start.", "space", f.Space),
 			)
 		}
 		for i := range commits {
@@ -80,12 +80,10 @@ func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.
 		return err
 	}
 	if c.Redacted && c.After == (record.Hash{}) {
-		return fault.Newf(
+		return fault.New(
 			store.Trimmed,
 			"program.History",
-			"The content of step %d of %q was removed by a node that no longer kept every step. Export the history on a device that was there from the start.",
-			number,
-			space,
+			i18n.T("cluster.historyErased", "The content of entry {{.number}} of “{{.space}}” was erased by a node that no longer had the complete history. Export the history on a device that has been in the cluster from the start.", "number", number, "space", space),
 		)
 	}
 	return h.file.WriteCommit(&audit.Commit{

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/sync/backup"
 )
@@ -25,7 +26,7 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return api.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
-		return api.Backup{}, fault.New(fault.Invalid, op, "The backup needs a whole path, such as /mnt/backup/holdfast.age.")
+		return api.Backup{}, fault.New(fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."))
 	}
 	recipient, err := desk.BackupRecipient(replica.Store)
 	if err != nil {
@@ -35,11 +36,11 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return api.Backup{}, fault.New(
 			fault.NotFound,
 			op,
-			"Backups are encrypted to the cluster's recovery key, and none was made yet. Make one with holdfast recovery-key, on a node.",
+			i18n.T("cluster.backupNeedsKey", "Backups are encrypted with the cluster's recovery key, and none has been created yet. Create one by running holdfast recovery-key on a node."),
 		)
 	}
 	if !a.backupMu.TryLock() {
-		return api.Backup{}, fault.New(fault.Unavailable, op, "A backup is being made already. Wait until it is done.")
+		return api.Backup{}, fault.New(fault.Unavailable, op, i18n.T("cluster.backupRunning", "A backup is already running. Wait until it has finished."))
 	}
 	defer a.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
@@ -66,7 +67,7 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return view, err
 	}
 	a.warnOnError(
-		ctx, "how far the backup goes could not be told to the others; the next one tells",
+		ctx, "the backup's position could not be recorded; the next backup will record it",
 		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
 	)
 	return view, nil

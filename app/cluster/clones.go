@@ -87,13 +87,12 @@ func cloneCheck(device *query.Row, mine bool) api.Check {
 		return api.Check{
 			Name:     "copied",
 			About:    device.Title,
-			Sentence: i18n.Verbatim("This device's data was copied or restored while another copy of it was in use. Nothing is lost; use only one of the two."),
+			Sentence: i18n.T("cluster.ownClone", "This device's data was copied or restored while another copy of it was in use. No data was lost. Use only one of the two copies."),
 		}
 	}
 	return api.Check{
-		Name:  "device_copied",
-		About: device.Title,
-		Sentence: i18n.Verbatim("Two copies of the device " + device.Title +
-			" wrote under one name. Nothing is lost; if both are in use, let one of them join anew."),
+		Name:     "device_copied",
+		About:    device.Title,
+		Sentence: i18n.T("cluster.clone", "Two copies of the device {{.device}} saved edits under the same identity. No data was lost. If both are in use, let one of them join again as a new device.", "device", device.Title),
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -27,14 +28,14 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 		return err
 	}
 	if name == "" {
-		return fault.New(fault.Invalid, op, "A device needs a name.")
+		return fault.New(fault.Invalid, op, i18n.T("cluster.nameRequired", "Enter a name for the device."))
 	}
 	state, err := a.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
 	if state == nil || state.Kind != identity.Device {
-		return fault.New(fault.NotFound, op, "This device is not known here.")
+		return fault.New(fault.NotFound, op, i18n.T("cluster.unknownDevice", "This device is not known here."))
 	}
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
@@ -49,7 +50,7 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 func ParseDeviceName(typed string) (string, error) {
 	name := strings.TrimSpace(typed)
 	if len(name) > limit.NameBytesMax {
-		return "", fault.New(fault.Invalid, "program.deviceNamed", "This name is too long for a device. Choose a shorter one.")
+		return "", fault.New(fault.Invalid, "program.deviceNamed", i18n.T("cluster.nameTooLong", "This name is too long for a device. Choose a shorter one."))
 	}
 	return name, nil
 }

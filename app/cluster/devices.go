@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -89,7 +90,7 @@ func (a Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRe
 		return err
 	}
 	if device == a.replica.Trust.Identity().Device {
-		return fault.New(fault.Invalid, op, "This is the device that you work on. Shut it out from another one.")
+		return fault.New(fault.Invalid, op, i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."))
 	}
 	if err := a.checkMayRevoke(op); err != nil {
 		return err
@@ -122,7 +123,7 @@ func (a Admin) checkMayRevoke(op string) error {
 	if err == nil && !may[policy.DeviceRevoke] {
 		err = fault.New(
 			fault.Forbidden, op,
-			"Your roles do not allow you to shut devices out, or to let them in again. Ask an administrator of your site.",
+			i18n.T("cluster.revokeForbidden", "Your roles do not allow you to revoke or reinstate devices. Contact an administrator of your site."),
 		)
 	}
 	return err

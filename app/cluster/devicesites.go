@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -33,7 +34,7 @@ func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesR
 		return err
 	}
 	if state == nil || state.Kind != identity.Device {
-		return fault.New(fault.NotFound, op, "This device is not known here.")
+		return fault.New(fault.NotFound, op, i18n.T("cluster.unknownDevice", "This device is not known here."))
 	}
 	site, further := strings.TrimSpace(request.Site), []string{}
 	for _, code := range request.Sites {
@@ -43,11 +44,11 @@ func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesR
 	}
 	for _, code := range append([]string{site}, further...) {
 		if !isSiteCode(code) {
-			return fault.Newf(fault.Invalid, op, "%q is not the code of a site. Use letters and digits, such as LYO.", code)
+			return fault.New(fault.Invalid, op, i18n.T("cluster.invalidSiteCode", "“{{.code}}” is not a valid site code. Use letters and digits, such as LYO.", "code", code))
 		}
 	}
 	if len(further)+1 > maxSitesPerDevice {
-		return fault.Newf(fault.Invalid, op, "A device is for at most %d sites.", maxSitesPerDevice)
+		return fault.New(fault.Invalid, op, i18n.T("cluster.tooManySites", "A device can belong to at most {{.max}} sites.", "max", maxSitesPerDevice))
 	}
 	mutations := siteMutations(state, site, further)
 	if len(mutations) == 0 {
@@ -99,7 +100,7 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	}
 	host, port, err := net.SplitHostPort(address)
 	if number, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || number == 0 || host == "" {
-		return fault.Newf(fault.Invalid, op, "%q is not an address. Write host and port, such as node2.example.org:7420.", address)
+		return fault.New(fault.Invalid, op, i18n.T("cluster.invalidAddress", "“{{.address}}” is not a valid address. Enter a host and port, such as node2.example.org:7420.", "address", address))
 	}
 	members, err := a.node.Members()
 	if err != nil {
@@ -107,11 +108,11 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	}
 	member, isMember := findMember(members, device)
 	if !isMember {
-		return fault.New(fault.NotFound, op, "This device is not a member of the group.")
+		return fault.New(fault.NotFound, op, i18n.T("cluster.notAMember", "This device is not a node of the cluster."))
 	}
 	if member.Self {
 		return fault.New(
-			fault.Invalid, op, "This is the node that you ask. It says itself where it is reached: start it with --listen or --advertise.",
+			fault.Invalid, op, i18n.T("cluster.ownAddress", "You are connected to this node, and it announces its own address. To change the address, start it with --listen or --advertise."),
 		)
 	}
 	a.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address

@@ -20,7 +20,7 @@ func (s *Service) runDiscovery(ctx context.Context) {
 	var running *discovery.Service
 	stop := func() {
 		if running != nil {
-			s.warnOnError(ctx, "looking for devices nearby did not end in good order", running.Close())
+			s.warnOnError(ctx, "discovery of nearby devices did not shut down cleanly", running.Close())
 			running = nil
 		}
 	}
@@ -33,7 +33,7 @@ func (s *Service) runDiscovery(ctx context.Context) {
 		case !tried:
 			var err error
 			running, err = s.startDiscovery()
-			s.warnOnError(ctx, "devices nearby are not looked for", err)
+			s.warnOnError(ctx, "discovery of nearby devices could not start", err)
 			tried = true
 		}
 		if running != nil {

@@ -173,10 +173,8 @@ func (s *Service) divergenceChecks() []api.Check {
 	}
 	return []api.Check{
 		{
-			Name: checkDiverged,
-			Sentence: i18n.Verbatim("This device and " + strings.Join(names, ", ") +
-				" hold different agreed changes, as after an old copy of a node's data was put " +
-				"back. Nothing is lost, but it does not mend itself. Whoever looks after the nodes goes on with \"holdfast runbook nodes-apart\"."),
+			Name:     checkDiverged,
+			Sentence: i18n.T("cluster.diverged", "This device and {{.devices}} have different committed edits, for example because a node was restored from an old copy. No data is lost, but this will not be repaired automatically. An administrator needs to follow “holdfast runbook nodes-apart”.", "devices", strings.Join(names, ", ")),
 		},
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // embeddedLogPrefix starts the name under which an embedded node's Raft log is set aside when it opens up to other nodes.
@@ -21,7 +22,7 @@ func (s *Service) leaveEmbeddedMode() error {
 	aside := filepath.Join(filepath.Dir(log), embeddedLogPrefix+s.wall().UTC().Format("20060102T150405.000"))
 	if err := diskfile.Rename(log, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
-			err, diskfile.Code(err), op, "This site cannot take in nodes yet. Check the permissions of "+log+", then start again.",
+			err, diskfile.Code(err), op, i18n.T("cluster.cannotAddNodes", "Nodes cannot be added to this site yet. Check the permissions of {{.path}}, then restart Holdfast.", "path", log),
 		)
 	}
 	s.place.Embedded, s.place.Refounds = false, true

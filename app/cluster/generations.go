@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
@@ -79,12 +80,12 @@ func (s *Service) followRecoveries(ctx context.Context) {
 }
 
 // fencedMessage tells the user that a recovery left this node behind, and what to do.
-func (s *Service) fencedMessage(edits int) string {
-	const message = "This site was begun anew without this node, which decides nothing any more."
+func (s *Service) fencedMessage(edits int) i18n.Text {
+	message := i18n.T("cluster.fenced", "The cluster was recovered without this node, so it no longer commits edits.")
 	if edits > 0 {
-		return message + " It hands over what the others lack: " + waitingMessage(edits) + "."
+		return i18n.Join(" ", message, i18n.N("cluster.fencedHandover", edits, "It is handing over {{.count}} edit that the other nodes do not have.", "It is handing over {{.count}} edits that the other nodes do not have."))
 	}
-	return message + " To make it a node again, stop it and run holdfast rejoin with an invite for a node."
+	return i18n.Join(" ", message, i18n.T("cluster.fencedRejoin", "To make it a node again, stop it and run holdfast rejoin with an invitation for a node."))
 }
 
 // registerFounder records this device as a node if it carried out the latest recovery. The leader calls it; it returns true if it must
@@ -99,7 +100,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person,
 		Address: s.Address(),
 	})
-	s.warnOnError(ctx, "this device could not be entered as a node yet", err)
+	s.warnOnError(ctx, "this device could not be registered as a node yet", err)
 	return err != nil
 }
 
@@ -169,7 +170,7 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	const op = "program.RecoveryKey"
 	if a.issuer == nil {
-		return "", fault.New(fault.Forbidden, op, "This device cannot make a recovery key: only a sync node can. Make it there.")
+		return "", fault.New(fault.Forbidden, op, i18n.T("cluster.recoveryKeyNeedsNode", "Only a sync node can create a recovery key. Create it on a node."))
 	}
 	if err := a.checkMayManage(op); err != nil {
 		return "", err

@@ -1,9 +1,9 @@
 package cluster
 
 import (
-	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/enrol"
 	"holdfast/sync/syncer"
 )
@@ -15,14 +15,14 @@ type Handover struct{ *Service }
 func (h Handover) IsDamaged() bool { return len(h.haltChecks()) > 0 }
 
 // Progress describes for the user how far the handover has got.
-func (h Handover) Progress() string {
+func (h Handover) Progress() i18n.Text {
 	if !h.IsFenced() {
-		return "Waiting for a node of the recovered cluster. " + h.Status().Sentence.String()
+		return i18n.T("cluster.handoverWaiting", "Waiting for a node of the recovered cluster. {{.status}}", "status", h.Status().Sentence)
 	}
 	if waiting := h.replica.Store.PendingCount(); waiting > 0 {
-		return fmt.Sprintf("The nodes of the cluster take over what only this one has. Changes that wait for it: %d.", waiting)
+		return i18n.T("cluster.handoverPending", "Handing over the data that only this node has to the cluster. Pending edits: {{.pending}}.", "pending", waiting)
 	}
-	return "The nodes of the cluster take over what only this one has."
+	return i18n.T("cluster.handover", "Handing over the data that only this node has to the cluster.")
 }
 
 // ReachesRecoveredCluster reports whether a session is open with a node that no recovery has left behind.

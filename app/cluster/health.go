@@ -9,7 +9,6 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -72,7 +71,7 @@ func (s *Service) haltChecks() []api.Check {
 	if !s.isRebuilding() {
 		return []api.Check{}
 	}
-	return []api.Check{{Name: checkRebuilding, Sentence: i18n.Verbatim(rebuildingMessage)}}
+	return []api.Check{{Name: checkRebuilding, Sentence: rebuildingMessage}}
 }
 
 // suggestBackupFile returns a new file name beside the newest backup, or else in the user's home folder.

@@ -63,10 +63,10 @@ func (s *Service) reportInactive(view *api.SyncStatus) {
 	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name:     string(desk.PersonInactive),
-			Sentence: i18n.Verbatim("The person of this device is inactive and cannot change records. The device continues to serve the site as a sync node."),
+			Sentence: i18n.T("cluster.inactiveOnNode", "The user of this device is inactive and cannot edit records. The device continues to serve the site as a sync node."),
 		})
 	default:
 		view.Inactive = true
-		view.Sentence = i18n.Verbatim("Your account is inactive, so this device no longer syncs. Unsynced work goes to review. Ask an administrator.")
+		view.Sentence = i18n.T("cluster.inactive", "Your account is inactive, so this device no longer syncs. Work that is not synced yet is held for review. Contact an administrator.")
 	}
 }

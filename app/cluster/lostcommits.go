@@ -153,7 +153,7 @@ func (s *Service) succeedOwnGeneration(serviceCtx context.Context) {
 			s.config.Restart()
 			return
 		}
-		s.warnOnError(serviceCtx, "a new generation could not be begun yet", err)
+		s.warnOnError(serviceCtx, "a new generation could not be started yet", err)
 	}
 }
 
@@ -195,33 +195,39 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 	if s.node != nil && len(diverged) > 0 {
 		return diverged
 	}
-	found := "A sync node appears to have been restored from an old copy: it lacks changes that were committed and that other devices hold" +
-		s.witnessNames(status.Peers) + ". "
-	const runbook = "An administrator needs to follow \"holdfast runbook restored-node\"."
+	found := restoredNodeMessage(s.witnessNames(status.Peers))
+	runbook := i18n.T("cluster.restoredRunbook", "An administrator needs to follow “holdfast runbook restored-node”.")
 	switch status.Alert {
 	case session.AlertUnresolved:
-		return []api.Check{{Name: checkRestoredUnresolved, Sentence: i18n.Verbatim(found + "Ticket numbers may be issued twice. " + runbook)}}
+		return []api.Check{{Name: checkRestoredUnresolved, Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredUnresolved", "Ticket numbers may be issued twice."), runbook)}}
 	case session.AlertStopped:
 		return []api.Check{{
-			Name: checkRestoredStopped, Sentence: i18n.Verbatim(found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook),
+			Name: checkRestoredStopped, Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredStopped", "It has stopped issuing ticket numbers. Your work is saved."), runbook),
 		}}
 	case session.AlertRecovering:
 		return []api.Check{{
 			Name:     checkRestoredRecovering,
-			Sentence: i18n.Verbatim(found + "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected."),
+			Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredRecovering", "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.")),
 		}}
 	case session.AlertNodesApart:
 		return []api.Check{{
-			Name: checkDiverged,
-			Sentence: i18n.Verbatim("The sync nodes hold different committed changes, as after a restore from an old copy. New tickets may wait for a number. " +
-				"Your work is saved. An administrator needs to follow \"holdfast runbook nodes-apart\"."),
+			Name:     checkDiverged,
+			Sentence: i18n.T("cluster.nodesApart", "The sync nodes have different committed edits, for example after a restore from an old copy. New tickets may have to wait for a number. Your work is saved. An administrator needs to follow “holdfast runbook nodes-apart”."),
 		}}
 	default:
 		return diverged
 	}
 }
 
-// witnessNames lists in parentheses the devices that hold the lost commits. Only the node that has the evidence knows them.
+// restoredNodeMessage reports that a node has lost commits. witnesses names the devices that hold them, and may be empty.
+func restoredNodeMessage(witnesses string) i18n.Text {
+	if witnesses == "" {
+		return i18n.T("cluster.restored", "A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have.")
+	}
+	return i18n.T("cluster.restoredWitnesses", "A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have ({{.devices}}).", "devices", witnesses)
+}
+
+// witnessNames lists the devices that hold the lost commits. Only the node that has the evidence knows them.
 func (s *Service) witnessNames(peers []syncer.PeerStatus) string {
 	if s.node == nil {
 		return ""
@@ -236,7 +242,7 @@ func (s *Service) witnessNames(peers []syncer.PeerStatus) string {
 			names = append(names, s.peerView(&peer).Name)
 		}
 	}
-	return " (" + cmp.Or(strings.Join(names, ", "), witnesses[0].String()) + ")"
+	return cmp.Or(strings.Join(names, ", "), witnesses[0].String())
 }
 
 // recoveredCommitChecks returns a notice for one week after lost commits were recovered.
@@ -249,8 +255,7 @@ func (s *Service) recoveredCommitChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name: checkRestoredRecovered,
-		Sentence: i18n.Verbatim("This node lacked committed changes, as after a restore from an old copy, and has recovered them from other devices. " +
-			"A ticket that had to be renumbered is still found by its former number."),
+		Name:     checkRestoredRecovered,
+		Sentence: i18n.T("cluster.commitsRecovered", "This node was missing committed edits, for example after a restore from an old copy, and has recovered them from other devices. A ticket that had to be renumbered can still be found by its former number."),
 	}}
 }

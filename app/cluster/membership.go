@@ -81,7 +81,7 @@ func (s *Service) reconcileMembers(ctx context.Context) bool {
 		case address == "":
 		case !isMember:
 			again = true
-			s.warnOnError(ctx, "a node could not be taken into the group yet", s.node.Join(ctx, device, address))
+			s.warnOnError(ctx, "a node could not be added to the cluster yet", s.node.Join(ctx, device, address))
 		case !member.Voter:
 			again = true
 			err := s.node.Promote(ctx, device, func(space record.Space) uint64 { return s.commitHeldBy(device, space) })
@@ -108,7 +108,7 @@ func (s *Service) removeRevokedMembers(ctx context.Context, members []node.Membe
 			continue
 		}
 		if err := s.node.Remove(ctx, member.Device); !fault.Is(err, fault.Conflict) {
-			s.warnOnError(ctx, "a node that was shut out could not be taken out of the group yet", err)
+			s.warnOnError(ctx, "a revoked node could not be removed from the cluster yet", err)
 			again = true
 		}
 	}
@@ -188,7 +188,7 @@ const electionGracePeriod = 15 * time.Second
 func (a Admin) Members(context.Context) (api.Members, error) {
 	if a.node == nil {
 		view, err := a.nodesSeenFromOutside()
-		view.Outside = i18n.Verbatim(a.exclusionMessage(nil))
+		view.Outside = a.exclusionMessage(nil)
 		return view, err
 	}
 	members, err := a.node.Members()
@@ -205,19 +205,19 @@ func (a Admin) Members(context.Context) (api.Members, error) {
 			Unknown: isHealthUnknown(&m, leader),
 		})
 	}
-	if view.Outside = i18n.Verbatim(a.exclusionMessage(members)); view.Outside.IsZero() {
-		view.Warning = i18n.Verbatim(quorumWarning(view.Members))
+	if view.Outside = a.exclusionMessage(members); view.Outside.IsZero() {
+		view.Warning = quorumWarning(view.Members)
 	}
 	return view, nil
 }
 
 // exclusionMessage explains why this node takes no part in the Raft cluster although the others may be healthy, and what to do. It
-// returns "" if the node takes part.
-func (a Admin) exclusionMessage(members []node.Member) string {
+// returns the empty text if the node takes part.
+func (a Admin) exclusionMessage(members []node.Member) i18n.Text {
 	status := a.syncer.Status()
 	switch {
 	case !a.replica.IsNode():
-		return ""
+		return i18n.Text{}
 	case a.IsFenced():
 		return a.fencedMessage(status.Waiting)
 	case isRefusedAsRevoked(&status):
@@ -227,11 +227,9 @@ func (a Admin) exclusionMessage(members []node.Member) string {
 	here := a.Addresses()
 	if !isMember || len(members) < 2 || !a.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
 		slices.Contains(here, own.Address) {
-		return ""
+		return i18n.Text{}
 	}
-	return "The other nodes look for this one at " + own.Address + ", and it is reached at " + here[0] +
-		". Start it at the address that it had, or tell them where " +
-		"it is, on the node that leads: holdfast members --node " + own.Device.String() + " --address " + here[0]
+	return i18n.T("cluster.addressChanged", "The other nodes expect this node at {{.expected}}, but it is reachable at {{.actual}}. Start it at its former address, or run this on the leader: {{.command}}", "expected", own.Address, "actual", here[0], "command", "holdfast members --node "+own.Device.String()+" --address "+here[0])
 }
 
 // isHealthUnknown reports whether this node cannot judge a member's health, because only the leader hears from all members.
@@ -239,8 +237,8 @@ func isHealthUnknown(m *node.Member, leader node.Leadership) bool {
 	return !m.Healthy && !leader.Self && !leader.Leader.IsZero()
 }
 
-// quorumWarning explains the risk that the number of voters carries, or returns "".
-func quorumWarning(members []api.Member) string {
+// quorumWarning explains the risk that the number of voters carries, if any.
+func quorumWarning(members []api.Member) i18n.Text {
 	voters, nonVoter := 0, ""
 	for i := range members {
 		if members[i].Voter {
@@ -251,16 +249,15 @@ func quorumWarning(members []api.Member) string {
 	}
 	switch {
 	case nonVoter != "":
-		return "The node " + nonVoter +
-			" has no vote: it is new, or its data was damaged, and takes over what the others have. It gets its vote by itself."
+		return i18n.T("cluster.nonVoter", "The node {{.node}} has no vote yet: it is new or its data was damaged, and it is catching up with the other nodes. It gets its vote automatically.", "node", nonVoter)
 	case voters == 1:
-		return "There is one node. When it is gone, nothing can be agreed until it is back; work goes on and is kept. Three nodes survive the loss of one."
+		return i18n.T("cluster.oneNode", "There is one node. While it is down, no edits can be committed, but work continues and is saved. Three nodes tolerate the loss of one.")
 	case voters == 2:
-		return "There are two nodes. When one of them is lost, nothing can be agreed until it is back. Add a third one."
+		return i18n.T("cluster.twoNodes", "There are two nodes. If either fails, no edits can be committed until it is back. Add a third node.")
 	case voters%2 == 0:
-		return "An even number of nodes survives no more losses than one node fewer. Add one, or take one out."
+		return i18n.T("cluster.evenNodes", "An even number of nodes tolerates no more failures than one node fewer. Add or remove a node.")
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // Promote makes a node a voter. It fails with fault.Unavailable while the node has not caught up.
@@ -272,7 +269,7 @@ func (a Admin) Promote(ctx context.Context, id string) error {
 	return a.node.Promote(ctx, device, func(space record.Space) uint64 { return a.commitHeldBy(device, space) })
 }
 
-const noLeaderMessage = "No node leads the group, so none can be taken out. Try again in a minute. If it stays so, start the nodes that do not answer; if most of them are gone for good, begin the site anew with holdfast recover."
+var noLeaderMessage = i18n.T("cluster.removeNeedsLeader", "The cluster has no leader, so no node can be removed. Try again in a minute. If this persists, start the nodes that are not responding. If a majority of them is permanently lost, recover the cluster with holdfast recover.")
 
 // Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
 // before.
@@ -291,7 +288,7 @@ func (a Admin) Remove(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	revokedVoters := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
+	revokedVoters := desk.Revocation{Why: "Removed from the cluster", As: identity.Left}
 	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, revokedVoters); err != nil {
 		return err
 	}
@@ -315,7 +312,7 @@ func (a Admin) checkIsNode(device record.DeviceID) error {
 	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
 		err = fault.New(
 			fault.NotFound, "program.Remove",
-			"The cluster has no node with this id. The column ID of holdfast members shows those of the nodes.",
+			i18n.T("cluster.unknownNode", "The cluster has no node with this ID. Run holdfast members to see the IDs of the nodes."),
 		)
 	}
 	return err
@@ -328,7 +325,7 @@ func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 		return device, err
 	}
 	if a.node == nil {
-		return device, fault.New(fault.Forbidden, op, "The group of nodes is changed on one of its nodes, not here.")
+		return device, fault.New(fault.Forbidden, op, i18n.T("cluster.membersNeedNode", "Nodes can only be managed on a node of the cluster."))
 	}
 	return device, a.checkMayManage(op)
 }
@@ -337,7 +334,7 @@ func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 func parseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(strings.TrimSpace(text))
 	if err != nil {
-		return record.ID{}, fault.Newf(fault.Invalid, "program.parseID", "%q is not the id of a record.", text)
+		return record.ID{}, fault.New(fault.Invalid, "program.parseID", i18n.T("cluster.invalidID", "“{{.id}}” is not a valid record ID.", "id", text))
 	}
 	return id, nil
 }

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"log/slog"
@@ -13,6 +12,7 @@ import (
 	"holdfast/app/storewatch"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -121,7 +121,7 @@ func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 		outcome, decided := r.Store.Outcome(edit)
 		if decided && (outcome.Result == record.Parked || outcome.Result == record.Poison) {
 			return false, fault.New(
-				fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."),
+				fault.Internal, "program.agreed", reasonOf(outcome),
 			)
 		}
 		return decided, nil
@@ -131,18 +131,18 @@ func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 			err,
 			fault.Unavailable,
 			"program.agreed",
-			"No sync node could agree to the change in time. It is kept; try again when the nodes are back.",
+			i18n.T("cluster.commitTimeout", "No sync node committed the edit in time. The edit is saved; try again when the nodes are available."),
 		)
 	}
 	return err
 }
 
-// reasonOf returns the message that explains an outcome, or "" if it has none.
-func reasonOf(outcome *record.Outcome) string {
+// reasonOf returns the message that explains an outcome.
+func reasonOf(outcome *record.Outcome) i18n.Text {
 	if outcome.Reason == nil {
-		return ""
+		return i18n.T("cluster.firstEditRejected", "The first edit of this site was rejected.")
 	}
-	return outcome.Reason.Sentence
+	return outcome.Reason.Message()
 }
 
 // firstSyncTimeout limits how long a device that has joined waits for its first records.

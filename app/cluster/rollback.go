@@ -21,12 +21,7 @@ func (r *Replica) rollbackChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name: checkRolledBack,
-		Sentence: i18n.Verbatim("This device's data was put back to how it was on " + found.RestoredTo.Time().
-			Local().
-			Format("2006-01-02, 15:04") +
-			". What you had shared since then comes back " +
-			"from other devices, each change once. What you had not shared is only in the data that was replaced: if you still have it, start Holdfast on it once with --data, " +
-			"wait until it is up to date, then go on here."),
+		Name:     checkRolledBack,
+		Sentence: i18n.T("cluster.rolledBack", "This device's data was rolled back to {{.at}}. Edits that you synced after that will be recovered from other devices, without duplicates. Edits that were not synced exist only in the data that was replaced. If you still have that data, start Holdfast on it once with --data, wait until it is up to date, then continue here.", "at", found.RestoredTo.Time().Local()),
 	}}
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -74,7 +75,7 @@ func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 		return err
 	}
 	if identity.Device != record.DeviceOf(key) || !key.Equal(ed25519.PublicKey(device.Key)) {
-		return fault.New(enrol.NotEnrolled, op, "A peer brought along a certificate that belongs to another device. It was not taken.")
+		return fault.New(enrol.NotEnrolled, op, i18n.T("cluster.foreignCertificate", "Another device sent a certificate for the wrong device. The certificate was rejected."))
 	}
 	return r.store.SetMeta(ctx, certificatePrefix+identity.Device.String(), device.Certificate)
 }

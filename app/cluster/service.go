@@ -121,13 +121,13 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 	s.running.Go(func() { s.runDailyMaintenance(serviceCtx) })
 	s.running.Go(func() {
 		storewatch.OnEachChange(
-			serviceCtx, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again",
+			serviceCtx, s.replica.Store, s.log, "permanently erased data is still in a log or an index of this device; retrying",
 			s.purgeErased,
 		)
 	})
 	s.running.Go(func() {
 		storewatch.OnEachChange(
-			serviceCtx, s.replica.Store, s.log, "that a device was copied could not be noted yet", s.replica.reportClones,
+			serviceCtx, s.replica.Store, s.log, "a cloned device could not be recorded yet", s.replica.reportClones,
 		)
 	})
 	return s, nil

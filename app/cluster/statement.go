@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -42,7 +43,7 @@ func (g *NewGeneration) Sign(
 	var salt [4]byte
 	if _, err := io.ReadFull(g.Folder.Random, salt[:]); err != nil {
 		return signed, fault.Wrap(
-			err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.",
+			err, fault.Internal, "program.Recover", i18n.T("cluster.noRandom", "The system's random number generator failed. Nothing was changed; try again."),
 		)
 	}
 	statement := generation.Statement{

@@ -3,9 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"holdfast/app/api"
@@ -88,7 +86,7 @@ func (s *Service) markCompleteIfCaughtUp(ctx context.Context) {
 		s.comparedAfterRebuild.Store(true)
 	}
 	if caught {
-		s.warnOnError(ctx, "that the data is whole again could not be noted", s.replica.Store.MarkComplete(ctx))
+		s.warnOnError(ctx, "the data could not be marked as complete", s.replica.Store.MarkComplete(ctx))
 	}
 }
 
@@ -109,8 +107,7 @@ func (s *Service) incompleteDataChecks() []api.Check {
 	if aside, err := s.replica.Store.Incomplete(); err != nil || aside == "" || !s.comparedAfterRebuild.Load() {
 		return nil
 	}
-	return []api.Check{{Name: checkIncomplete, Sentence: i18n.Verbatim("This site's only node was damaged, and a part of what was agreed may be missing. " +
-		"If another device of the site is left, follow \"holdfast runbook rebuild-from-a-laptop\"; if none is, \"holdfast runbook restore\".")}}
+	return []api.Check{{Name: checkIncomplete, Sentence: i18n.T("cluster.incomplete", "This site's only node was damaged, and some committed edits may be missing. If the site has another device, follow “holdfast runbook rebuild-from-a-laptop”. Otherwise follow “holdfast runbook restore”.")}}
 }
 
 // knownPeers returns the devices that a joining device should know, this one first.
@@ -137,20 +134,17 @@ func (s *Service) Status() api.SyncStatus {
 	membership := s.replica.Trust.Membership()
 	view := api.SyncStatus{
 		Device: api.DeviceSelf{NamedID: api.NamedID{ID: s.device.ID().String(), Name: s.replica.Trust.Identity().Name}},
-		State:  string(status.State), Sentence: i18n.Verbatim(statusMessage(&status, s.config.Zone())), Embedded: s.place.Embedded && s.node != nil,
+		State:  string(status.State), Sentence: statusMessage(&status, s.config.Zone()), Embedded: s.place.Embedded && s.node != nil,
 		Cluster: api.NamedID{ID: membership.Cluster.String(), Name: membership.ClusterName}, Peers: make([]api.Peer, 0, len(status.Peers)),
 	}
 	if view.Revoked = isRefusedAsRevoked(&status); view.Revoked {
-		view.Sentence = i18n.Verbatim(s.revokedMessage())
+		view.Sentence = s.revokedMessage()
 	}
 	if view.LeftBehind = s.IsFenced(); view.LeftBehind {
-		view.Sentence = i18n.Verbatim(s.fencedMessage(status.Waiting))
+		view.Sentence = s.fencedMessage(status.Waiting)
 	}
 	if behind := s.replica.clock.lag(); behind > 0 {
-		view.Clock = api.ClockStatus{Suspicious: true, Sentence: i18n.Verbatim(fmt.Sprintf(
-			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.",
-			behind.Round(time.Minute),
-		))}
+		view.Clock = api.ClockStatus{Suspicious: true, Sentence: i18n.T("cluster.clockBehind", "This computer's clock is {{.lag}} behind the sync nodes. Your edits are stamped with the nodes' time. Correct the clock.", "lag", behind.Round(time.Minute))}
 	}
 	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
 	// These warnings take precedence over what the sessions report.
@@ -198,17 +192,17 @@ func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 		view.LastExchange = &p.LastExchange
 	}
 	if p.LastError != nil {
-		view.Error = &api.SyncError{Code: string(p.LastError.Code), Sentence: i18n.Verbatim(p.LastError.Sentence)}
+		view.Error = &api.SyncError{Code: string(p.LastError.Code), Sentence: p.LastError.Sentence}
 	}
 	return view
 }
 
 // revokedMessage tells the user that this device was revoked. A desktop can be reinstated; a node must join as a new device.
-func (s *Service) revokedMessage() string {
+func (s *Service) revokedMessage() i18n.Text {
 	if s.replica.IsNode() && !s.place.Embedded {
-		return "This node was taken out of the group, and nobody shares with it any more. To make it a node again, stop it and run holdfast rejoin with an invite for a node."
+		return i18n.T("cluster.nodeRemoved", "This node was removed from the cluster and no longer syncs. To make it a node again, stop it and run holdfast rejoin with an invitation for a node.")
 	}
-	return "An administrator shut this device out. Nobody shares with it any more; what is on it is kept. Ask an administrator."
+	return i18n.T("cluster.revoked", "An administrator revoked this device, so it no longer syncs. Its data is still saved on it. Contact an administrator.")
 }
 
 // isRefusedAsRevoked reports whether this device is offline because it was revoked, which it learns from a peer that refuses it.
@@ -219,27 +213,18 @@ func isRefusedAsRevoked(status *syncer.Status) bool {
 }
 
 // statusMessage describes the sync status in one sentence.
-func statusMessage(status *syncer.Status, zone *time.Location) string {
+func statusMessage(status *syncer.Status, zone *time.Location) i18n.Text {
 	switch status.State {
 	case syncer.Syncing:
-		return "Sharing…"
+		return i18n.T("cluster.syncing", "Syncing…")
 	case syncer.Waiting:
-		return waitingMessage(status.Waiting) + "."
+		return i18n.N("cluster.waiting", status.Waiting, "{{.count}} edit not synced yet.", "{{.count}} edits not synced yet.")
 	case syncer.Offline:
-		return "Cut off since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when a peer is back."
+		return i18n.T("cluster.offline", "Offline since {{.time}}. Your work is saved and will be synced when another device is reachable.", "time", clockTime(status.Since, zone))
 	case syncer.Paused:
-		return "Working offline since " + clockTime(status.Since, zone) +
-			" — everything you do is kept and shared when you go online again."
+		return i18n.T("cluster.paused", "Working offline since {{.time}}. Your work is saved and will be synced when you go online again.", "time", clockTime(status.Since, zone))
 	}
-	return "Up to date."
-}
-
-// waitingMessage returns "1 change waiting" or "n changes waiting".
-func waitingMessage(n int) string {
-	if n == 1 {
-		return "1 change waiting"
-	}
-	return strconv.Itoa(n) + " changes waiting"
+	return i18n.T("cluster.upToDate", "Up to date.")
 }
 
 // clockTime formats the time of day in zone, such as "14:05".

@@ -34,7 +34,7 @@ func (s *Service) watchVersions(ctx context.Context, sessionStarted <-chan struc
 		case <-sessionStarted:
 		case <-time.After(tick):
 		}
-		s.warnOnError(ctx, "the versions of devices could not be noted yet", s.recordVersions(ctx))
+		s.warnOnError(ctx, "the versions of devices could not be recorded yet", s.recordVersions(ctx))
 	}
 }
 
@@ -91,7 +91,7 @@ func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []api.Check {
 		if peer.Role == enrol.Node && peer.Connected && semver.Compare("v"+s.syncer.VersionOf(peer.Device), own) < 0 {
 			return []api.Check{{
 				Name: "older_node", About: peer.Name,
-				Sentence: i18n.Verbatim("A sync node runs an older Holdfast. Changes that it does not know wait, with all that you do after them, until the nodes are upgraded. Nothing is lost."),
+				Sentence: i18n.T("cluster.olderNode", "A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost."),
 			}}
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"holdfast/app/recovery"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // recoveryKeyVariable is the environment variable for the recovery key, because other users of the computer can read command lines.
@@ -84,8 +85,8 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			config := program.Config{
 				Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger(),
 			}
-			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(sentence string) {
-				fmt.Fprintln(e.Stderr, sentence)
+			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(message i18n.Text) {
+				fmt.Fprintln(e.Stderr, message)
 			})
 			if err != nil {
 				return err

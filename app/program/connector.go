@@ -7,6 +7,7 @@ import (
 	"holdfast/app/connector"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	integrationservice "holdfast/backend/itsm/integration/service"
 )
@@ -29,7 +30,7 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	defer p.mu.Unlock()
 	if p.site == nil || !p.site.replica.IsNode() {
 		return nil, fault.New(
-			fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.",
+			fault.Unavailable, "program.Connector", i18n.T("program.gatewayNeedsNode", "This device is not a sync node, or is still starting. Use the gateway of a node."),
 		)
 	}
 	return p.site.connector, nil

@@ -89,16 +89,15 @@ func crashChecks(output []byte) []api.Check {
 			return []api.Check{
 				{
 					Name:     checkCrashedDiskFull,
-					Sentence: i18n.Verbatim("The last time Holdfast ended by itself, because the disk was full or fails. Nothing that was saved is lost. Keep more of the disk free."),
+					Sentence: i18n.T("program.crashedDisk", "Holdfast stopped unexpectedly last time because the disk was full or is failing. No saved data was lost. Keep more disk space free."),
 				},
 			}
 		}
 	}
 	return []api.Check{
 		{
-			Name: checkCrashed,
-			Sentence: i18n.Verbatim("The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " +
-				lastCrashName + " of the data folder; please report it."),
+			Name:     checkCrashed,
+			Sentence: i18n.T("program.crashed", "Holdfast crashed last time. No saved data was lost. The details are in the file {{.file}} in the data folder; please report the crash.", "file", lastCrashName),
 		},
 	}
 }

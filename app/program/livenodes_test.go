@@ -9,6 +9,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/waittest"
 )
 
@@ -101,7 +102,7 @@ func TestRejoinRefusesAHealthyNode(t *testing.T) {
 	}
 	closeProgram(t, node)
 	if _, err := recovery.Rejoin(
-		t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(string) {},
+		t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(i18n.Text) {},
 	); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a node that nobody left behind: %v", err)
 	}

@@ -29,6 +29,7 @@ import (
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 )
@@ -123,7 +124,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	}
 	absolute, err := filepath.Abs(c.Data)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, "The data folder's path cannot be used: "+c.Data+".")
+		return nil, fault.Wrap(err, fault.Invalid, op, i18n.T("program.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Data))
 	}
 	c.Data = absolute
 	if err := checkReadable(c.Data); err != nil {
@@ -134,7 +135,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 			err,
 			fault.ReadOnly,
 			op,
-			"The data folder "+c.Data+" cannot be made. Choose another with --data, or change the permissions of the folder around it.",
+			i18n.T("program.cannotCreate", "The data folder {{.folder}} cannot be created. Choose another with --data, or change the permissions of its parent folder.", "folder", c.Data),
 		)
 	}
 	c.Log = logfile.Tee(c.Log, c.Data)
@@ -156,8 +157,7 @@ func checkReadable(folder string) error {
 				err,
 				fault.ReadOnly,
 				"program.Open",
-				"The data folder "+folder+" belongs to another user of this computer. Everybody has one of their own: "+
-					"start Holdfast without --data, or name a folder that is yours.",
+				i18n.T("program.otherUser", "The data folder {{.folder}} belongs to another user of this computer. Each user has their own: start Holdfast without --data, or specify a folder that you own.", "folder", folder),
 			)
 		}
 		if err == nil {
@@ -269,7 +269,7 @@ func (p *Program) checkWritable() error {
 			err,
 			fault.ReadOnly,
 			"program.Open",
-			"The data folder "+p.config.Data+" cannot be written. Choose another with --data, or change its permissions.",
+			i18n.T("program.folderReadOnly", "The data folder {{.folder}} cannot be written. Choose another with --data, or change its permissions.", "folder", p.config.Data),
 		)
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"holdfast/app/projection"
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // purgeDerived removes erased content from the list snapshot, the report cache, the drafts, the pre-upgrade copy and the search index.
@@ -16,9 +17,9 @@ func (s *site) purgeDerived(ctx context.Context) error {
 			err,
 			fault.ReadOnly,
 			"program.purge",
-			"The lists on the disk may hold what was removed for good and could not be removed. Delete "+s.program.folder.Path(
+			i18n.T("program.purgeLists", "The list snapshots on disk may contain permanently erased data and could not be deleted. Delete {{.path}} manually; it will be rebuilt.", "path", s.program.folder.Path(
 				projection.SnapshotFolder,
-			)+" yourself; it is made anew.",
+			)),
 		)
 	}
 	if err := errors.Join(s.dropErasedDrafts(), upgrade.RemoveCopy(s.program.config.Data)); err != nil {
@@ -27,7 +28,7 @@ func (s *site) purgeDerived(ctx context.Context) error {
 	// The index deletes obsolete files in its own time; the next start makes sure that they are gone.
 	if err := s.index.Purge(ctx); err != nil {
 		return fault.Wrap(
-			err, fault.Unavailable, "program.purge", "The search index could not be written anew. It will be at the next start.",
+			err, fault.Unavailable, "program.purge", i18n.T("program.purgeIndex", "The search index could not be rebuilt. It will be rebuilt at the next start."),
 		)
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -74,7 +75,7 @@ func inviteFor(t *testing.T, p *Program, role string) string {
 }
 
 // errCrash aborts a rejoin as a crash would.
-var errCrash = fault.New(fault.Internal, "test", "The computer crashed.")
+var errCrash = fault.New(fault.Internal, "test", i18n.Verbatim("The computer crashed."))
 
 // crashAt runs a rejoin until it reaches a step that it has not reached before.
 func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done recovery.Rejoined, err error) {
@@ -82,9 +83,9 @@ func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done r
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	config := ForRecovery(silentConfig(home))
-	told := func(sentence string) {
-		if strings.Contains(sentence, "holdfast rejoin") {
-			t.Errorf("whoever has just typed it is told to: %s", sentence)
+	told := func(message i18n.Text) {
+		if strings.Contains(message.String(), "holdfast rejoin") {
+			t.Errorf("whoever has just typed it is told to: %s", message)
 		}
 	}
 	config.AfterStep = func(step string) {
@@ -126,7 +127,7 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 		t.Error("files that only the lost node is known to keep are dropped")
 	}
 	if _, err := recovery.Rejoin(
-		t.Context(), ForRecovery(silentConfig(home)), inviteFor(t, recovered, "desktop"), func(string) {},
+		t.Context(), ForRecovery(silentConfig(home)), inviteFor(t, recovered, "desktop"), func(i18n.Text) {},
 	); !fault.Is(err, fault.Invalid) {
 		t.Errorf("with an invite for a desktop: %v", err)
 	}
@@ -200,16 +201,16 @@ func TestRejoinRefusesDevicesThatWereNotLeftBehind(t *testing.T) {
 	closeProgram(t, desktop)
 	invite := inviteFor(t, p, "node")
 	if _, err := recovery.Rejoin(
-		t.Context(), ForRecovery(silentConfig(elsewhere)), invite, func(string) {},
+		t.Context(), ForRecovery(silentConfig(elsewhere)), invite, func(i18n.Text) {},
 	); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a desktop: %v", err)
 	}
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), invite, func(string) {}); !fault.Is(err, fault.InUse) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), invite, func(i18n.Text) {}); !fault.Is(err, fault.InUse) {
 		t.Errorf("a folder in use: %v", err)
 	}
 	closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
-	_, err := recovery.Rejoin(ctx, ForRecovery(silentConfig(home)), invite, func(string) { cancel() })
+	_, err := recovery.Rejoin(ctx, ForRecovery(silentConfig(home)), invite, func(i18n.Text) { cancel() })
 	if !fault.Is(err, fault.Unavailable) || !strings.Contains(fault.SentenceOf(err), "Nothing was changed") {
 		t.Errorf("a node of a cluster that was never recovered: %v", err)
 	}

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/drafts"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/itsm/sample"
 	"holdfast/backend/service/sla"
@@ -85,7 +86,7 @@ func (p *Program) checkNoSite(op string) error {
 		err = fault.New(
 			fault.Conflict,
 			op,
-			"This device belongs to a site already, which could not be opened. Close Holdfast and start it again; nothing was lost.",
+			i18n.T("program.siteNotOpened", "This device already belongs to a site, which could not be opened. Restart Holdfast. No data was lost."),
 		)
 	}
 	return err
@@ -236,7 +237,7 @@ func (p *Program) reservePort() ([]string, error) {
 			err,
 			fault.PortInUse,
 			"program.Join",
-			"The address "+p.config.Listen+" for other devices cannot be used. Choose another one, or any free port with :0.",
+			i18n.T("program.listenFailed", "The address {{.address}} for other devices cannot be used. Choose another one, or use :0 for any free port.", "address", p.config.Listen),
 		)
 	}
 	p.reserved, p.config.Listen = socket, socket.Addr().String()

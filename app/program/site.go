@@ -20,6 +20,7 @@ import (
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
@@ -355,5 +356,5 @@ func (s *site) newServices() *api.Services {
 
 // errSiteExists is the error for a second site in one data folder.
 func errSiteExists(op string) error {
-	return fault.New(fault.Conflict, op, "This device belongs to a site already. Use another data folder for another site.")
+	return fault.New(fault.Conflict, op, i18n.T("program.siteExists", "This device already belongs to a site. Use another data folder for another site."))
 }

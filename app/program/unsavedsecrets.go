@@ -6,6 +6,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/sync/enrol"
 )
@@ -39,7 +40,7 @@ func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 	}
 	if own, err := key.PublicKey(); err != nil || !bytes.Equal(own, recipient) {
 		saved.RecoveryKey = ""
-		return saved, fault.Wrap(err, fault.Internal, "program.Unwritten", "The recovery key cannot be compared with the cluster's.")
+		return saved, fault.Wrap(err, fault.Internal, "program.Unwritten", i18n.T("program.keyNotComparable", "The recovery key cannot be compared with the cluster's."))
 	}
 	return saved, nil
 }

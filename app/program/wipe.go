@@ -113,20 +113,20 @@ func (p *Program) removeSite() error {
 			err,
 			fault.ReadOnly,
 			op,
-			"The data of this device was to be removed, but the folder "+p.config.Data+" cannot be read. Delete it yourself.",
+			i18n.T("program.wipeUnreadable", "This device's data was to be erased, but the folder {{.folder}} cannot be read. Delete it manually.", "folder", p.config.Data),
 		)
 	}
 	for _, part := range append(parts, siteParts...) {
 		if err := os.RemoveAll(p.folder.Path(part)); err != nil {
 			return fault.Wrap(
 				err, fault.ReadOnly, op,
-				"The data of this device was to be removed, but "+p.folder.Path(part)+" cannot be deleted. Delete it yourself.",
+				i18n.T("program.wipeFailed", "This device's data was to be erased, but {{.path}} cannot be deleted. Delete it manually.", "path", p.folder.Path(part)),
 			)
 		}
 	}
 	if err := os.MkdirAll(p.folder.Path("device"), 0o700); err != nil {
 		return fault.Wrap(
-			err, fault.ReadOnly, op, "The data folder cannot be written. Choose another with --data, or change its permissions.",
+			err, fault.ReadOnly, op, i18n.T("program.readOnly", "The data folder cannot be written. Choose another with --data, or change its permissions."),
 		)
 	}
 	p.folder.Key = nil
@@ -148,15 +148,13 @@ func (p *Program) listSetAside() ([]string, error) {
 	return names, err
 }
 
-// Wiped tells the user when and by whom this folder's data was erased. It returns "" if it never was, or if a site was set up since.
+// Wiped tells the user when and by whom this folder's data was erased. It is empty if it never was, or if a site was set up since.
 func (p *Program) Wiped() i18n.Text {
 	mark, found := p.loadWipeMark()
 	if !found {
 		return i18n.Text{}
 	}
-	return i18n.Verbatim("An administrator of " + mark.Cluster + " shut this device out and had its data removed from it on " + mark.At.Format(
-		"2 January 2006, 15:04 UTC",
-	) + ".")
+	return i18n.T("program.wiped", "An administrator of {{.cluster}} revoked this device, and its data was erased on {{.at}} UTC.", "cluster", mark.Cluster, "at", mark.At.UTC())
 }
 
 // removeWipeMark deletes the record of a wipe when a new site is set up.
@@ -166,7 +164,7 @@ func (p *Program) removeWipeMark() error {
 			err,
 			fault.ReadOnly,
 			"program.forgetWipe",
-			"The data folder cannot be written. Choose another with --data, or change its permissions.",
+			i18n.T("program.readOnly", "The data folder cannot be written. Choose another with --data, or change its permissions."),
 		)
 	}
 	return nil

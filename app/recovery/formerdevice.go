@@ -6,6 +6,7 @@ import (
 
 	"holdfast/app/cluster"
 	"holdfast/app/storewatch"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -27,7 +28,7 @@ func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, f
 	}
 	err := awaitRecord(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
 	if err == nil {
-		revocation := desk.Revocation{Why: "It joined again as " + s.Trust.Device().ID().String(), As: identity.Left}
+		revocation := desk.Revocation{Why: "Rejoined as " + s.Trust.Device().ID().String(), As: identity.Left}
 		err = s.Desk.Cluster().Revoke(timeoutCtx, s.Maintainer(), former, revocation)
 	}
 	if err == nil {
@@ -39,7 +40,7 @@ func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, f
 	if err != nil {
 		r.folder.Log.Info("the former entry of this device is still there", "error", err)
 		r.report(
-			"What this node was before is still in the list of devices. Take it out once everything is agreed: holdfast devices --shut-out " + former.String() + " --as left --why \"joined again\"",
+			i18n.T("recovery.formerEntry", "This node's former entry is still in the list of devices. Revoke it once all edits are committed: {{.command}}", "command", "holdfast devices --shut-out "+former.String()+` --as left --why "joined again"`),
 		)
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/discovery"
@@ -64,20 +65,16 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 		all, running = all+1, running+1
 	}
 	if running*2 > all {
-		return fault.Newf(
+		return fault.New(
 			NodesAnswer,
 			op,
-			"Most of the nodes are there and answer: %s. Nothing has to be begun anew: start what was stopped, and take out what is lost with holdfast members --remove. "+
-				"Nothing was changed; to leave those nodes behind all the same, add --anyway.",
-			who,
+			i18n.T("recovery.quorumAlive", "A majority of the nodes is running: {{.nodes}}. The cluster does not need to be recovered: start the stopped nodes, and remove lost ones with holdfast members --remove. Nothing was changed. To recover without those nodes regardless, add --anyway.", "nodes", who),
 		)
 	}
-	return fault.Newf(
+	return fault.New(
 		NodesAnswer,
 		op,
-		"Other nodes still run: %s. The cluster is begun anew on one device only: stop Holdfast on the others first; they join again afterwards. "+
-			"Nothing was changed; where they cannot be stopped, add --anyway, and they stand down when they meet this one.",
-		who,
+		i18n.T("recovery.nodesRunning", "Other nodes are still running: {{.nodes}}. A cluster is recovered on one device only: stop Holdfast on the others first, and rejoin them afterwards. Nothing was changed. If they cannot be stopped, add --anyway; they will step down when they connect to this device.", "nodes", who),
 	)
 }
 

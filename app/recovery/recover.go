@@ -8,6 +8,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -100,12 +101,10 @@ func (r *recovery) checkComplete(options RecoverOptions) error {
 	if err != nil || aside == "" || options.Incomplete {
 		return err
 	}
-	return fault.Newf(
+	return fault.New(
 		DataIncomplete,
 		"program.Recover",
-		"The database of this folder was damaged and set aside in %s. What is here now was built anew from what could be read and from this device's own changes, "+
-			"and it may lack what other devices hold. If another node or desktop is left, recover on that one. Nothing was changed; to go on with this one all the same, say so with --incomplete.",
-		aside,
+		i18n.T("recovery.incomplete", "This folder's database was damaged and was moved to {{.folder}}. The current data was rebuilt from what could be read and from this device's own edits, so it may be missing data that other devices have. If another node or desktop is left, recover on that device. Nothing was changed. To use this device regardless, add --incomplete.", "folder", aside),
 	)
 }
 
@@ -127,7 +126,7 @@ func (r *recovery) openFolder(ctx context.Context) error {
 	}
 	r.store, err = store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if fault.Is(err, fault.InUse) {
-		return fault.Wrap(err, fault.InUse, "program.Recover", "Holdfast runs on this data folder. Close it, then recover.")
+		return fault.Wrap(err, fault.InUse, "program.Recover", i18n.T("recovery.recoverInUse", "Holdfast is running on this data folder. Close it, then recover the cluster."))
 	}
 	return datafolder.ExplainWrongKey(err)
 }
@@ -176,14 +175,14 @@ func (r *recovery) openAuthority(key string) error {
 				err,
 				fault.NotFound,
 				op,
-				"No recovery key was ever made for this cluster, so only a node can recover it. Recover on a node, or restore a node from a backup.",
+				i18n.T("recovery.noRecoveryKey", "No recovery key was ever created for this cluster, so only a node can recover it. Recover on a node, or restore a node from a backup."),
 			)
 		}
 		return err
 	}
 	if key == "" {
 		return fault.New(
-			enrol.NotARecoveryKey, op, "The cluster's recovery key is needed. Name it, or the file that holds it, with --recovery-key.",
+			enrol.NotARecoveryKey, op, i18n.T("recovery.keyRequired", "The cluster's recovery key is required. Pass the key, or a file that contains it, with --recovery-key."),
 		)
 	}
 	parsed, err := enrol.ParseRecoveryKey(key)
@@ -194,7 +193,7 @@ func (r *recovery) openAuthority(key string) error {
 		return err
 	}
 	if r.authority.Fingerprint() != fingerprintOf(r.membership) {
-		return fault.New(enrol.OtherCluster, op, "What this device keeps for the recovery belongs to another cluster. Nothing was changed.")
+		return fault.New(enrol.OtherCluster, op, i18n.T("recovery.otherCluster", "The recovery data on this device belongs to another cluster. Nothing was changed."))
 	}
 	return nil
 }

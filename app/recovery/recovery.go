@@ -11,6 +11,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -41,7 +42,7 @@ type Program interface {
 func (c *Config) complete(op string) error {
 	dir, err := filepath.Abs(c.Folder.Dir)
 	if err != nil {
-		return fault.Wrap(err, fault.Invalid, op, "The data folder's path cannot be used: "+c.Folder.Dir+".")
+		return fault.Wrap(err, fault.Invalid, op, i18n.T("recovery.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Folder.Dir))
 	}
 	c.Folder.Dir = dir
 	if c.AfterStep == nil {

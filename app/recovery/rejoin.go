@@ -17,6 +17,7 @@ import (
 	"holdfast/app/vault"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -50,7 +51,7 @@ type rejoiner struct {
 	config   Config
 	folder   *datafolder.Folder // stays locked
 	invite   string
-	report   func(sentence string)
+	report   func(message i18n.Text)
 	progress rejoinProgress
 	result   Rejoined
 }
@@ -60,7 +61,7 @@ type rejoiner struct {
 // changed. It then sets the old content aside inside the data folder, deleting nothing, and joins as a new device with an empty store.
 // It can be repeated after a failure. Faults: fault.InUse, fault.Invalid (not an invite for a node), fault.Conflict (this node was not
 // left behind), and those of joining.
-func Rejoin(ctx context.Context, c Config, invite string, report func(sentence string)) (Rejoined, error) {
+func Rejoin(ctx context.Context, c Config, invite string, report func(message i18n.Text)) (Rejoined, error) {
 	if err := c.complete("program.Rejoin"); err != nil {
 		return Rejoined{}, err
 	}
@@ -78,7 +79,7 @@ func (r *rejoiner) run(ctx context.Context) error {
 	}
 	if parsed.Role != enrol.Node {
 		return fault.New(
-			fault.Invalid, "program.Rejoin", "This is an invite for a desktop. Make one for a node: holdfast invite --role node.",
+			fault.Invalid, "program.Rejoin", i18n.T("recovery.desktopInvite", "This is an invitation for a desktop. Create one for a node: holdfast invite --role node."),
 		)
 	}
 	raw, err := os.ReadFile(r.folder.Path(RejoinFile))
@@ -102,7 +103,7 @@ func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	p, err := r.config.StartNode(ctx, r.config.Listen)
 	if fault.Is(err, fault.InUse) {
-		return fault.Wrap(err, fault.InUse, op, "Holdfast runs on this data folder. Close it, then let it join again.")
+		return fault.Wrap(err, fault.InUse, op, i18n.T("recovery.rejoinInUse", "Holdfast is running on this data folder. Close it, then rejoin."))
 	}
 	if err != nil {
 		return err
@@ -137,20 +138,20 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 		s := cluster.Handover{Service: p.Cluster()}
 		switch {
 		case s.Service == nil:
-			return fault.New(fault.Conflict, op, "This device belongs to no site. Let it join with holdfast node --join.")
+			return fault.New(fault.Conflict, op, i18n.T("recovery.noSite", "This device does not belong to a site. Join one with holdfast node --join."))
 		case s.Replica().Trust.Membership().Cluster != invite.Cluster:
 			return fault.New(
-				fault.Conflict, op, "The invite is of another cluster than the one that this node was left behind by. Nothing was changed.",
+				fault.Conflict, op, i18n.T("recovery.inviteOtherCluster", "The invitation is for a different cluster from the one that this node belonged to. Nothing was changed."),
 			)
 		case !s.Replica().IsNode():
 			return fault.New(
 				fault.Conflict, op,
-				"This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.",
+				i18n.T("recovery.isDesktop", "This device is a desktop, and desktops do not need to rejoin after a recovery. Start Holdfast, and it will catch up automatically."),
 			)
 		case s.IsComplete():
 			return nil
 		case s.Status().Revoked: // no peer accepts its data any more
-			r.report("This node was taken out of the group. What it holds stays in its folder.")
+			r.report(i18n.T("recovery.nodeRemoved", "This node was removed from the cluster. Its data stays in its folder."))
 			return nil
 		}
 		if damaged = damaged || s.IsDamaged(); damaged &&
@@ -161,7 +162,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			return fault.New(
 				fault.Conflict,
 				op,
-				"No recovery has left this node behind: it belongs to the cluster as it is. Start it with holdfast node; nothing was changed.",
+				i18n.T("recovery.stillAMember", "This node still belongs to the cluster and does not need to rejoin. Start it with holdfast node. Nothing was changed."),
 			)
 		} else if redial {
 			belonged = belongs
@@ -171,8 +172,8 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 				r.folder.Log.Info("nobody answered at the addresses of the invite", "error", err)
 			}
 		}
-		if now := s.Progress(); now != lastMessage {
-			lastMessage = now
+		if now := s.Progress(); now.String() != lastMessage {
+			lastMessage = now.String()
 			r.report(now)
 		}
 		redial = false
@@ -182,7 +183,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 				ctx.Err(),
 				fault.Unavailable,
 				op,
-				"The recovered cluster does not hold everything yet that this node has. Nothing was changed; start it again, so that it goes on handing over.",
+				i18n.T("recovery.handoverIncomplete", "The recovered cluster does not have all of this node's data yet. Nothing was changed. Run the command again to continue the handover."),
 			)
 		case <-changes:
 		case <-redialTicker.C:
@@ -209,8 +210,7 @@ func CheckRejoinFinished(folder string) error {
 	return fault.New(
 		fault.Conflict,
 		"program.Open",
-		"This node was interrupted while it joined its cluster again. Run holdfast rejoin on the folder "+folder+
-			" once more; it goes on where it was, and nothing is lost.",
+		i18n.T("recovery.rejoinInterrupted", "This node was interrupted while rejoining its cluster. Run holdfast rejoin on the folder {{.folder}} again. It will resume where it stopped, and no data is lost.", "folder", folder),
 	)
 }
 
@@ -237,8 +237,7 @@ func (r *rejoiner) moveContentAside() error {
 			err,
 			diskfile.Code(err),
 			op,
-			"What this node held could not all be set aside in "+aside+
-				". Check the permissions there, then let it join again: nothing is lost.",
+			i18n.T("recovery.moveFailed", "Some of this node's data could not be moved to {{.folder}}. Check the permissions there, then rejoin. No data is lost.", "folder", aside),
 		)
 	}
 	if err := os.MkdirAll(aside, 0o700); err != nil {

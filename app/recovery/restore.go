@@ -14,6 +14,7 @@ import (
 	"holdfast/app/datafolder"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/backup"
@@ -69,8 +70,7 @@ func (r *recovery) restore(ctx context.Context, options RestoreOptions) (Recover
 			err,
 			diskfile.Code(err),
 			"program.Restore",
-			"The file "+restoreMarker+
-				" in the data folder cannot be removed. The restore is done: remove it yourself, then start Holdfast.",
+			i18n.T("recovery.markerStays", "The restore has finished, but the file {{.file}} in the data folder cannot be deleted. Delete it manually, then start Holdfast.", "file", restoreMarker),
 		)
 	}
 	return r.result, diskfile.SyncFolder(r.folder.Dir)
@@ -94,7 +94,7 @@ func (r *recovery) prepareFolder() error {
 	entries, err := os.ReadDir(p.Dir)
 	if err == nil && len(entries) > 0 {
 		if _, err := os.Stat(p.Path(restoreMarker)); err != nil && !isUnused(p.Dir) {
-			return fault.New(fault.Conflict, op, "The folder "+p.Dir+" is not empty. Restore into a new one; nothing was changed.")
+			return fault.New(fault.Conflict, op, i18n.T("recovery.folderNotEmpty", "The folder {{.folder}} is not empty. Restore into a new folder. Nothing was changed.", "folder", p.Dir))
 		}
 	}
 	for _, entry := range entries {
@@ -106,7 +106,7 @@ func (r *recovery) prepareFolder() error {
 				err,
 				diskfile.Code(err),
 				op,
-				"What an interrupted restore left in "+p.Dir+" cannot be removed. Restore into another folder.",
+				i18n.T("recovery.leftovers", "The files that an interrupted restore left in {{.folder}} cannot be deleted. Restore into another folder.", "folder", p.Dir),
 			)
 		}
 	}
@@ -117,7 +117,7 @@ func (r *recovery) prepareFolder() error {
 	if err == nil {
 		err = os.MkdirAll(p.Path("device"), 0o700)
 	}
-	return fault.Wrap(err, fault.ReadOnly, op, "The data folder "+p.Dir+" cannot be made. Choose another with --data.")
+	return fault.Wrap(err, fault.ReadOnly, op, i18n.T("recovery.cannotCreate", "The data folder {{.folder}} cannot be created. Choose another with --data.", "folder", p.Dir))
 }
 
 // CheckRestoreFinished fails with fault.Conflict if a restore into the folder was interrupted.
@@ -128,7 +128,7 @@ func CheckRestoreFinished(p *datafolder.Folder) error {
 	return fault.New(
 		fault.Conflict,
 		"program.Open",
-		"A restore into the folder "+p.Dir+" was interrupted. Run holdfast restore on it again; it begins anew from the backup.",
+		i18n.T("recovery.restoreInterrupted", "A restore into the folder {{.folder}} was interrupted. Run holdfast restore on it again; it will start over from the backup.", "folder", p.Dir),
 	)
 }
 

@@ -136,7 +136,7 @@ func (s *Scheduler) runRounds(ctx context.Context) {
 				errs = append(errs, s.run(ctx, &job))
 			}
 		}
-		s.logFailure(ctx, "what follows from a change could not all be done; it is tried again", errors.Join(errs...))
+		s.logFailure(ctx, "some follow-up work of an edit failed; retrying", errors.Join(errs...))
 		select {
 		case <-ctx.Done():
 			return

@@ -20,7 +20,7 @@ const transitionInterval = time.Minute
 // TimedTransitions returns the job that closes records that were resolved long enough ago, and resumes those whose hold has ended.
 func TimedTransitions() Job {
 	return Job{
-		Name: "timed-transitions", Interval: transitionInterval, Failure: "what is due by now could not be closed or resumed",
+		Name: "timed-transitions", Interval: transitionInterval, Failure: "timed transitions could not be applied",
 		Run: func(ctx context.Context, env *Env) error { return State[transitionCache](env).proposeDue(ctx, env) },
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 )
 
@@ -25,7 +26,7 @@ func Until(ctx context.Context, s *store.Store, condition func() (bool, error)) 
 		case _, open := <-changes.C():
 			if !open {
 				return fault.New(
-					fault.Unavailable, "program.until", "Holdfast is closing. What was saved is kept; try again after the next start.",
+					fault.Unavailable, "program.until", i18n.T("storeWatch.closing", "Holdfast is shutting down. Everything saved so far is safe; try again after the next start."),
 				)
 			}
 		}

@@ -80,17 +80,17 @@ func Create(ctx context.Context, request Request) (Result, error) {
 	if info, err := os.Stat(request.File); err == nil && info.IsDir() {
 		return Result{}, fault.New(
 			fault.Invalid, op,
-			request.File+" is a folder. Name a new file in it, such as "+filepath.Join(request.File, "holdfast-monday.age")+".",
+			i18n.T("backup.isFolder", "{{.path}} is a folder. Enter the name of a new file in it, such as {{.example}}.", "path", request.File, "example", filepath.Join(request.File, "holdfast-monday.age")),
 		)
 	}
 	if _, err := os.Stat(filepath.Dir(request.File)); errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(
-			fault.NotFound, op, "There is no folder "+filepath.Dir(request.File)+". Is its disk there? Nothing was written.",
+			fault.NotFound, op, i18n.T("backup.noFolder", "The folder {{.folder}} does not exist. Check that its drive is connected. Nothing was written.", "folder", filepath.Dir(request.File)),
 		)
 	}
 	if _, err := os.Stat(request.File); !errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(
-			fault.Conflict, op, "The file "+request.File+" exists already. Name a new one; backups are never overwritten.",
+			fault.Conflict, op, i18n.T("backup.exists", "The file {{.path}} already exists. Choose another name; backups are never overwritten.", "path", request.File),
 		)
 	}
 	trial, err := age.GenerateX25519Identity() // used only for the trial restore and never stored
@@ -123,7 +123,7 @@ func fileError(err error, op, file string) error {
 		err,
 		diskfile.Code(err),
 		op,
-		"The backup "+file+" could not be written or read. Check the disk and the permissions there; nothing else was changed.",
+		i18n.T("backup.fileFailed", "The backup {{.path}} could not be written or read. Check the disk and the permissions. Nothing else was changed.", "path", file),
 	)
 }
 
@@ -252,7 +252,7 @@ func damagedError(err error) error {
 		Code:    fault.Corrupt,
 		Op:      "backup.Restore",
 		Err:     err,
-		Message: i18n.Verbatim("The backup is damaged, incomplete, or not a backup of Holdfast. Use another one; nothing was changed."),
+		Message: i18n.T("backup.damaged", "The file is damaged, incomplete or not a Holdfast backup. Use another backup. Nothing was changed."),
 	}
 }
 

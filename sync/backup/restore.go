@@ -15,6 +15,7 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -29,7 +30,7 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 	source, err := os.Open(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return Header{}, fault.Wrap(
-			err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.",
+			err, fault.NotFound, op, i18n.T("backup.notFound", "The backup {{.path}} does not exist. Check the name and that its drive is connected. Nothing was changed.", "path", file),
 		)
 	}
 	if err != nil {
@@ -43,7 +44,7 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 			err,
 			WrongKey,
 			op,
-			"The recovery key does not open this backup: it belongs to another cluster, or the backup is older than the key. Use the key of that time.",
+			i18n.T("backup.wrongKey", "The recovery key does not open this backup: it belongs to another cluster, or the backup is older than the key. Use the key that was valid when the backup was made."),
 		)
 	}
 	if err != nil {
@@ -89,7 +90,7 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	}
 	if head.Format > format {
 		return head, fault.New(
-			fault.NewerFormat, "backup.Restore", "The backup was made by a newer Holdfast. Install the newer version; nothing was changed.",
+			fault.NewerFormat, "backup.Restore", i18n.T("backup.newer", "The backup was made by a newer version of Holdfast. Install the newer version. Nothing was changed."),
 		)
 	}
 	if err := r.next(); err != nil {

@@ -399,8 +399,8 @@ func TestInboxIsBounded(t *testing.T) {
 func TestPartNames(t *testing.T) {
 	for want, got := range map[string]string{
 		"work": bundle.PartName("work", 1, 1), "work.001": bundle.PartName("work", 1, 2), "work.1000": bundle.PartName("work", 1000, 1000),
-		"2": bundle.FormatPartNumbers([]int{2}), "2 and 5": bundle.FormatPartNumbers([]int{2, 5}),
-		"2, 4 and 7": bundle.FormatPartNumbers([]int{2, 4, 7}), "": bundle.FormatPartNumbers(nil),
+		"2": bundle.FormatPartNumbers([]int{2}).String(), "2 and 5": bundle.FormatPartNumbers([]int{2, 5}).String(),
+		"2, 4 and 7": bundle.FormatPartNumbers([]int{2, 4, 7}).String(), "": bundle.FormatPartNumbers(nil).String(),
 	} {
 		if want != got {
 			t.Errorf("%q, want %q", got, want)

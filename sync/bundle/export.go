@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/peerprogress"
@@ -48,7 +49,7 @@ func Export(ctx context.Context, cfg Config, folder string, request ExportReques
 	x := &exporter{cfg: &cfg, request: request, readers: map[record.Space]recipients{}}
 	if _, err := io.ReadFull(cfg.Random, x.result.Bundle[:]); err != nil {
 		return ExportResult{}, fault.Wrap(
-			err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.",
+			err, fault.Internal, "bundle.Export", i18n.T("syncBundle.noRandom", "The offline bundle could not be created because the system's random number generator failed."),
 		)
 	}
 	var err error
@@ -117,7 +118,7 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 		return nil, fault.New(
 			NoReaders,
 			"bundle.Export",
-			"This device knows no other device of its organisation yet, so nobody could read the bundle. Let it meet another device once.",
+			i18n.T("syncBundle.noRecipients", "This device does not know any other device of its organisation yet, so no device could read the bundle. Sync with another device once first."),
 		)
 	}
 	return all, nil
@@ -338,18 +339,16 @@ func (e *exporter) write(m session.Message) error {
 	}
 	if limit := e.request.PartBytes; limit > 0 && e.section.partSizeAfter(len(frame)) > limit {
 		if e.sectionEmpty && e.parts.hasSingleSection() {
-			return fault.Newf(
-				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
-				limit,
+			return fault.New(
+				fault.Invalid, "bundle.Export", i18n.T("syncBundle.partsTooSmall", "Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit),
 			)
 		}
 		if err := e.continueInNewPart(); err != nil {
 			return err
 		}
 		if e.section.partSizeAfter(len(frame)) > limit {
-			return fault.Newf(
-				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
-				limit,
+			return fault.New(
+				fault.Invalid, "bundle.Export", i18n.T("syncBundle.partsTooSmall", "Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit),
 			)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/generation"
@@ -11,11 +12,11 @@ import (
 )
 
 // User-facing messages about commits across a recovery of the cluster.
-const (
-	writerAbandonedMessage       = "The agreed changes in the bundle were agreed by nodes that a recovery of the cluster has replaced. What is not agreed here was taken as changes that wait, to be agreed anew."
-	readerAbandonedMessage       = "This device has agreed changes that the recovered cluster does not have, so it takes the agreed state from a node only: let it meet one, or read a bundle that a node has made for it. Changes that wait were taken."
-	unexplainedGenerationMessage = "The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken."
-	nodeReplacedMessage          = "The bundle says that the cluster was recovered without this node, which stands down now. Read the bundle again in a moment."
+var (
+	writerAbandonedMessage       = i18n.T("syncBundle.writerAbandoned", "The bundle contains edits that were committed by nodes that a cluster recovery has since replaced. Those that are not committed here were imported as pending edits and will be committed again.")
+	readerAbandonedMessage       = i18n.T("syncBundle.readerAbandoned", "This device has committed edits that the recovered cluster does not have, so it accepts committed data only from a node. Sync with a node, or import a bundle that a node exported for this device. Pending edits were imported.")
+	unexplainedGenerationMessage = i18n.T("syncBundle.unexplainedGeneration", "The cluster was recovered after this device or the exporting device last synced. Committed edits were skipped; pending edits were imported.")
+	nodeReplacedMessage          = i18n.T("syncBundle.nodeReplaced", "According to the bundle, the cluster was recovered without this node, which is now stepping down. Import the bundle again in a moment.")
 )
 
 // readOnlyGenerations is the writer's view of recoveries. It never advances a generation or learns a statement, so exporting does not

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -160,12 +161,12 @@ func (im *importer) startSession(hello *session.Hello, author Author) {
 	case author.Trust == Revoked:
 		im.refuseCommits(
 			"author_revoked",
-			"The device that wrote the bundle was shut out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
+			i18n.T("syncBundle.authorRevoked", "The device that exported the bundle has been revoked. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices."),
 		)
 	case author.Trust == Expired:
 		im.refuseCommits(
 			"author_expired",
-			"The certificate of the device that wrote the bundle had run out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
+			i18n.T("syncBundle.authorExpired", "The certificate of the device that exported the bundle had expired. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices."),
 		)
 	default:
 		im.checkGenerations(mine)
@@ -192,9 +193,9 @@ func (im *importer) startSession(hello *session.Hello, author Author) {
 }
 
 // refuseCommits makes the importer skip the section's commits and records the reason for the user.
-func (im *importer) refuseCommits(code fault.Code, sentence string) {
+func (im *importer) refuseCommits(code fault.Code, message i18n.Text) {
 	im.skipCommits = true
-	im.spaceResult.addReason(fault.New(code, "bundle.Read", sentence))
+	im.spaceResult.addReason(fault.New(code, "bundle.Read", message))
 }
 
 // importMessages feeds the Hello and the section's messages to the session, and counts them. A differing history or generation ends the
@@ -217,14 +218,14 @@ func (im *importer) importMessages(ctx context.Context, hello *session.Hello, o 
 	switch fault.CodeOf(err) {
 	case session.CodeHistoryDiffers, session.CodeGenerationBehind:
 		// This concerns only this space, and nothing of it was written.
-		im.spaceResult.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
+		im.spaceResult.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.MessageOf(err)))
 		return nil
 	case session.CodeProtocol:
 		return fault.Wrap(
 			err,
 			fault.NewerFormat,
 			"bundle.Read",
-			"This bundle was written by a Holdfast that is too far from this one. Update the older of the two.",
+			i18n.T("syncBundle.incompatible", "This bundle was exported by an incompatible version of Holdfast. Update the older of the two."),
 		)
 	case session.CodeViolation:
 		return invalidContentError(err)
@@ -251,10 +252,10 @@ func (im *importer) importMessage(ctx context.Context, m session.Message) error 
 	case *session.BlobChunk:
 		return im.importFileChunk(ctx, m)
 	}
-	return invalidContentError(errors.New("a message stands in a file that belongs into a conversation"))
+	return invalidContentError(errors.New("the file contains a message that is only valid in a live session"))
 }
 
-const missingCommitsMessage = "Some of the bundle builds on agreed changes that this device lacks. Make a bundle with all agreed changes on the other device, or let the two meet."
+var missingCommitsMessage = i18n.T("syncBundle.missingCommits", "Part of the bundle depends on committed edits that this device does not have. Export a bundle with all committed edits on the other device, or sync the two devices directly.")
 
 // importEdits passes tentative edits to the session, and counts those that it did not store as skipped.
 func (im *importer) importEdits(ctx context.Context, m *session.Edits) error {
@@ -314,7 +315,7 @@ func (im *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) e
 		return fault.New(
 			fault.Unavailable,
 			"bundle.Read",
-			"This device is just taking the agreed state from another device. Read the bundle again in a moment.",
+			i18n.T("syncBundle.busy", "This device is currently downloading committed data from another device. Import the bundle again in a moment."),
 		)
 	}
 	return nil
@@ -358,7 +359,7 @@ func (im *importer) inspectReplies(replies []session.Message) {
 		case *session.WantDevices:
 			im.spaceResult.addReason(fault.New(
 				"author_unknown", "bundle.Read",
-				"Some changes are by devices that this device does not know yet. They are taken once it does.",
+				i18n.T("syncBundle.authorUnknown", "Some edits come from devices that this device does not know yet. They will be imported once it does."),
 			))
 		case *session.SnapshotWant:
 			im.importingSnapshot, im.snapshotCursor = true, m.After

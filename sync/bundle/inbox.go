@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
@@ -52,7 +52,7 @@ func inboxError(err error) error {
 		err,
 		diskfile.Code(err),
 		"bundle.Inbox",
-		"The parts of the bundle could not be kept in the data folder. Free some space and read them again; nothing was changed.",
+		i18n.T("syncBundle.inboxFailed", "The parts of the bundle could not be stored in the data folder. Free some space and import them again. Nothing was changed."),
 	)
 }
 
@@ -83,7 +83,7 @@ func (i *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh
 		return part, false, fault.New(
 			session.CodeOtherCluster,
 			"bundle.Take",
-			"This bundle belongs to another organisation's cluster. It was refused as a whole.",
+			i18n.T("syncBundle.otherCluster", "This bundle belongs to another organisation's cluster. Nothing was imported."),
 		)
 	}
 	i.mu.Lock()
@@ -171,7 +171,7 @@ func (i *Inbox) Find(id ID) (PendingBundle, error) {
 	defer i.mu.Unlock()
 	w, err := i.loadBundle(id)
 	if errors.Is(err, fs.ErrNotExist) {
-		return w, fault.New(fault.NotFound, "bundle.Inbox", "Nothing of this bundle is here any more. Read its parts again.")
+		return w, fault.New(fault.NotFound, "bundle.Inbox", i18n.T("syncBundle.gone", "The parts of this bundle are no longer on this device. Import them again."))
 	}
 	return w, inboxError(err)
 }
@@ -210,8 +210,8 @@ func (i *Inbox) loadBundle(id ID) (PendingBundle, error) {
 	var stored manifest
 	if err := record.Decode(raw, &stored); err != nil || stored.Parts == 0 || stored.Parts > PartsMax ||
 		len(stored.Device) != len(record.DeviceID{}) {
-		return PendingBundle{}, fault.Newf(
-			fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder,
+		return PendingBundle{}, fault.New(
+			fault.Corrupt, "bundle.Inbox", i18n.T("syncBundle.folderDamaged", "The folder {{.folder}} is damaged. Delete it and import the bundle again.", "folder", folder),
 		)
 	}
 	w := PendingBundle{
@@ -288,17 +288,14 @@ func (i *Inbox) Discard(id ID) error {
 }
 
 // FormatPartNumbers lists part numbers for users: "2", "2 and 5", "2, 4 and 7", "2, 3, 4 and 95 more".
-func FormatPartNumbers(numbers []int) string {
+func FormatPartNumbers(numbers []int) i18n.Text {
 	const shown = 12
-	var texts []string
+	var texts []i18n.Text
 	for _, n := range numbers[:min(len(numbers), shown)] {
-		texts = append(texts, strconv.Itoa(n))
+		texts = append(texts, i18n.Verbatim(strconv.Itoa(n)))
 	}
 	if rest := len(numbers) - shown; rest > 0 {
-		texts = append(texts, fmt.Sprintf("%d more", rest))
+		texts = append(texts, i18n.T("syncBundle.moreParts", "{{.rest}} more", "rest", rest))
 	}
-	if len(texts) < 2 {
-		return strings.Join(texts, "")
-	}
-	return strings.Join(texts[:len(texts)-1], ", ") + " and " + texts[len(texts)-1]
+	return i18n.And(texts...)
 }

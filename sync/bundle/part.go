@@ -133,13 +133,13 @@ type partReader struct {
 // alteredError returns the error for a part that was modified or damaged. why is the technical cause.
 func alteredError(why string) error {
 	return &fault.Fault{Code: Altered, Op: "bundle.part", Err: errors.New(why),
-		Message: i18n.Verbatim("This part was changed or damaged after it was written. It was refused as a whole; copy it again from where it was made.")}
+		Message: i18n.T("syncBundle.altered", "This part was altered or damaged after it was exported, so none of it was imported. Copy it again from the device that exported it.")}
 }
 
 func truncatedError() error {
 	return fault.New(
 		Truncated, "bundle.part",
-		"This part is not whole: its end is missing. It was refused as a whole; copy it again from where it was made.",
+		i18n.T("syncBundle.truncated", "This part is incomplete, so none of it was imported. Copy it again from the device that exported it."),
 	)
 }
 
@@ -156,12 +156,12 @@ func openPart(from io.Reader) (*partReader, error) {
 		return nil, fault.New(
 			fault.NewerFormat,
 			"bundle.part",
-			"This part was written by a newer Holdfast, or it is damaged. Update Holdfast and read it again.",
+			i18n.T("syncBundle.newer", "This part was exported by a newer version of Holdfast, or it is damaged. Update Holdfast and import it again."),
 		)
 	case err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF):
 		return nil, err
 	default:
-		return nil, fault.New(NotABundle, "bundle.part", "This file is not part of a Holdfast bundle.")
+		return nil, fault.New(NotABundle, "bundle.part", i18n.T("syncBundle.notABundle", "This file is not part of a Holdfast bundle."))
 	}
 	r.addToHash(line)
 	kind, raw, err := r.next()
@@ -226,10 +226,10 @@ func (r *partReader) finish(raw []byte) (Part, error) {
 		return Part{}, alteredError("the tail cannot be read")
 	}
 	if len(end.Signature) != ed25519.SignatureSize || !ed25519.Verify(r.head.Key, signedBytes(end.Parts, r.sum.Sum(nil)), end.Signature) {
-		return Part{}, alteredError("the signature does not fit")
+		return Part{}, alteredError("the signature is invalid")
 	}
 	if reencoded, err := record.Encode(end); err != nil || !bytes.Equal(reencoded, raw) {
-		return Part{}, alteredError("the tail is not as it is written")
+		return Part{}, alteredError("the tail is not canonically encoded")
 	}
 	if _, err := r.in.ReadByte(); !errors.Is(err, io.EOF) {
 		return Part{}, alteredError("something follows the end")

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // PartName returns a part's file name: the bundle's name if it is the only part, and otherwise that name followed by .001, .002, and so
@@ -63,7 +64,7 @@ func (s *partSet) partForNewSection() (*partWriter, error) {
 		return s.current, nil
 	}
 	if s.number() > PartsMax {
-		return nil, fault.Newf(fault.Invalid, "bundle.Export", "The bundle would have more than %d parts. Choose larger parts.", PartsMax)
+		return nil, fault.New(fault.Invalid, "bundle.Export", i18n.T("syncBundle.tooManyParts", "The bundle would have more than {{.max}} parts. Choose a larger part size.", "max", PartsMax))
 	}
 	file, err := os.OpenFile(filepath.Join(s.folder, PartName("part", s.number(), 0)), os.O_CREATE|os.O_EXCL|os.O_RDWR, partMode)
 	if err != nil {
@@ -142,6 +143,6 @@ func (s *partSet) wrapError(err error) error {
 		return err
 	}
 	return fault.Wrap(
-		err, diskfile.Code(err), "bundle.Export", "The bundle could not be written. Free some space and try again; nothing was lost.",
+		err, diskfile.Code(err), "bundle.Export", i18n.T("syncBundle.writeFailed", "The bundle could not be written. Free some space and try again. No data was lost."),
 	)
 }

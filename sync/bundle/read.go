@@ -10,6 +10,7 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
@@ -74,7 +75,7 @@ func notForThisDeviceError() error {
 	return fault.New(
 		NotForThisDevice,
 		"bundle.Read",
-		"Nothing in this bundle is encrypted for this device: it is of another organisation, or it was made before this device joined. Nothing was changed.",
+		i18n.T("syncBundle.notForThisDevice", "Nothing in this bundle is encrypted for this device: it belongs to another organisation, or it was exported before this device joined. Nothing was changed."),
 	)
 }
 

@@ -10,6 +10,7 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
@@ -74,7 +75,7 @@ func newSectionWriter(part *partWriter, to recipients) (*sectionWriter, error) {
 	}
 	out, err := age.Encrypt(part, to...)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "bundle.beginSection", "The bundle could not be encrypted.")
+		return nil, fault.Wrap(err, fault.Internal, "bundle.beginSection", i18n.T("syncBundle.encryptFailed", "The bundle could not be encrypted."))
 	}
 	return &sectionWriter{part: part, age: out, begun: part.size}, nil
 }
@@ -178,7 +179,7 @@ func invalidContentError(err error) error {
 		err,
 		InvalidContent,
 		"bundle.section",
-		"What is inside this part breaks the rules: the device that wrote it is faulty, or it lies. What came before was checked and stays; the rest was refused.",
+		i18n.T("syncBundle.invalidContent", "This part contains invalid data: the device that exported it is faulty or compromised. The data before that point was verified and imported; the rest was rejected."),
 	)
 }
 

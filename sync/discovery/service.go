@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Config says what to announce and where.
@@ -63,11 +64,11 @@ const (
 func New(c Config) (*Service, error) {
 	const op = "nearby.New"
 	if c.Interfaces == nil || c.Found == nil || c.Random == nil || c.Log == nil {
-		return nil, fault.New(fault.Invalid, op, "Looking for devices nearby needs interfaces and somebody to tell.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("discovery.incompleteConfig", "Discovery of nearby devices needs network interfaces and a listener."))
 	}
 	random := make([]byte, 2*saltBytes)
 	if _, err := io.ReadFull(c.Random, random); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, "This machine gave no random numbers, so devices nearby cannot be looked for.")
+		return nil, fault.Wrap(err, fault.Internal, op, i18n.T("discovery.noRandom", "Discovery of nearby devices could not start because the system's random number generator failed."))
 	}
 	n := &Service{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
 	n.own = announcement{instance: hex.EncodeToString(random[saltBytes:]), salt: random[:saltBytes], port: c.Port}

@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -50,16 +51,15 @@ type Authority struct {
 func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Authority, error) {
 	const op = "enrol.NewAuthority"
 	if clusterName == "" || len(clusterName) > limit.NameBytesMax {
-		return nil, fault.Newf(fault.Invalid, op, "A cluster needs a name of at most %d bytes.", limit.NameBytesMax)
+		return nil, fault.New(fault.Invalid, op, i18n.T("enrol.clusterName", "A cluster needs a name of at most {{.max}} bytes.", "max", limit.NameBytesMax))
 	}
-	noRandom := "This machine gave no random numbers, so no authority could be made."
 	cluster, err := uuid.NewV7FromReader(random)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, noRandom)
+		return nil, fault.Wrap(err, fault.Internal, op, noRandomMessage)
 	}
 	seed := make([]byte, ed25519.SeedSize)
 	if _, err := io.ReadFull(random, seed); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, noRandom)
+		return nil, fault.Wrap(err, fault.Internal, op, noRandomMessage)
 	}
 	a := &Authority{cluster: cluster, name: clusterName, key: ed25519.NewKeyFromSeed(seed), random: random}
 	now := wall()
@@ -78,7 +78,7 @@ func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Autho
 		return nil, err
 	}
 	a.certificate, err = x509.ParseCertificate(der)
-	return a, fault.Wrap(err, fault.Internal, op, "The authority's certificate could not be made.")
+	return a, fault.Wrap(err, fault.Internal, op, i18n.T("enrol.authorityFailed", "The cluster's CA certificate could not be created."))
 }
 
 // Cluster returns the id of the cluster.
@@ -102,7 +102,7 @@ func fingerprintOf(certificate *x509.Certificate) Fingerprint {
 // Cluster, Device and Expires. hosts are the names and IP addresses for tools that do not know device IDs.
 func (a *Authority) Issue(identity Identity, key ed25519.PublicKey, hosts []string, now time.Time) ([]byte, error) {
 	if len(key) != ed25519.PublicKeySize {
-		return nil, fault.New(fault.Invalid, "enrol.Authority.Issue", "The device's key is not valid.")
+		return nil, fault.New(fault.Invalid, "enrol.Authority.Issue", i18n.T("enrol.invalidDeviceKey", "The device key is not valid."))
 	}
 	if err := identity.validate(); err != nil {
 		return nil, err
@@ -131,13 +131,13 @@ func (a *Authority) sign(template, parent *x509.Certificate, key ed25519.PublicK
 	serial := make([]byte, 16)
 	if _, err := io.ReadFull(a.random, serial); err != nil {
 		return nil, fault.Wrap(
-			err, fault.Internal, "enrol.Authority.sign", "This machine gave no random numbers, so no certificate could be made.",
+			err, fault.Internal, "enrol.Authority.sign", noRandomMessage,
 		)
 	}
 	serial[0] = serial[0]&0x7F | 0x40 // positive, and of full length
 	template.SerialNumber = new(big.Int).SetBytes(serial)
 	der, err := x509.CreateCertificate(a.random, template, parent, key, a.key)
-	return der, fault.Wrap(err, fault.Invalid, "enrol.Authority.sign", "The certificate could not be made: a name in it is not valid.")
+	return der, fault.Wrap(err, fault.Invalid, "enrol.Authority.sign", i18n.T("enrol.invalidCertificateName", "The certificate could not be created because a name in it is not valid."))
 }
 
 // sealedAuthority is how an authority is stored and how a joining node receives it, encrypted to the device.
@@ -170,7 +170,7 @@ func OpenAuthority(device *Device, sealed []byte, random io.Reader) (*Authority,
 	damaged := fault.New(
 		fault.Corrupt,
 		"enrol.OpenAuthority",
-		"The stored authority of the cluster is damaged. Join this node again; any other node holds the authority too.",
+		i18n.T("enrol.authorityDamaged", "The stored CA key of the cluster is damaged. Rejoin this node; every other node also has the key."),
 	)
 	if len(stored.Seed) != ed25519.SeedSize {
 		return nil, damaged
@@ -186,7 +186,7 @@ func OpenAuthority(device *Device, sealed []byte, random io.Reader) (*Authority,
 // parseAuthority checks that a certificate is the self-signed Ed25519 certificate of a cluster's authority, and returns it with the
 // cluster's ID. Error: NotEnrolled.
 func parseAuthority(der []byte) (*x509.Certificate, uuid.UUID, error) {
-	refused := fault.New(NotEnrolled, "enrol.parseAuthority", "The certificate is not one of a Holdfast cluster's authority.")
+	refused := fault.New(NotEnrolled, "enrol.parseAuthority", i18n.T("enrol.notAnAuthority", "The certificate is not the CA certificate of a Holdfast cluster."))
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
 		return nil, uuid.Nil, refused

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -34,7 +35,7 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 	const op = "enrol.Trust.Verify"
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
-		return Identity{}, fault.Wrap(err, NotEnrolled, op, "The other side's certificate could not be read.")
+		return Identity{}, fault.Wrap(err, NotEnrolled, op, i18n.T("enrol.peerCertificateUnreadable", "The other device's certificate could not be read."))
 	}
 	identity, err := parseIdentity(certificate)
 	if err != nil {
@@ -42,11 +43,11 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 	}
 	if identity.Cluster != t.cluster {
 		return Identity{}, fault.New(
-			OtherCluster, op, "The other side belongs to another cluster. Devices of two clusters do not exchange anything.",
+			OtherCluster, op, i18n.T("enrol.otherCluster", "The other device belongs to another cluster. Devices of different clusters do not sync."),
 		)
 	}
 	if err := certificate.CheckSignatureFrom(t.authority); err != nil {
-		return Identity{}, fault.Wrap(err, NotEnrolled, op, "The other side's certificate was not issued by this cluster.")
+		return Identity{}, fault.Wrap(err, NotEnrolled, op, i18n.T("enrol.foreignCertificate", "The other device's certificate was not issued by this cluster."))
 	}
 	return identity, nil
 }
@@ -105,7 +106,7 @@ func (c *Credentials) Replace(membership *Membership) error {
 		return fault.New(
 			fault.Conflict,
 			"enrol.Credentials.Replace",
-			"This certificate belongs to another device's key. Put the file device/key of this data folder back, or start Holdfast on another data folder (--data) with a new invite.",
+			i18n.T("enrol.keyMismatch", "This certificate belongs to another device's key. Restore the file device/key in this data folder, or start Holdfast with another data folder (--data) and a new invitation."),
 		)
 	}
 	leaf, err := x509.ParseCertificate(membership.Certificate)
@@ -159,11 +160,11 @@ func (c *Credentials) IsRenewalDue(now time.Time) bool {
 func PublicKeyIn(der []byte) (ed25519.PublicKey, error) {
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
-		return nil, fault.Wrap(err, NotEnrolled, "enrol.PublicKeyIn", "The certificate could not be read.")
+		return nil, fault.Wrap(err, NotEnrolled, "enrol.PublicKeyIn", i18n.T("enrol.certificateUnreadable", "The certificate could not be read."))
 	}
 	key, isEd25519 := certificate.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 {
-		return nil, fault.New(NotEnrolled, "enrol.PublicKeyIn", "The certificate is not one of a Holdfast device.")
+		return nil, fault.New(NotEnrolled, "enrol.PublicKeyIn", i18n.T("enrol.notADeviceCertificate", "The certificate does not belong to a Holdfast device."))
 	}
 	return key, nil
 }

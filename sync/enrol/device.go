@@ -14,6 +14,7 @@ import (
 	"filippo.io/age/agessh"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -31,7 +32,7 @@ func NewDevice(random io.Reader) (*Device, error) {
 	seed := make([]byte, ed25519.SeedSize)
 	if _, err := io.ReadFull(random, seed); err != nil {
 		return nil, fault.Wrap(
-			err, fault.Internal, "enrol.NewDevice", "This machine gave no random numbers, so no device key could be made.",
+			err, fault.Internal, "enrol.NewDevice", noRandomMessage,
 		)
 	}
 	return deviceFromSeed(seed)
@@ -40,7 +41,7 @@ func NewDevice(random io.Reader) (*Device, error) {
 // deviceFromSeed derives a device's signing key, encryption key and ID from a 32-byte seed. Error: fault.Corrupt for another length.
 func deviceFromSeed(seed []byte) (*Device, error) {
 	if len(seed) != ed25519.SeedSize {
-		return nil, fault.New(fault.Corrupt, "enrol.deviceOf", "This is no device key.")
+		return nil, fault.New(fault.Corrupt, "enrol.deviceOf", i18n.T("enrol.invalidDeviceKey", "The device key is not valid."))
 	}
 	key := ed25519.NewKeyFromSeed(seed)
 	derived, err := hkdf.Key(sha256.New, seed, nil, boxLabel, 32)
@@ -69,33 +70,35 @@ func (d *Device) BoxKey() []byte { return d.box.PublicKey().Bytes() }
 // SealTo encrypts plain so that only the device with that box key opens it, and only for the same purpose (HPKE base mode:
 // X25519, HKDF-SHA256, ChaCha20-Poly1305). It does not say who sealed it.
 func SealTo(boxKey, plain []byte, purpose string) ([]byte, error) {
-	const op, sentence = "enrol.SealTo", "The other device's encryption key is not valid."
+	const op = "enrol.SealTo"
+	message := i18n.T("enrol.invalidBoxKey", "The other device's encryption key is not valid.")
 	point, err := ecdh.X25519().NewPublicKey(boxKey)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, sentence)
+		return nil, fault.Wrap(err, fault.Invalid, op, message)
 	}
 	to, err := hpke.NewDHKEMPublicKey(point)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, sentence)
+		return nil, fault.Wrap(err, fault.Invalid, op, message)
 	}
 	sealed, err := hpke.Seal(to, hpke.HKDFSHA256(), hpke.ChaCha20Poly1305(), []byte(purpose), plain)
-	return sealed, fault.Wrap(err, fault.Invalid, op, sentence)
+	return sealed, fault.Wrap(err, fault.Invalid, op, message)
 }
 
 // OpenSealed decrypts what SealTo made for this device and purpose.
 func (d *Device) OpenSealed(sealed []byte, purpose string) ([]byte, error) {
-	const op, sentence = "enrol.Device.OpenSealed", "This was encrypted for another device, or it is damaged."
+	const op = "enrol.Device.OpenSealed"
+	message := i18n.T("enrol.cannotDecrypt", "The data was encrypted for another device, or it is damaged.")
 	key, err := hpke.NewDHKEMPrivateKey(d.box)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, sentence)
+		return nil, fault.Wrap(err, fault.Internal, op, message)
 	}
 	plain, err := hpke.Open(key, hpke.HKDFSHA256(), hpke.ChaCha20Poly1305(), []byte(purpose), sealed)
-	return plain, fault.Wrap(err, fault.Corrupt, op, sentence)
+	return plain, fault.Wrap(err, fault.Corrupt, op, message)
 }
 
 // FileIdentity returns the age identity that decrypts files encrypted to the device's public key (ssh-ed25519), without exposing the
 // key.
 func (d *Device) FileIdentity() (age.Identity, error) {
 	identity, err := agessh.NewEd25519Identity(d.key)
-	return identity, fault.Wrap(err, fault.Internal, "enrol.Device.FileIdentity", "This device's key cannot open files.")
+	return identity, fault.Wrap(err, fault.Internal, "enrol.Device.FileIdentity", i18n.T("enrol.noFileIdentity", "This device's key cannot be used to decrypt files."))
 }

@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -100,7 +101,7 @@ func (f *deviceFile) write(d *Device, put func(string, []byte, fs.FileMode) erro
 		if _, err := io.ReadFull(f.random, nonce); err != nil {
 			return fault.Wrap(
 				err, fault.Internal, "enrol.LoadOrCreateDevice",
-				"This machine gave no random numbers, so the device key could not be encrypted.",
+				noRandomMessage,
 			)
 		}
 		block.Type, block.Bytes = sealedKeyFileType, f.aead.Seal(nonce, nonce, block.Bytes, d.id[:])
@@ -120,13 +121,13 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 			err,
 			diskfile.Code(err),
 			op,
-			"The device key "+f.path+" could not be read. Give this user the right to read it; it was not changed.",
+			i18n.T("enrol.keyUnreadable", "The device key {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", f.path),
 		)
 	}
 	damaged := fault.New(
 		fault.Corrupt,
 		op,
-		"The device key "+f.path+" is damaged, and so is the copy beside it. Put it back from a backup of this computer, or start Holdfast on another data folder (--data) with a new invite; nothing was changed here.",
+		i18n.T("enrol.keyDamaged", "The device key {{.path}} and its spare copy are damaged. Restore the key from a backup of this computer, or start Holdfast with another data folder (--data) and a new invitation. Nothing was changed.", "path", f.path),
 	)
 	block, _ := pem.Decode(raw)
 	if block == nil {
@@ -143,7 +144,7 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 				err,
 				DeviceKeySealed,
 				op,
-				"The device key "+f.path+" is encrypted with another key than this data folder's. It was not changed.",
+				i18n.T("enrol.keySealed", "The device key {{.path}} is not encrypted with this data folder's key. The file was not changed.", "path", f.path),
 			)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -60,18 +61,18 @@ func (i Identity) MayRead(space record.Space) bool {
 
 // validate checks the role, the length of the name, and the number and form of the site codes. Error: fault.Invalid.
 func (i Identity) validate() error {
-	refuse := func(sentence string) error { return fault.New(fault.Invalid, "enrol.Identity", sentence) }
+	refuse := func(message i18n.Text) error { return fault.New(fault.Invalid, "enrol.Identity", message) }
 	switch {
 	case i.Role != Desktop && i.Role != Node:
-		return refuse("A device is either a desktop or a node.")
+		return refuse(i18n.T("enrol.invalidRole", "A device is either a desktop or a node."))
 	case len(i.Name) > limit.NameBytesMax:
-		return refuse("The device's name is too long.")
+		return refuse(i18n.T("enrol.deviceNameTooLong", "The device name is too long."))
 	case len(i.Sites) == 0 || len(i.Sites) > limit.AddressesMax:
-		return refuse("A device needs between one site and eight.")
+		return refuse(i18n.T("enrol.siteCount", "A device must belong to between one and eight sites."))
 	}
 	for _, site := range i.Sites {
 		if site == "" || len(site) > limit.NameBytesMax || strings.ContainsAny(site, " /?&#\t\r\n") {
-			return refuse("A site's code is made of letters and digits.")
+			return refuse(i18n.T("enrol.siteCode", "A site code may contain only letters and digits."))
 		}
 	}
 	return nil
@@ -95,7 +96,7 @@ func (i Identity) uri() *url.URL {
 
 // parseIdentity reads the identity in a certificate without verifying it; that is done by Trust.
 func parseIdentity(certificate *x509.Certificate) (Identity, error) {
-	refused := fault.New(NotEnrolled, "enrol.identityIn", "The other side's certificate is not one of a Holdfast device.")
+	refused := fault.New(NotEnrolled, "enrol.identityIn", i18n.T("enrol.peerNotADevice", "The other side's certificate does not belong to a Holdfast device."))
 	key, isEd25519 := certificate.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 || len(certificate.URIs) != 1 {
 		return Identity{}, refused

@@ -12,6 +12,7 @@ import (
 	"rsc.io/qr"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -87,7 +88,7 @@ func (i Invite) CheckExpiry(now time.Time) error {
 }
 
 func inviteExpiredError(at time.Time) error {
-	return fault.Newf(InviteExpired, "enrol.Invite", "This invite expired on %s. Ask for a new one.", formatTime(at))
+	return fault.New(InviteExpired, "enrol.Invite", i18n.T("enrol.inviteExpiredOn", "This invitation expired on {{.at}}. Ask for a new one.", "at", formatTime(at)))
 }
 
 // Text returns the invite for copying and typing: HF1- and groups of five letters and digits, with a checksum.
@@ -102,7 +103,7 @@ func (i Invite) Text() (string, error) {
 	raw, err := record.Encode(wire)
 	if err != nil {
 		return "", fault.Wrap(
-			err, fault.Invalid, "enrol.Invite.Text", "The invite could not be written: a name or address in it is not valid.",
+			err, fault.Invalid, "enrol.Invite.Text", i18n.T("enrol.inviteInvalid", "The invitation could not be created because a name or address in it is not valid."),
 		)
 	}
 	letters := inviteEncoding().EncodeToString(append(raw, inviteChecksum(raw)...))
@@ -123,7 +124,7 @@ func (i Invite) QR() ([]byte, error) {
 	}
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, "enrol.Invite.QR", "The invite is too long for a picture. Use its text.")
+		return nil, fault.Wrap(err, fault.Invalid, "enrol.Invite.QR", i18n.T("enrol.inviteTooLongForQR", "The invitation is too long for a QR code. Use its text instead."))
 	}
 	return code.PNG(), nil
 }
@@ -132,7 +133,7 @@ func (i Invite) QR() ([]byte, error) {
 // NotAnInvite, InviteDamaged, fault.NewerFormat.
 func ParseInvite(text string) (Invite, error) {
 	const op = "enrol.ParseInvite"
-	notOne := fault.Newf(NotAnInvite, op, "This is not an invite. An invite starts with %s; copy the whole of it.", invitePrefix)
+	notOne := fault.New(NotAnInvite, op, i18n.T("enrol.notAnInvite", "This is not an invitation. An invitation starts with {{.prefix}}; copy the complete text.", "prefix", invitePrefix))
 	if len(text) > inviteTextMax {
 		return Invite{}, notOne
 	}
@@ -140,11 +141,11 @@ func ParseInvite(text string) (Invite, error) {
 	body, found := strings.CutPrefix(letters, "HF1")
 	if !found {
 		if len(letters) > 3 && strings.HasPrefix(letters, "HF") && letters[2] >= '2' && letters[2] <= '9' {
-			return Invite{}, fault.New(fault.NewerFormat, op, "This invite was made by a newer Holdfast. Update this one first.")
+			return Invite{}, fault.New(fault.NewerFormat, op, i18n.T("enrol.inviteNewer", "This invitation was created by a newer version of Holdfast. Update this device first."))
 		}
 		return Invite{}, notOne
 	}
-	damaged := fault.New(InviteDamaged, op, "This invite is incomplete or has a typing error. Copy the whole of it again.")
+	damaged := fault.New(InviteDamaged, op, i18n.T("enrol.inviteDamaged", "This invitation is incomplete or contains a typing error. Copy the complete text again."))
 	raw, err := inviteEncoding().DecodeString(strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(body))
 	if err != nil || len(raw) <= inviteCheckBytes {
 		return Invite{}, damaged
@@ -186,12 +187,12 @@ func (i Invite) validate() error {
 	if err := (Identity{Role: i.Role, Sites: []string{i.Site}}).validate(); err != nil {
 		return err
 	}
-	refuse := func(sentence string) error { return fault.New(fault.Invalid, "enrol.Invite", sentence) }
+	refuse := func(message i18n.Text) error { return fault.New(fault.Invalid, "enrol.Invite", message) }
 	switch {
 	case len(i.ClusterName) > limit.NameBytesMax:
-		return refuse("The cluster's name is too long.")
+		return refuse(i18n.T("enrol.clusterNameTooLong", "The cluster name is too long."))
 	case len(i.Addresses) == 0:
-		return refuse("An invite needs an address at which the cluster can be reached.")
+		return refuse(i18n.T("enrol.inviteNeedsAddress", "An invitation needs an address at which the cluster can be reached."))
 	}
 	return checkAddresses(i.Addresses)
 }
@@ -200,11 +201,11 @@ func (i Invite) validate() error {
 func checkAddresses(addresses []string) error {
 	tooLong := func(a string) bool { return a == "" || len(a) > limit.AddressBytesMax }
 	if len(addresses) > limit.AddressesMax {
-		return fault.Newf(fault.Invalid, "enrol.checkAddresses", "There are more than %d addresses.", limit.AddressesMax)
+		return fault.New(fault.Invalid, "enrol.checkAddresses", i18n.T("enrol.tooManyAddresses", "There are more than {{.max}} addresses.", "max", limit.AddressesMax))
 	}
 	for _, a := range addresses {
 		if tooLong(a) {
-			return fault.New(fault.Invalid, "enrol.checkAddresses", "An address is empty or too long.")
+			return fault.New(fault.Invalid, "enrol.checkAddresses", i18n.T("enrol.invalidAddress", "An address is empty or too long."))
 		}
 	}
 	return nil

@@ -128,7 +128,7 @@ func TestInviteExpiresOnItsSecond(t *testing.T) {
 		t.Errorf("a second before: %v", err)
 	}
 	err := i.CheckExpiry(i.Expires)
-	if !fault.Is(err, enrol.InviteExpired) || !strings.Contains(fault.SentenceOf(err), "22 November 2026, 08:00 UTC") {
+	if !fault.Is(err, enrol.InviteExpired) || !strings.Contains(fault.SentenceOf(err), "22 Nov 2026 08:00 UTC") {
 		t.Errorf("on the second: %v", err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -110,7 +111,7 @@ func (i *Issuer) Invite(ctx context.Context, req InviteRequest) (Invite, error) 
 		req.ValidFor = inviteValidity
 	}
 	if req.ValidFor < 0 || req.ValidFor > inviteValidityMax {
-		return Invite{}, fault.New(fault.Invalid, op, "An invite is valid for at most 30 days.")
+		return Invite{}, fault.New(fault.Invalid, op, i18n.T("enrol.inviteLifetime", "An invitation is valid for at most 30 days."))
 	}
 	now := i.Wall().UTC()
 	invite := Invite{
@@ -121,7 +122,7 @@ func (i *Issuer) Invite(ctx context.Context, req InviteRequest) (Invite, error) 
 		return Invite{}, err
 	}
 	if _, err := io.ReadFull(i.Random, invite.Secret[:]); err != nil {
-		return Invite{}, fault.Wrap(err, fault.Internal, op, "This machine gave no random numbers, so no invite could be made.")
+		return Invite{}, fault.Wrap(err, fault.Internal, op, noRandomMessage)
 	}
 	return invite, i.Ledger.Add(ctx, IssuedInvite{
 		ID: invite.ID(), Verifier: invite.Secret.verifier(), Role: req.Role, Site: req.Site, Person: req.Person,
@@ -165,7 +166,7 @@ type tlsConn interface {
 func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	secured, isTLS := conn.(tlsConn)
 	if !isTLS {
-		return fault.New(fault.Internal, "enrol.Issuer.serve", "An enrolment came without TLS.")
+		return fault.New(fault.Internal, "enrol.Issuer.serve", i18n.T("enrol.noTLS", "The enrolment request did not use TLS."))
 	}
 	defer setDeadline(ctx, conn, i.Timeout)()
 	if err := secured.HandshakeContext(ctx); err != nil {
@@ -184,7 +185,8 @@ func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	}
 	granted, refusal := i.handleRequest(ctx, signed, binding)
 	if refusal != nil {
-		granted = &response{Code: fault.CodeOf(refusal), Sentence: fault.SentenceOf(refusal)}
+		message := fault.MessageOf(refusal)
+		granted = &response{Code: fault.CodeOf(refusal), Sentence: message.String(), Message: message.Encode()}
 	}
 	return errors.Join(refusal, send(conn, granted))
 }
@@ -211,7 +213,7 @@ func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, bindin
 // check the proofs.
 func (r *request) validate() error {
 	if len(r.Name) > limit.NameBytesMax || len(r.PersonName) > 4*limit.NameBytesMax {
-		return fault.New(fault.Invalid, "enrol.request", "The device's or the person's name is too long.")
+		return fault.New(fault.Invalid, "enrol.request", i18n.T("enrol.nameTooLong", "The name of the device or the person is too long."))
 	}
 	return errors.Join(checkAddresses(r.Hosts), checkAddresses(r.Addresses))
 }
@@ -227,7 +229,7 @@ func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, bin
 		return nil, unknownInviteError(op)
 	}
 	if !verifyProof(r.Key, deviceProof, binding, signed.Body, signed.DeviceProof) {
-		return nil, fault.New(fault.Invalid, op, "The device could not show that it holds its own key.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("enrol.keyUnproven", "The device could not prove that it holds its private key."))
 	}
 	device := record.DeviceOf(r.Key)
 	if err := i.checkNotRevoked(device); err != nil {
@@ -265,12 +267,10 @@ func (i *Issuer) checkSimilarNames(issued IssuedInvite, r *request, person recor
 	if len(names) == 0 {
 		return nil
 	}
-	return fault.Newf(
+	return fault.New(
 		PersonKnown,
 		"enrol.Issuer.join",
-		"Did you mean %s? Then ask for an invite for that person, so that your tickets and roles are yours here, too. "+
-			"If you are somebody else, say that you are new.",
-		strings.Join(names[:min(len(names), similarNamesMax)], " or "),
+		i18n.T("enrol.similarNames", "Did you mean {{.names}}? If so, ask for an invitation for that person, so that you keep your tickets and roles on this device. If not, confirm that you are a new person.", "names", i18n.Or(i18n.Each(i18n.Verbatim, names[:min(len(names), similarNamesMax)])...)),
 	)
 }
 
@@ -308,7 +308,7 @@ func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, bi
 		return nil, err
 	}
 	if !verifyProof(key, deviceProof, binding, signed.Body, signed.DeviceProof) {
-		return nil, fault.New(NotEnrolled, "enrol.Issuer.renew", "The device could not show that the certificate is its own.")
+		return nil, fault.New(NotEnrolled, "enrol.Issuer.renew", i18n.T("enrol.certificateUnproven", "The device could not prove that the certificate is its own."))
 	}
 	if err := i.checkNotRevoked(identity.Device); err != nil {
 		return nil, err
@@ -327,7 +327,7 @@ func (i *Issuer) checkNotRevoked(device record.DeviceID) error {
 }
 
 func revokedError(op string) error {
-	return fault.New(DeviceRevoked, op, "This device was shut out of the cluster. Ask an administrator; its work is kept on it.")
+	return fault.New(DeviceRevoked, op, refusalMessages[DeviceRevoked])
 }
 
 // certify issues the certificate, calls OnAdmit, and returns the response with the known peers and the newest recovery statement. A
@@ -349,7 +349,7 @@ func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key
 			err,
 			fault.Unavailable,
 			"enrol.Issuer.certify",
-			"The cluster could not take note of this device just now. Try again in a moment with the same invite.",
+			i18n.T("enrol.registerFailed", "The cluster could not register this device right now. Try again in a moment with the same invitation."),
 		)
 	}
 	peers := i.Peers()

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -58,7 +59,7 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error)
 		}
 		return fault.New(
 			WrongAuthority, "enrol.Join",
-			"Whoever answered is not the cluster of this invite. Check the address, and ask for a new invite.",
+			i18n.T("enrol.wrongAuthority", "The device that answered does not belong to the cluster of this invitation. Check the address, and ask for a new invitation."),
 		)
 	}
 	sign := func(binding []byte) signedRequest {
@@ -95,7 +96,7 @@ func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string)
 		if authority.Fingerprint() == trust.Fingerprint() {
 			return nil
 		}
-		return fault.New(OtherCluster, "enrol.Renew", "Whoever answered belongs to another cluster.")
+		return fault.New(OtherCluster, "enrol.Renew", i18n.T("enrol.answerFromOtherCluster", "The device that answered belongs to another cluster."))
 	}
 	sign := func(binding []byte) signedRequest {
 		return signedRequest{Body: body, DeviceProof: a.Device.Sign(proofText(deviceProof, binding, body))}
@@ -128,7 +129,7 @@ func (a Applicant) tryAddresses(
 			}
 		}
 		if ctx.Err() != nil {
-			return nil, fault.Wrap(err, fault.Unavailable, op, "Joining was stopped before it was done. It can be tried again.")
+			return nil, fault.Wrap(err, fault.Unavailable, op, i18n.T("enrol.joinCancelled", "Joining was cancelled before it finished. You can try again."))
 		}
 		if fault.Is(err, fault.ClockSkewed) || fault.Is(err, fault.NewerFormat) {
 			return nil, err
@@ -144,7 +145,7 @@ func (a Applicant) tryAddresses(
 		return nil, failures[0]
 	}
 	return nil, fault.Wrap(errors.Join(failures...), fault.Unavailable, op,
-		"Nobody could answer at "+strings.Join(addresses, ", ")+". Check the network, and that the device there runs; then try again.")
+		i18n.T("enrol.noAnswer", "No device could be reached at {{.addresses}}. Check the network and that the device is running, then try again.", "addresses", strings.Join(addresses, ", ")))
 }
 
 // refusal returns the issuer's reason for refusing, or nil if the request was granted.
@@ -152,7 +153,12 @@ func (r *response) refusal() error {
 	if r.Code == "" {
 		return nil
 	}
-	return fault.New(r.Code, "enrol.Issuer", r.Sentence[:min(len(r.Sentence), sentenceBytesMax)])
+	sentence := r.Sentence[:min(len(r.Sentence), sentenceBytesMax)]
+	message := i18n.Decode(r.Message, sentence)
+	if message.ID() == "" || len(message.String()) > sentenceBytesMax {
+		message = RefusalMessage(r.Code, sentence)
+	}
+	return fault.New(r.Code, "enrol.Issuer", message)
 }
 
 // requestAt dials one address and runs the enrolment protocol there.
@@ -189,7 +195,7 @@ func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(bi
 		return nil, unreachableError(err, address)
 	}
 	if hello.Protocol != protocolVersion {
-		return nil, fault.New(fault.NewerFormat, "enrol.converse", "The other side runs a newer Holdfast. Update this one first.")
+		return nil, fault.New(fault.NewerFormat, "enrol.converse", i18n.T("enrol.peerNewer", "The other device runs a newer version of Holdfast. Update this device first."))
 	}
 	if err := CompareClocks(a.Wall(), time.UnixMilli(hello.Millis)); err != nil {
 		return nil, err
@@ -210,7 +216,7 @@ func unreachableError(err error, address string) error {
 	if errors.As(err, &f) {
 		return err
 	}
-	return fault.Wrap(err, fault.Unavailable, "enrol.ask", "The device at "+address+" could not be reached.")
+	return fault.Wrap(err, fault.Unavailable, "enrol.ask", i18n.T("enrol.unreachable", "The device at {{.address}} could not be reached.", "address", address))
 }
 
 // clientConfig returns a TLS configuration that verifies the issuer with check instead of host names and validity dates.
@@ -221,7 +227,7 @@ func clientConfig(check func(*Trust, Identity) error) *tls.Config {
 		InsecureSkipVerify: true, // VerifyConnection verifies instead
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if len(state.PeerCertificates) != 2 {
-				return fault.New(NotEnrolled, "enrol.clientConfig", "Whoever answered is not a Holdfast device.")
+				return fault.New(NotEnrolled, "enrol.clientConfig", i18n.T("enrol.notHoldfast", "The device that answered is not a Holdfast device."))
 			}
 			trust, err := NewTrust(state.PeerCertificates[1].Raw)
 			if err != nil {
@@ -246,7 +252,7 @@ func (a Applicant) verifyResponse(granted *response, pinned Fingerprint) (*JoinR
 	if err != nil {
 		return nil, err
 	}
-	wrong := fault.New(WrongAuthority, "enrol.accept", "Whoever answered cannot admit devices to this cluster. Ask for a new invite.")
+	wrong := fault.New(WrongAuthority, "enrol.accept", i18n.T("enrol.cannotAdmit", "The device that answered cannot enrol devices in this cluster. Ask for a new invitation."))
 	if credentials.Identity().Cluster != granted.Cluster || credentials.current.Load().trust.Fingerprint() != pinned {
 		return nil, wrong
 	}

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -49,7 +50,7 @@ type Ledger interface {
 }
 
 func unknownInviteError(op string) error {
-	return fault.New(InviteUnknown, op, "This invite is not known here, or it was withdrawn. Ask for a new one.")
+	return fault.New(InviteUnknown, op, refusalMessages[InviteUnknown])
 }
 
 // use marks the invite as used by a device. The same device may repeat it; another gets InviteUsed, and a withdrawn invite gives
@@ -61,11 +62,10 @@ func (i *IssuedInvite) use(device record.DeviceID, at time.Time) error {
 	case i.UsedBy == device:
 		return nil
 	case !i.UsedBy.IsZero():
-		return fault.Newf(
+		return fault.New(
 			InviteUsed,
 			"enrol.Ledger.Use",
-			"This invite was used by another device on %s. Each invite admits one device; ask for a new one.",
-			formatTime(i.UsedAt),
+			i18n.T("enrol.inviteUsedOn", "This invitation was used by another device on {{.at}}. Each invitation is valid for one device; ask for a new one.", "at", formatTime(i.UsedAt)),
 		)
 	}
 	i.UsedBy, i.UsedAt = device, at.UTC()
@@ -101,7 +101,7 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 			err,
 			diskfile.Code(err),
 			op,
-			"The list of invites "+path+" could not be read. Give this user the right to read it; it was not changed.",
+			i18n.T("enrol.ledgerUnreadable", "The list of invitations {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", path),
 		)
 	}
 	var stored ledgerFile
@@ -110,12 +110,12 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 			err,
 			fault.Corrupt,
 			op,
-			"The list of invites "+path+" is damaged. Move it away: open invites become worthless, nothing else is lost.",
+			i18n.T("enrol.ledgerDamaged", "The list of invitations {{.path}} is damaged. Move the file elsewhere: open invitations become invalid, but nothing else is lost.", "path", path),
 		)
 	}
 	if stored.Format > ledgerFormat {
 		return nil, fault.New(
-			fault.NewerFormat, op, "The list of invites "+path+" was written by a newer Holdfast. Start the newer version.",
+			fault.NewerFormat, op, i18n.T("enrol.ledgerNewer", "The list of invitations {{.path}} was written by a newer version of Holdfast. Start the newer version.", "path", path),
 		)
 	}
 	for _, i := range stored.Invites {
@@ -159,7 +159,7 @@ func (l *FileLedger) Withdraw(_ context.Context, id InviteID) error {
 		if !invite.UsedBy.IsZero() {
 			return fault.New(
 				InviteUsed, "enrol.FileLedger.Withdraw",
-				"This invite was used in the meantime. Shut out the device that it admitted instead.",
+				i18n.T("enrol.withdrawUsed", "This invitation has already been used. Revoke the device that joined with it instead."),
 			)
 		}
 		invite.Withdrawn = true

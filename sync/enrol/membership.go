@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -89,12 +90,12 @@ func LoadMembership(path string) (*Membership, error) {
 // fault.Corrupt, and those of the disk.
 func readMembership(path string) (*Membership, error) {
 	raw, err := readStored(
-		path, "enrol.LoadMembership", "This device has not joined a cluster yet. Start a new site, or join one with an invite.",
+		path, "enrol.LoadMembership", i18n.T("enrol.notJoined", "This device has not joined a cluster yet. Create a site, or join with an invitation."),
 	)
 	if err != nil {
 		return nil, err
 	}
-	damaged := "The membership file " + path + " is damaged. Put it back from a copy, or join again with a new invite; it was not changed."
+	damaged := i18n.T("enrol.membershipDamaged", "The membership file {{.path}} is damaged. Restore it from a copy, or join again with a new invitation. The file was not changed.", "path", path)
 	var m Membership
 	if err := json.Unmarshal(raw, &m); err != nil {
 		return nil, fault.Wrap(err, fault.Corrupt, "enrol.LoadMembership", damaged)
@@ -128,28 +129,26 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, error) {
 	return diskfile.Load(path, secretMode, func(path string) (*Authority, error) {
 		sealed, err := readStored(
-			path, "enrol.LoadAuthority", "This device cannot admit others: it does not hold the cluster's authority. Use a node.",
+			path, "enrol.LoadAuthority", i18n.T("enrol.noAuthority", "This device cannot enrol other devices because it does not have the cluster's CA key. Use a node."),
 		)
 		if err != nil {
 			return nil, err
 		}
 		authority, err := OpenAuthority(device, sealed, random)
 		if fault.Is(err, fault.Corrupt) {
-			err = fault.Wrap(err, fault.Corrupt, "enrol.LoadAuthority", "The file "+path+
-				", with which this device admits others, is damaged or another device's. "+
-				"Put it back from a copy of this folder; on one of several nodes run holdfast rejoin instead. It was not changed.")
+			err = fault.Wrap(err, fault.Corrupt, "enrol.LoadAuthority", i18n.T("enrol.authorityFileDamaged", "The file {{.path}}, which this device needs to enrol other devices, is damaged or belongs to another device. Restore it from a copy of this folder, or run holdfast rejoin if the cluster has other nodes. The file was not changed.", "path", path))
 		}
 		return authority, err
 	})
 }
 
 // readStored reads a file. If it is missing, the error is fault.NotFound with the message absent.
-func readStored(path, op, absent string) ([]byte, error) {
+func readStored(path, op string, absent i18n.Text) ([]byte, error) {
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fault.Wrap(err, fault.NotFound, op, absent)
 	}
 	return raw, fault.Wrap(
-		err, diskfile.Code(err), op, "The file "+path+" could not be read. Give this user the right to read it; it was not changed.",
+		err, diskfile.Code(err), op, i18n.T("enrol.fileUnreadable", "The file {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", path),
 	)
 }

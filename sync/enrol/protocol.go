@@ -12,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -69,6 +70,8 @@ type response struct {
 	Peers           []Peer     `cbor:"7,keyasint"`
 	SealedAuthority []byte     `cbor:"8,keyasint"` // nodes only
 	Recovery        []byte     `cbor:"9,keyasint,omitempty"`
+	// Message is Sentence as encoded by i18n.Text.Encode. Earlier releases neither send nor read it.
+	Message string `cbor:"10,keyasint,omitempty"`
 }
 
 // channelBinding returns bytes that only the two ends of this TLS connection know, so that a proof is useless on any other.
@@ -95,7 +98,7 @@ func send(w io.Writer, message any) error {
 		return err
 	}
 	if len(raw) > limit.EnrolmentBytesMax {
-		return fault.New(fault.Invalid, "enrol.send", "The enrolment is larger than an enrolment may be.")
+		return fault.New(fault.Invalid, "enrol.send", i18n.T("enrol.sendTooLarge", "The enrolment message is too large to send."))
 	}
 	_, err = w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(raw))), raw...))
 	return err
@@ -109,7 +112,7 @@ func receive(r io.Reader, into any) error {
 	}
 	n := binary.BigEndian.Uint32(length[:])
 	if n > limit.EnrolmentBytesMax {
-		return fault.New(fault.Invalid, "enrol.receive", "The other side sent more than an enrolment may be.")
+		return fault.New(fault.Invalid, "enrol.receive", i18n.T("enrol.receiveTooLarge", "The other device sent an enrolment message that is too large."))
 	}
 	raw := make([]byte, n)
 	if _, err := io.ReadFull(r, raw); err != nil {

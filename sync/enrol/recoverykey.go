@@ -11,6 +11,7 @@ import (
 	"filippo.io/age"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Codes of recovery keys.
@@ -38,7 +39,7 @@ func NewRecoveryKey(random io.Reader) (RecoveryKey, error) {
 	var k RecoveryKey
 	_, err := io.ReadFull(random, k.secret[:])
 	return k, fault.Wrap(
-		err, fault.Internal, "enrol.NewRecoveryKey", "This machine gave no random numbers, so no recovery key could be made.",
+		err, fault.Internal, "enrol.NewRecoveryKey", noRandomMessage,
 	)
 }
 
@@ -64,7 +65,7 @@ func (k RecoveryKey) checksum() []byte {
 // Error: NotARecoveryKey.
 func ParseRecoveryKey(text string) (RecoveryKey, error) {
 	refused := fault.New(NotARecoveryKey, "enrol.ParseRecoveryKey",
-		"This is not a recovery key, or it has a typing error. A recovery key is HK1 and eight groups of five letters and digits; compare it with your note.")
+		i18n.T("enrol.notARecoveryKey", "This is not a recovery key, or it contains a typing error. A recovery key is HK1 followed by eight groups of five letters and digits. Compare it with your copy."))
 	if len(text) > recoveryTextMax {
 		return RecoveryKey{}, refused
 	}
@@ -114,7 +115,7 @@ func wrongRecoveryKeyError(err error) error {
 		err,
 		RecoveryKeyWrong,
 		"enrol.RecoveryKey",
-		"This recovery key belongs to another cluster, or a newer one has replaced it. Use the one that was made last for this cluster; nothing was changed.",
+		i18n.T("enrol.wrongRecoveryKey", "This recovery key belongs to another cluster, or a newer one has replaced it. Use this cluster's most recent key. Nothing was changed."),
 	)
 }
 

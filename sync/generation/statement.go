@@ -4,6 +4,7 @@ package generation
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -99,7 +100,7 @@ func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	s.Format = format
 	slices.SortFunc(s.Bases, func(a, b Base) int { return cmp.Compare(a.Space, b.Space) })
 	if problem := s.validate(); problem != "" {
-		return nil, fault.New(fault.Invalid, "generation.Sign", "The recovery cannot be written down: "+problem+".")
+		return nil, fault.New(fault.Invalid, "generation.Sign", i18n.T("generation.invalid", "The cluster recovery cannot be recorded ({{.detail}}).", "detail", problem))
 	}
 	body, err := record.Encode(s)
 	if err != nil {
@@ -107,7 +108,7 @@ func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	}
 	raw, err := record.Encode(signedStatement{body, sign(append([]byte(purpose), body...))})
 	if err == nil && len(raw) > BytesMax {
-		err = fault.New(fault.Invalid, "generation.Sign", "The recovery cannot be written down: it names too much.")
+		err = fault.New(fault.Invalid, "generation.Sign", i18n.T("generation.tooLarge", "The cluster recovery cannot be recorded because its description is too large."))
 	}
 	return raw, err
 }
@@ -121,7 +122,7 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 			Code:    Unproven,
 			Op:      op,
 			Err:     err,
-			Message: i18n.Verbatim("A message says that the cluster was recovered, and the cluster's authority has not signed it. It was not believed."),
+			Message: i18n.T("generation.unproven", "A message claims that the cluster was recovered, but it is not signed with the cluster's CA key. It was ignored."),
 		}
 	}
 	var outer signedStatement
@@ -134,11 +135,11 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 	}
 	if s.Format > format {
 		return nil, fault.New(
-			fault.NewerFormat, op, "The cluster was recovered by a newer Holdfast. Install the newer version; nothing was changed.",
+			fault.NewerFormat, op, i18n.T("generation.newer", "The cluster was recovered by a newer version of Holdfast. Install the newer version. Nothing was changed."),
 		)
 	}
 	if problem := s.validate(); problem != "" || s.Cluster != cluster {
-		return nil, refused(fault.New(fault.Invalid, op, problem))
+		return nil, refused(errors.New(cmp.Or(problem, "it belongs to another cluster")))
 	}
 	return s, nil
 }
@@ -156,9 +157,9 @@ func (s *Statement) validate() string {
 		tails += len(b.Tail)
 		switch {
 		case uint64(len(b.Tail)) > b.Commit || tails > TailsMax || len(b.Tail) > 0 && b.Tail[len(b.Tail)-1] != b.Chain:
-			return "it does not tell which changes are agreed"
+			return "its chain hashes do not match its commits"
 		case b.Space == "" || len(b.Space) > limit.NameBytesMax || b.Commit == 0 || b.Generation >= s.Generation:
-			return "a space has no state to begin with"
+			return "a space has no valid base"
 		case i > 0 && s.Bases[i-1].Space >= b.Space:
 			return "the spaces are not in order"
 		}

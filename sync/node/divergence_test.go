@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node"
@@ -32,7 +33,7 @@ func TestDivergedNodeReportsIt(t *testing.T) {
 			misread = bytes.Clone(raw)
 		}
 		if misread != nil && bytes.Equal(raw, misread) {
-			return fault.New(fault.Invalid, "test", "A defect befalls one node only.")
+			return fault.New(fault.Invalid, "test", i18n.Verbatim("A defect befalls one node only."))
 		}
 		return usual.Decode(raw, into)
 	}}}

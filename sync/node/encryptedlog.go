@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/node/raftlog"
 )
 
@@ -62,7 +63,7 @@ func (l encryptedLog) GetLog(index uint64, into *raft.Log) error {
 			err,
 			fault.Corrupt,
 			"node.GetLog",
-			"An entry of this node's log was written with another key. Put the data folder's device folder back as it was; nothing was changed.",
+			i18n.T("syncNode.wrongLogKey", "An entry in this node's log was encrypted with another key. Restore the folder “device” in the data folder. Nothing was changed."),
 		)
 	}
 	into.Data = data

@@ -4,6 +4,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -34,13 +35,12 @@ func (f formats) decode(raw []byte, into *record.Entry) error {
 	number := formatOf(raw)
 	switch {
 	case number == 0:
-		return fault.New(fault.Invalid, op, "An entry of the log is of no format. It was passed over.")
+		return fault.New(fault.Invalid, op, i18n.T("syncNode.noFormat", "A log entry has no format number and was skipped."))
 	case number > uint64(len(f)):
-		return fault.Newf(
+		return fault.New(
 			fault.NewerFormat,
 			op,
-			"What the nodes agreed on was written by a newer Holdfast (format %d). Install the newer version on this node; it takes up where it stopped, and nothing is lost.",
-			number,
+			i18n.T("syncNode.newerEntry", "The cluster's log was written by a newer version of Holdfast (format {{.format}}). Install the newer version on this node. It will resume where it stopped, and no data is lost.", "format", number),
 		)
 	}
 	return f[number-1].Decode(raw, into)
@@ -92,14 +92,12 @@ func (n *Node) checkVoterFormat(member raft.ServerID) error {
 	case clusterFormat == 1 || reads >= clusterFormat:
 		return nil
 	case reads == 0:
-		return fault.New(fault.Unavailable, op, "The node has not been reached yet. Try again in a moment.")
+		return fault.New(fault.Unavailable, op, i18n.T("syncNode.notReached", "The node has not been reached yet. Try again in a moment."))
 	default:
-		return fault.Newf(
+		return fault.New(
 			fault.NewerFormat,
 			op,
-			"The node runs an older Holdfast, which cannot read what this group agrees on (it reads format %d, the group writes %d). Install the newer version on it first.",
-			reads,
-			clusterFormat,
+			i18n.T("syncNode.olderNode", "The node runs an older version of Holdfast that cannot read this cluster's log (it reads format {{.reads}}, the cluster writes {{.writes}}). Install the newer version on it first.", "reads", reads, "writes", clusterFormat),
 		)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/transport"
 )
@@ -27,6 +28,7 @@ type leaveResponse struct {
 	Leader   string     `cbor:"2,keyasint,omitempty"` // the node to ask instead, as "host:port"
 	Code     fault.Code `cbor:"3,keyasint,omitempty"`
 	Sentence string     `cbor:"4,keyasint,omitempty"`
+	Message  string     `cbor:"5,keyasint,omitempty"` // Sentence as encoded by i18n.Text.Encode; earlier releases ignore it
 }
 
 const (
@@ -53,11 +55,11 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 	}
 	switch {
 	case err != nil:
-		return "", fault.Wrap(err, fault.Unavailable, op, "The node at "+address+" did not answer. It is asked again.")
+		return "", fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.noAnswer", "The node at {{.address}} did not answer. Holdfast will try again.", "address", address))
 	case response.Granted || response.Leader != "":
 		return response.Leader, nil
 	}
-	return "", fault.New(response.Code, op, response.Sentence)
+	return "", fault.New(response.Code, op, i18n.Decode(response.Message, response.Sentence))
 }
 
 // writeAndCloseWrite writes raw and closes the sending half of the connection, which marks the end of the message.
@@ -111,7 +113,8 @@ func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
 	case fault.Is(err, NotLeader) && leader.Address != "" && !leader.Self:
 		response.Leader = leader.Address
 	default:
-		response.Code, response.Sentence = fault.CodeOf(err), fault.SentenceOf(err)
+		message := fault.MessageOf(err)
+		response.Code, response.Sentence, response.Message = fault.CodeOf(err), message.String(), message.Encode()
 	}
 	raw, err := record.Encode(response)
 	if err != nil {
@@ -150,7 +153,7 @@ func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped
 	case !isMember:
 		return nil
 	case otherVoters == 0:
-		return fault.New(fault.Conflict, op, "There is no other node with a vote to take everything over from.")
+		return fault.New(fault.Conflict, op, i18n.T("syncNode.noOtherVoter", "There is no other voting node to rebuild from."))
 	case stopped:
 		err := n.await(ctx, n.raft.RemoveServer(transport.RaftID(device), 0, n.cfg.Timing.Apply), op)
 		n.mu.Lock()
@@ -158,12 +161,12 @@ func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped
 		n.notifyWatchers()
 		return err
 	case nonVoters > 0:
-		return fault.New(fault.Unavailable, op, "Another node is taking over the others' data. This one follows as soon as that is done.")
+		return fault.New(fault.Unavailable, op, i18n.T("syncNode.otherRebuilding", "Another node is being rebuilt. This node will follow as soon as that has finished."))
 	case healthyVoters <= otherVoters/2:
 		return fault.New(
 			fault.Unavailable,
 			op,
-			"The group needs this node's vote as long as other nodes do not answer. Start those again; then this one takes everything over by itself.",
+			i18n.T("syncNode.voteNeeded", "The cluster needs this node's vote while other nodes are not responding. Start those nodes; this node will then rebuild its data automatically."),
 		)
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -46,7 +47,7 @@ func isOnlyVoter(members raft.Configuration, device record.DeviceID) bool {
 
 func damagedLogError(dir string, cause error) error {
 	return fault.Wrap(
-		cause, fault.Corrupt, "node.New", "The Raft log in "+dir+" is damaged. Remove the node from the cluster and add it again.",
+		cause, fault.Corrupt, "node.New", i18n.T("syncNode.logDamaged", "The Raft log in {{.folder}} is damaged. Remove the node from the cluster and add it again.", "folder", dir),
 	)
 }
 
@@ -86,7 +87,7 @@ func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration,
 	// a newer format includes its number in the sum, so a matching sum means that only the number is damaged
 	case f.Format > markFormat && !summed:
 		return f, members, fault.New(
-			fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.",
+			fault.NewerFormat, "node.New", i18n.T("syncNode.newer", "This node was last run by a newer version of Holdfast. Start the newer version. Nothing was changed."),
 		)
 	case f.Format != markFormat, f.Checksum != 0 && !summed, f.ID != fmt.Sprintf("%d-%d", f.Term, f.Index), f.ConfigurationIndex > f.Index:
 		return f, members, damagedLogError(dir, errors.New("the snapshot mark fails its checks"))

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/transport"
 )
@@ -81,9 +82,9 @@ func SizeWarning(members []Member) string {
 	}
 	switch {
 	case voters == 2:
-		return "Two voting nodes are no safer than one: when either is lost, nothing is agreed until it is back. Add a third."
+		return "Two voting nodes are no safer than one: if either fails, no edits can be committed until it is back. Add a third."
 	case voters > 0 && voters%2 == 0:
-		return "An even number of voting nodes survives no more losses than one less. Add one, or remove one."
+		return "An even number of voting nodes tolerates no more failures than one node fewer. Add or remove a node."
 	}
 	return ""
 }
@@ -92,7 +93,7 @@ func SizeWarning(members []Member) string {
 func (n *Node) Join(ctx context.Context, device record.DeviceID, address string) error {
 	if n.Embedded() {
 		return fault.New(
-			fault.Conflict, "node.Join", "This device works on its own, without a port that other nodes could reach. Make it a node first.",
+			fault.Conflict, "node.Join", i18n.T("syncNode.embedded", "This device runs standalone, without a port that other nodes could reach. Make it a node first."),
 		)
 	}
 	server, found, err := n.findMember(device)
@@ -125,19 +126,17 @@ func (n *Node) Promote(ctx context.Context, device record.DeviceID, memberCommit
 		return err
 	}
 	if !found {
-		return fault.New(fault.NotFound, op, "This device is not a member of the group. Add it first.")
+		return fault.New(fault.NotFound, op, i18n.T("syncNode.addFirst", "This device is not a node of the cluster. Add it first."))
 	}
 	if server.Suffrage == raft.Voter {
 		return nil
 	}
 	for _, f := range n.cfg.Store.Frontiers() {
 		if commit := memberCommit(f.Space); f.Commit > commit+caughtUpCommits || commit == 0 && f.Commit > 0 {
-			return fault.Newf(
+			return fault.New(
 				fault.Unavailable,
 				op,
-				"The node still takes over what was agreed (%d of %d). Try again when it has caught up.",
-				memberCommit(f.Space),
-				f.Commit,
+				i18n.T("syncNode.catchingUp", "The node is still catching up ({{.held}} of {{.total}} commits). Try again when it has caught up.", "held", memberCommit(f.Space), "total", f.Commit),
 			)
 		}
 	}
@@ -169,9 +168,9 @@ func (n *Node) Remove(ctx context.Context, device record.DeviceID) error {
 	}
 	switch {
 	case !found:
-		return fault.New(fault.NotFound, op, "This device is not a member of the group.")
+		return fault.New(fault.NotFound, op, i18n.T("syncNode.notAMember", "This device is not a node of the cluster."))
 	case voter && voters == 1:
-		return fault.New(fault.Conflict, op, "This is the only voting node; without it nothing can be agreed. Add another one first.")
+		return fault.New(fault.Conflict, op, i18n.T("syncNode.onlyVoter", "This is the only voting node; without it no edits can be committed. Add another node first."))
 	}
 	return n.await(ctx, n.raft.RemoveServer(transport.RaftID(device), 0, n.cfg.Timing.Apply), op)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -20,7 +21,7 @@ func addProposal(w *pipeline, of record.Incarnation, edits ...uint64) *proposal 
 func TestAnEntryThatEveryReplicaRefuses(t *testing.T) {
 	w := &pipeline{node: &Node{cfg: Config{Log: slog.New(slog.DiscardHandler)}}}
 	of := record.Incarnation{Number: 1}
-	refused := applyResult{err: fault.New(fault.Invalid, "test", "It does not fit.")}
+	refused := applyResult{err: fault.New(fault.Invalid, "test", i18n.Verbatim("It does not fit."))}
 	land := func(v applyResult, edits ...uint64) {
 		f := addProposal(w, of, edits...)
 		f.result = v

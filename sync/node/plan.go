@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -322,7 +323,7 @@ func (b *entryBuilder) callDecider(
 ) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			outcome, states, err = b.poisonOutcome(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
+			outcome, states, err = b.poisonOutcome(e, fmt.Sprintf("Evaluating the edit failed: %v.", r)), nil, nil
 		}
 	}()
 	ready := b.planner.readyFunc()
@@ -332,7 +333,7 @@ func (b *entryBuilder) callDecider(
 	}
 	outcome, states, err = b.planner.Decider.Decide(ctx, b, e, b.input.Now)
 	if err == nil && outcome == nil {
-		err = fault.New(fault.Internal, "node.Plan", "A change was left without a decision. It is tried again.")
+		err = fault.New(fault.Internal, "node.Plan", i18n.T("syncNode.undecided", "An edit was left without a decision. Holdfast will try again."))
 	}
 	return outcome, states, err
 }
@@ -369,7 +370,7 @@ func (b *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome
 	return &record.Outcome{
 		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why,
 		Effective: min(e.Time, b.input.Now.Add(limit.ClockTolerance)),
-		Reason:    &record.Reason{Code: record.ReasonPoison, Sentence: why},
+		Reason:    record.NewReason(record.ReasonPoison, i18n.T("syncNode.poison", "This edit cannot be applied. It is kept and does not block other edits. Details: {{.detail}}", "detail", why), nil),
 	}
 }
 

@@ -65,7 +65,7 @@ func (f *repeatFilter) isRepeat(message string, args []any) bool {
 }
 
 const (
-	nodeIsAway      = "another node does not answer, as when it is stopped; it is asked again"
+	nodeIsAway      = "another node is not responding and may be stopped; retrying"
 	connectionEnded = "a connection with another node ended"
 )
 
@@ -80,7 +80,7 @@ var peerDownMessages = map[string]string{
 	"failed to decode incoming command":                connectionEnded,
 	"failed to flush response":                         connectionEnded,
 	"failed to accept connection":                      connectionEnded,
-	"failed to contact quorum of nodes, stepping down": "most nodes do not answer, so this one leads no longer; work goes on and is agreed when they are back",
+	"failed to contact quorum of nodes, stepping down": "a majority of the nodes is not responding, so this node is stepping down as leader; edits are committed when they are back",
 }
 
 var _ hclog.Logger = raftLogger{}

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -37,10 +38,10 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 		}
 		plan, err := n.planner.Plan(ctx, s)
 		if err != nil {
-			return fault.Wrap(err, fault.Unavailable, op, "This node is closing.")
+			return fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.closing", "This node is shutting down."))
 		}
 		if plan.Empty() || plan.Waiting > 0 {
-			return fault.New(fault.Conflict, op, "An edit depends on something that this node does not have.")
+			return fault.New(fault.Conflict, op, i18n.T("syncNode.missingDependency", "An edit depends on data that this node does not have."))
 		}
 		encoded, err := n.cfg.Formats[n.commonFormat()-1].Encode(&plan.Entry)
 		if err != nil {
@@ -51,7 +52,7 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 			return err
 		}
 		if v, _ := future.Response().(applyResult); !v.applied {
-			return fault.New(fault.Conflict, op, "Another entry was committed first.")
+			return fault.New(fault.Conflict, op, i18n.T("syncNode.overtaken", "Another entry was committed first."))
 		}
 	}
 	return nil

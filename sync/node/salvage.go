@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/node/raftlog"
@@ -21,7 +22,7 @@ import (
 func Salvage(ctx context.Context, dir string, key []byte, s *store.Store) (applied int, err error) {
 	path := filepath.Join(dir, logName)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		return 0, fault.New(fault.NotFound, "node.Salvage", "This device has no log of agreed changes.")
+		return 0, fault.New(fault.NotFound, "node.Salvage", i18n.T("syncNode.noLog", "This device has no log of committed edits."))
 	}
 	log, err := raftlog.Open(path)
 	if err != nil {

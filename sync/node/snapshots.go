@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/store/sealedfile"
@@ -89,11 +90,14 @@ func openSnapshots(lifetime context.Context, dir string, key []byte, s *store.St
 
 // folderError gives a disk error in the node's folder a code and a user-facing message.
 func folderError(err error, dir string) error {
+	if err == nil {
+		return nil
+	}
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
 		"node",
-		"The node's folder "+dir+" could not be used. Check that this user may write there and that there is room.",
+		i18n.T("syncNode.folderFailed", "The node's folder {{.folder}} could not be used. Check that this user has write permission and that the disk has free space.", "folder", dir),
 	)
 }
 
@@ -156,7 +160,7 @@ func (s *snapshotStore) setNewest(meta *raft.SnapshotMeta, hasContent bool) erro
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !hasContent && s.newest != nil && meta.Index < s.newest.Index {
-		return fault.New(fault.Conflict, "node.snapshots", "A newer state was taken over meanwhile.")
+		return fault.New(fault.Conflict, "node.snapshots", i18n.T("syncNode.snapshotReplaced", "The snapshot was replaced by a newer one."))
 	}
 	if err := s.writeMark(meta, hasContent); err != nil {
 		return err
@@ -229,7 +233,7 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	newest, hasContent := s.newest, s.hasContent
 	s.mu.Unlock()
 	if newest == nil || newest.ID != id {
-		return nil, nil, fault.New(fault.NotFound, "node.snapshots", "The snapshot was replaced by a newer one.")
+		return nil, nil, fault.New(fault.NotFound, "node.snapshots", i18n.T("syncNode.snapshotReplaced", "The snapshot was replaced by a newer one."))
 	}
 	meta := *newest
 	file, err := s.openContent(&meta, hasContent)
@@ -264,7 +268,7 @@ func (s *snapshotStore) spool(from uint64) (snapshotFile, error) {
 	defer snapshot.Close()
 	if snapshot.Position().Index < from {
 		return nil, fault.New(
-			fault.Corrupt, "node.snapshots", "This node's data is older than its log. Remove the node from the cluster and add it again.",
+			fault.Corrupt, "node.snapshots", i18n.T("syncNode.dataOlderThanLog", "This node's data is older than its log. Remove the node from the cluster and add it again."),
 		)
 	}
 	file, err := s.files.createTemp("stream")

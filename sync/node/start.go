@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/node/raftlog"
 )
@@ -159,10 +160,10 @@ func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStor
 	}
 	switch {
 	case hasState && last < position && position > snapshots.ahead:
-		return n.logMismatchError("This node's log is older than its data, as after restoring a part of its folder.")
+		return n.logMismatchError(i18n.T("syncNode.logOlderThanData", "This node's log is older than its data, for example because only part of its folder was restored."))
 	case !hasState && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
 		return fault.New(
-			fault.Conflict, "node.New", "This data folder belonged to another group of nodes. Let the node join with an empty folder.",
+			fault.Conflict, "node.New", i18n.T("syncNode.otherCluster", "This data folder belonged to another Raft cluster. Let the node join with an empty folder."),
 		)
 	}
 	return nil
@@ -210,7 +211,7 @@ func (n *Node) hasOtherMembers(newest *raft.SnapshotMeta) (bool, error) {
 
 // logMismatchError returns the error for a node that must no longer vote. An embedded cluster has no one to mislead and starts a new
 // log instead.
-func (n *Node) logMismatchError(reason string) error {
+func (n *Node) logMismatchError(reason i18n.Text) error {
 	if n.Embedded() {
 		n.cfg.Log.Warn("The embedded group begins a new log.", "reason", reason)
 		return errNeedNewLog
@@ -218,7 +219,7 @@ func (n *Node) logMismatchError(reason string) error {
 	return fault.New(
 		fault.Corrupt,
 		"node.New",
-		reason+" Remove the node from the cluster and add it again with an empty folder; the other nodes hold everything that was agreed.",
+		i18n.T("syncNode.logMismatch", "{{.reason}} Remove the node from the cluster and add it again with an empty folder; the other nodes have all committed edits.", "reason", reason),
 	)
 }
 
@@ -327,8 +328,8 @@ func (n *Node) initialPosition() (store.RaftPosition, error) {
 func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fault.Newf(
-				fault.Corrupt, "node.New", "The node's log cannot be used: %v. Remove the node from the cluster and add it again.", p,
+			err = fault.New(
+				fault.Corrupt, "node.New", i18n.T("syncNode.logUnusable", "The node's log cannot be used: {{.detail}}. Remove the node from the cluster and add it again.", "detail", p),
 			)
 		}
 	}()

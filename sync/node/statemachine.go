@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -102,7 +103,7 @@ func (m *stateMachine) applyWithRetry(entry record.Entry, at store.RaftPosition)
 func (m *stateMachine) tryApply(entries []record.Entry, at store.RaftPosition) (v applyResult) {
 	defer func() {
 		if r := recover(); r != nil {
-			v = applyResult{err: fault.Newf(fault.Invalid, "node.Apply", "An agreed entry could not be written: %v.", r)}
+			v = applyResult{err: fault.New(fault.Invalid, "node.Apply", i18n.T("syncNode.applyFailed", "A committed entry could not be written: {{.detail}}.", "detail", r))}
 		}
 	}()
 	applied, err := m.store.ApplyRun(m.lifetime, entries, at)
@@ -142,8 +143,7 @@ func divergedError() error {
 	return fault.New(
 		Diverged,
 		"node.Apply",
-		"This node's data is damaged: it lacks something that the other nodes agreed on. Nothing is lost. "+
-			"It takes everything over from them by itself, and has no vote meanwhile.",
+		i18n.T("syncNode.diverged", "This node's data is damaged: it is missing edits that the other nodes committed. No data is lost. The node rebuilds its data from them automatically and does not vote in the meantime."),
 	)
 }
 
@@ -215,7 +215,7 @@ func (m *stateMachine) Restore(from io.ReadCloser) (err error) {
 	defer from.Close()
 	defer func() {
 		if r := recover(); r != nil {
-			err = fault.Newf(fault.Internal, "node.Restore", "Taking over another node's state failed: %v.", r)
+			err = fault.New(fault.Internal, "node.Restore", i18n.T("syncNode.restoreFailed", "Installing another node's snapshot failed: {{.detail}}.", "detail", r))
 		}
 	}()
 	if err := m.store.Restore(m.lifetime, from); err != nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
@@ -94,7 +95,7 @@ type corruptFile struct{ io.ReadSeekCloser }
 
 func (f corruptFile) Read(into []byte) (int, error) {
 	if at, err := f.Seek(0, io.SeekCurrent); err != nil || at >= limit.BlobChunkBytes {
-		return 0, fault.New(fault.Corrupt, "test", "An attached file is damaged.")
+		return 0, fault.New(fault.Corrupt, "test", i18n.Verbatim("An attached file is damaged."))
 	}
 	return f.ReadSeekCloser.Read(into)
 }
@@ -193,7 +194,7 @@ func (b *fullBlobs) Wanted(most int) []record.Hash {
 
 func (b *fullBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
 	if !b.room && offset > 0 {
-		return false, fault.New(b.why, "test", "It is not taken.")
+		return false, fault.New(b.why, "test", i18n.Verbatim("It is not taken."))
 	}
 	return b.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 }

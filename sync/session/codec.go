@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -55,7 +56,7 @@ var messageConstructors = map[Kind]func() Message{
 func Encode(m Message) ([]byte, error) {
 	body, err := record.Encode(m)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "session.Encode", "A message to another device could not be written.")
+		return nil, fault.Wrap(err, fault.Internal, "session.Encode", i18n.T("syncSession.encodeFailed", "A message to another device could not be encoded."))
 	}
 	frame := make([]byte, 0, 1+len(body))
 	return append(append(frame, byte(m.Kind())), body...), nil
@@ -87,7 +88,7 @@ func Decode(frame []byte) (Message, error) {
 func (h *Hello) validate() string {
 	switch {
 	case h.Protocol.From > h.Protocol.To || h.Format.From > h.Format.To:
-		return "a range of versions is upside down"
+		return "a range of versions is inverted"
 	case len(h.Cluster) > ClusterBytesMax:
 		return "the cluster's id is too long"
 	case len(h.Role) > limit.NameBytesMax:
@@ -274,7 +275,7 @@ func (c *BlobChunk) validate() string {
 // validate returns a description if the code is empty or the code or sentence is too long, and otherwise "".
 func (g *Goodbye) validate() string {
 	if g.Code == "" || len(g.Code) > limit.NameBytesMax || len(g.Sentence) > SentenceBytesMax {
-		return "a farewell is empty or too long"
+		return "a Goodbye is empty or too long"
 	}
 	return ""
 }

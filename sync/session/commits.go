@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -49,7 +50,7 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 		}
 	}
 	return fault.New(
-		fault.Unavailable, "session.Commits", "The committed history kept changing while it was brought up to date. It is tried again.",
+		fault.Unavailable, "session.Commits", i18n.T("syncSession.historyChanging", "The committed history kept changing during the sync. Holdfast will try again."),
 	)
 }
 

@@ -25,7 +25,7 @@ func verifyRun(m *Edits) error {
 		}
 		want := record.EditID{Incarnation: m.Incarnation, Sequence: m.From + uint64(i)}
 		if head.ID != want || head.Space != m.Space {
-			return violation("session.Edits", "an edit stands in another one's place")
+			return violation("session.Edits", "an edit is out of sequence")
 		}
 	}
 	return nil

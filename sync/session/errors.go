@@ -1,6 +1,8 @@
 package session
 
 import (
+	"errors"
+
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
@@ -19,16 +21,16 @@ const (
 )
 
 // errorMessages holds the user-facing message for each code, whichever side detected the error.
-var errorMessages = map[fault.Code]string{
-	CodeDone:             "The exchange is finished.",
-	CodeViolation:        "The other device sent something that does not fit the conversation. The exchange was stopped; nothing was changed by it.",
-	CodeProtocol:         "The two devices run versions of Holdfast that are too far apart to talk. Update the older one.",
-	CodeSameDevice:       "This device reached itself. Check the address of the other device.",
-	CodeWrongDevice:      "The other device is not the one that its certificate names. Nothing was exchanged.",
-	CodeOtherCluster:     "The other device belongs to another organisation's cluster. Nothing was exchanged.",
-	CodeGenerationBehind: "The site was begun anew since one of the two devices last took part. It has to catch up with a node first; that happens by itself.",
-	CodeHistoryDiffers:   "The two devices have different histories. Nothing was exchanged; check both devices.",
-	CodeFailure:          "The other device could not go on. Nothing was lost; the exchange is tried again.",
+var errorMessages = map[fault.Code]i18n.Text{
+	CodeDone:             i18n.T("syncSession.done", "The sync has finished."),
+	CodeViolation:        i18n.T("syncSession.violation", "The other device sent a message that violates the sync protocol. The sync was stopped, and the message had no effect."),
+	CodeProtocol:         i18n.T("syncSession.incompatible", "The two devices run incompatible versions of Holdfast. Update the older one."),
+	CodeSameDevice:       i18n.T("syncSession.sameDevice", "This device connected to itself. Check the address of the other device."),
+	CodeWrongDevice:      i18n.T("syncSession.wrongDevice", "The other device is not the one named in its certificate. Nothing was synced."),
+	CodeOtherCluster:     i18n.T("syncSession.otherCluster", "The other device belongs to another organisation's cluster. Nothing was synced."),
+	CodeGenerationBehind: i18n.T("syncSession.generationBehind", "The cluster was recovered after one of the two devices last synced. That device must catch up with a node first, which happens automatically."),
+	CodeHistoryDiffers:   i18n.T("syncSession.historyDiffers", "The two devices have different histories. Nothing was synced; check both devices."),
+	CodeFailure:          i18n.T("syncSession.peerFailed", "The sync failed on the other device. No data was lost, and Holdfast will try again."),
 }
 
 // sessionError returns the error for one of the codes that end a session.
@@ -36,5 +38,5 @@ func sessionError(code fault.Code, op string) error { return fault.New(code, op,
 
 // violation returns the error for a peer that breaks the protocol. what describes the broken rule for engineers.
 func violation(op, what string) error {
-	return &fault.Fault{Code: CodeViolation, Op: op, Message: i18n.Verbatim(errorMessages[CodeViolation]), Err: fault.New(fault.Invalid, op, what)}
+	return &fault.Fault{Code: CodeViolation, Op: op, Message: errorMessages[CodeViolation], Err: errors.New(what)}
 }

@@ -210,7 +210,7 @@ func (s *Session) End() []Message {
 		return nil
 	}
 	s.finish(nil)
-	return []Message{&Goodbye{Code: string(CodeDone), Sentence: errorMessages[CodeDone]}}
+	return []Message{&Goodbye{Code: string(CodeDone), Sentence: errorMessages[CodeDone].String()}}
 }
 
 // Heartbeat returns a message without effect, which lets the peer tell an idle connection from a dead one. It returns nil unless the
@@ -285,7 +285,7 @@ func (s *Session) dispatchTransfer(ctx context.Context, m Message) error {
 		s.blobTransfer().notePeerHasBlob(m.Hash)
 		return nil
 	}
-	return violation("session.Step", "a message came that nobody understands")
+	return violation("session.Step", "a message is of an unknown type")
 }
 
 // fail ends the session and tells the peer why, unless the peer itself ended it.
@@ -301,7 +301,7 @@ func (s *Session) fail(err error) ([]Message, error) {
 	if _, isProtocolCode := errorMessages[code]; !isProtocolCode {
 		code = CodeFailure // details of a local failure are not disclosed to the peer
 	}
-	return []Message{&Goodbye{Code: string(code), Sentence: errorMessages[code]}}, err
+	return []Message{&Goodbye{Code: string(code), Sentence: errorMessages[code].String()}}, err
 }
 
 // finish ends the session and releases its claims and snapshots. err is nil for a normal end.
@@ -325,8 +325,8 @@ func (s *Session) handleGoodbye(m *Goodbye) error {
 	if code == CodeHistoryDiffers {
 		s.reportDownloadFailed(false)
 	}
-	if sentence, known := errorMessages[code]; known {
-		return fault.New(code, "session.Goodbye", sentence)
+	if message, known := errorMessages[code]; known {
+		return fault.New(code, "session.Goodbye", message)
 	}
 	return fault.New(CodeFailure, "session.Goodbye", errorMessages[CodeFailure])
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -59,7 +60,9 @@ func (ch checker) checkDevice(d *device) error {
 		return err
 	}
 	if d.journalDamaged { // It keeps reporting what its journal lacked when it was opened.
-		findings = slices.DeleteFunc(findings, func(f store.Finding) bool { return slices.Contains(d.store.Health().Damage, f.What) })
+		findings = slices.DeleteFunc(findings, func(f store.Finding) bool {
+			return slices.ContainsFunc(d.store.Health().Damage, func(damage i18n.Text) bool { return damage.String() == f.What.String() })
+		})
 	}
 	quarantined, err := d.store.Quarantine(ch.ctx)
 	if err != nil {

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Header sizes in bytes in the store's journal. A segment starts with a magic number and the previous segment's size, and a frame with
@@ -43,7 +45,7 @@ func (f faults) damageJournal() error {
 		f.tracef("the journal of %s is damaged: %v, told of %d faults", d.name, hit, len(reported))
 		f.tally["scratched"] += btoi(hit)
 		d.journalDamaged = d.journalDamaged || hit
-		if hit && !slices.ContainsFunc(reported, func(message string) bool { return message != "" }) {
+		if hit && !slices.ContainsFunc(reported, func(message i18n.Text) bool { return !message.IsZero() }) {
 			return fmt.Errorf("%s does not say that its journal is damaged", d.name)
 		}
 		if err := d.store.Close(); err != nil {

@@ -49,7 +49,7 @@ func (rules) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read."}
 	}
 	if why != "" {
-		return &record.Reason{Code: why, Sentence: "The device that made this change was shut out."}
+		return &record.Reason{Code: why, Sentence: "The device that made this edit was revoked."}
 	}
 	if e.Action == "forbidden" {
 		return &record.Reason{Code: "forbidden", Sentence: "That is not allowed."}
@@ -64,7 +64,7 @@ func (rules) Transition(_ record.Reader, s *record.State, _ *record.Edit, m *rec
 			return nil
 		}
 	}
-	return &record.Reason{Code: "transition_refused", Sentence: "It cannot become that from where it is."}
+	return &record.Reason{Code: "transition_refused", Sentence: "The transition is not allowed from this state."}
 }
 
 // Consequences implements record.Rules. It clears the urgent flag of a record that is done.

@@ -158,7 +158,7 @@ func (s *Syncer) recordFailure(device record.DeviceID, err error) {
 	p.tried = true
 	// While a session is running, the failure of another connection is not worth showing.
 	if err != nil && s.sessions[device] == nil && !errors.Is(err, errDuplicateSession) && !errors.Is(err, context.Canceled) {
-		p.lastError = &PeerError{fault.CodeOf(err), fault.SentenceOf(err)}
+		p.lastError = &PeerError{fault.CodeOf(err), fault.MessageOf(err)}
 		s.cfg.Log.Debug("A peer could not be talked with.", "peer", device.String(), "error", err)
 	}
 	s.wakeSupervisor()

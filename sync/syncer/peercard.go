@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
@@ -149,7 +150,7 @@ func decodeCard(raw []byte) (peerCard, error) {
 	var c peerCard
 	if len(raw) > cardBytesMax {
 		return c, fault.New(
-			fault.Invalid, "syncer.decodeCard", "The other device sent more than fits the conversation. Nothing was exchanged.",
+			fault.Invalid, "syncer.decodeCard", i18n.T("syncer.cardTooLarge", "The other device sent more data than the sync protocol allows. Nothing was synced."),
 		)
 	}
 	return c, record.Decode(raw, &c)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/peerprogress"
@@ -34,7 +35,7 @@ type peerSession struct {
 }
 
 // errDuplicateSession reports that the same two devices have another session, which is kept.
-var errDuplicateSession = errors.New("another session with the device stays")
+var errDuplicateSession = errors.New("another session with the device is already open")
 
 // runSession exchanges cards and runs a session over a connection until it ends. address is where the peer was dialled, or "" for an
 // incoming connection.
@@ -222,7 +223,7 @@ func wrapConnectionError(err error) error {
 		return err
 	}
 	return fault.Wrap(
-		err, fault.Unavailable, "syncer.talk", "The other device ended the connection; perhaps it works offline. It is tried again.",
+		err, fault.Unavailable, "syncer.talk", i18n.T("syncer.connectionClosed", "The other device closed the connection; it may be working offline. Holdfast will try again."),
 	)
 }
 

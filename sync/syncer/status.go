@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
@@ -52,7 +53,15 @@ type PeerStatus struct {
 // PeerError is the code and user-facing message of a failure to sync with a peer.
 type PeerError struct {
 	Code     fault.Code
-	Sentence string
+	Sentence i18n.Text
+}
+
+// equal reports whether two errors, either of which may be nil, have the same code and wording.
+func (e *PeerError) equal(other *PeerError) bool {
+	if e == other || e == nil || other == nil {
+		return e == other
+	}
+	return e.Code == other.Code && e.Sentence.String() == other.Sentence.String()
 }
 
 // Status recomputes and returns the sync status, and notifies the listeners if it has changed.
@@ -226,7 +235,6 @@ func (s *Status) looksSame(other *Status) bool {
 		s.Alert == other.Alert &&
 		slices.EqualFunc(s.Peers, other.Peers, func(a, b PeerStatus) bool {
 			return a.Device == b.Device && a.Name == b.Name && a.Address == b.Address && a.Role == b.Role && a.Connected == b.Connected &&
-				a.Covered == b.Covered && (a.LastError == nil) == (b.LastError == nil) &&
-				(a.LastError == nil || *a.LastError == *b.LastError)
+				a.Covered == b.Covered && a.LastError.equal(b.LastError)
 		})
 }

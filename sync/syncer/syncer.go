@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -77,7 +78,7 @@ type Files interface {
 func (c *Config) validateAndSetDefaults() error {
 	if c.Store == nil || c.Credentials == nil || c.Dialer == nil || c.Devices == nil {
 		return fault.New(
-			fault.Invalid, "syncer.New", "Sharing needs a store, this device's certificate, a dialer and the cluster's devices.",
+			fault.Invalid, "syncer.New", i18n.T("syncer.incompleteConfig", "Syncing needs a store, this device's certificate, a dialer and the cluster's devices."),
 		)
 	}
 	if c.Addresses == nil {

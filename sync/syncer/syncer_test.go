@@ -303,7 +303,7 @@ func TestALostNodeIsNoticed(t *testing.T) {
 	}
 	a.until("the trouble is told", func() bool {
 		trouble := a.syncer.Status().Peers[0].LastError
-		return trouble != nil && trouble.Sentence != "" && trouble.Code == "unavailable"
+		return trouble != nil && !trouble.Sentence.IsZero() && trouble.Code == "unavailable"
 	})
 	n.up()
 	a.untilState(syncer.UpToDate)

@@ -17,6 +17,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // consoleValidity is the longest certificate lifetime that browsers accept.
@@ -32,14 +33,14 @@ func ConsoleCertificate(path string, hosts []string, now time.Time) (*tls.Certif
 			err,
 			diskfile.Code(err),
 			"transport.ConsoleCertificate",
-			"The file "+path+" could not be read. Give this user the right to read it.",
+			i18n.T("transport.fileUnreadable", "The file {{.path}} could not be read. Give this user read permission.", "path", path),
 		)
 	}
 	if stored, err := tls.X509KeyPair(raw, raw); err == nil && now.Before(stored.Leaf.NotAfter) {
 		return &stored, nil
 	}
 	if raw, err = createConsoleCertificate(hosts, now); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "transport.ConsoleCertificate", "A certificate for browsers could not be made.")
+		return nil, fault.Wrap(err, fault.Internal, "transport.ConsoleCertificate", i18n.T("transport.browserCertificate", "A certificate for browsers could not be created."))
 	}
 	if err := diskfile.Replace(path, raw, 0o600); err != nil {
 		return nil, err

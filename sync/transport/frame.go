@@ -9,6 +9,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -35,15 +36,16 @@ type Codec struct {
 
 // NewCodec returns a codec that works on at most concurrent frames at once; further calls wait.
 func NewCodec(concurrent int) (*Codec, error) {
-	const op, sentence = "transport.NewCodec", "The compressor could not be set up."
+	const op = "transport.NewCodec"
+	message := i18n.T("transport.compressor", "The compressor could not be set up.")
 	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(concurrent),
 		zstd.WithWindowSize(windowBytes), zstd.WithLowerEncoderMem(true), zstd.WithEncoderCRC(false))
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, sentence)
+		return nil, fault.Wrap(err, fault.Internal, op, message)
 	}
 	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(concurrent), zstd.WithDecoderMaxMemory(limit.FrameBytesMax),
 		zstd.WithDecoderLowmem(true), zstd.IgnoreChecksum(true)) // TLS has its own
-	return &Codec{encoder: encoder, decoder: decoder}, fault.Wrap(err, fault.Internal, op, sentence)
+	return &Codec{encoder: encoder, decoder: decoder}, fault.Wrap(err, fault.Internal, op, message)
 }
 
 // deadlineSetter is the part of net.Conn that plain readers and writers lack.
@@ -134,7 +136,7 @@ func (r *FrameReader) readChunk(chunk []byte) error {
 }
 
 func badFrameError(why string) error {
-	return fault.New(fault.Invalid, "transport.ReadFrame", "The other side sent a message that was refused: "+why+". Nothing was changed.")
+	return fault.New(fault.Invalid, "transport.ReadFrame", i18n.T("transport.badFrame", "The other device sent an invalid message ({{.detail}}). Nothing was changed.", "detail", why))
 }
 
 // FrameWriter writes frames. It is safe for concurrent use: frames never mix.
@@ -155,7 +157,7 @@ func NewFrameWriter(to io.Writer, codec *Codec) *FrameWriter {
 // WriteFrame sends one payload of at most limit.FrameBytesMax. After an error the connection is unusable.
 func (w *FrameWriter) WriteFrame(payload []byte) error {
 	if len(payload) > limit.FrameBytesMax {
-		return fault.New(fault.Internal, "transport.WriteFrame", "A message to another device grew too large to be sent.")
+		return fault.New(fault.Internal, "transport.WriteFrame", i18n.T("transport.frameTooLarge", "A message to another device is too large to send."))
 	}
 	frame := w.encode(payload)
 	w.mu.Lock()

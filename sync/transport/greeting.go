@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
@@ -44,10 +45,10 @@ func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat u
 		return Peer{}, err
 	}
 	if theirs.Code == enrol.WipeAsked && peer.Role != enrol.Node {
-		return Peer{}, revokedError("you work on") // only a node may order a wipe
+		theirs.Code = enrol.DeviceRevoked // only a node may order a wipe
 	}
 	if theirs.Code != "" {
-		return Peer{}, fault.New(theirs.Code, "transport.peer", theirs.Sentence)
+		return Peer{}, fault.New(theirs.Code, "transport.peer", enrol.RefusalMessage(theirs.Code, theirs.Sentence))
 	}
 	return Peer{Identity: peer, Skew: clock.Sub(now).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
 }
@@ -68,25 +69,23 @@ func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now t
 		return revokedError(peer.Name)
 	case enrol.Inactive:
 		if credentials.Identity().Role != enrol.Node {
-			return fault.Newf(enrol.PersonInactive, "transport.objection", "The person of the device %s is inactive.", peer.Name)
+			return fault.New(enrol.PersonInactive, "transport.objection", i18n.T("transport.personInactive", "The user of the device {{.device}} is inactive.", "device", peer.Name))
 		}
 	case enrol.ToBeWiped:
-		return fault.Newf(
+		return fault.New(
 			enrol.WipeAsked,
 			"transport.objection",
-			"The device %s was shut out of the cluster, and its data is to be removed from it.",
-			peer.Name,
+			i18n.T("transport.wipeAsked", "The device {{.device}} has been revoked, and its data is to be erased.", "device", peer.Name),
 		)
 	}
 	return checkExpiry(peer, now)
 }
 
 func revokedError(device string) error {
-	return fault.Newf(
+	return fault.New(
 		enrol.DeviceRevoked,
 		"transport.objection",
-		"The device %s was shut out of the cluster. Ask an administrator; its work is kept on it.",
-		device,
+		i18n.T("transport.revoked", "The device {{.device}} has been revoked. Its work is still saved on it. Contact an administrator.", "device", device),
 	)
 }
 
@@ -95,12 +94,10 @@ func checkExpiry(peer enrol.Identity, now time.Time) error {
 	if now.Before(peer.Expires) {
 		return nil
 	}
-	return fault.Newf(
+	return fault.New(
 		enrol.CertificateExpired,
 		"transport.expiry",
-		"The certificate of %s expired on %s. It is renewed as soon as that device reaches a node; its work is kept.",
-		peer.Name,
-		peer.Expires.UTC().Format(time.DateOnly),
+		i18n.T("transport.expired", "The certificate of {{.device}} expired on {{.date}}. It is renewed as soon as that device reaches a node; its work is still saved.", "device", peer.Name, "date", i18n.Date(peer.Expires.UTC())),
 	)
 }
 
@@ -111,7 +108,7 @@ func sendGreeting(w io.Writer, g greeting) error {
 		return err
 	}
 	if len(raw) > greetingBytesMax {
-		return fault.New(fault.Internal, "transport.sendGreeting", "A refusal is too long to be told.")
+		return fault.New(fault.Internal, "transport.sendGreeting", i18n.T("transport.refusalTooLong", "The reason for refusing the connection is too long to send."))
 	}
 	_, err = w.Write(append(binary.BigEndian.AppendUint16(nil, uint16(len(raw))), raw...))
 	return err
@@ -125,7 +122,7 @@ func receiveGreeting(r io.Reader, into *greeting) error {
 	}
 	n := binary.BigEndian.Uint16(length[:])
 	if n > greetingBytesMax {
-		return fault.New(fault.Invalid, "transport.receiveGreeting", "The other side does not speak Holdfast's protocol.")
+		return fault.New(fault.Invalid, "transport.receiveGreeting", i18n.T("transport.notHoldfast", "The other device does not use Holdfast's protocol."))
 	}
 	raw := make([]byte, n)
 	if _, err := io.ReadFull(r, raw); err != nil {

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Replace atomically and durably sets the content of path: it writes and syncs a temporary file, renames it over path and syncs the
@@ -91,14 +92,14 @@ func writeFault(err error, op, path string) error {
 		return nil
 	}
 	code := Code(err)
-	sentence := "The file " + path + " could not be written. Check the disk, then try again."
+	message := i18n.T("diskFile.writeFailed", "The file {{.path}} could not be written. Check the disk, then try again.", "path", path)
 	switch code {
 	case fault.DiskFull:
-		sentence = "The disk that holds " + path + " is full. Free some space, then try again; nothing was lost."
+		message = i18n.T("diskFile.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No data was lost.", "path", path)
 	case fault.ReadOnly:
-		sentence = "Holdfast may not write " + path + ". Give this user the right to write there, or choose another folder."
+		message = i18n.T("diskFile.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path", path)
 	}
-	return fault.Wrap(err, code, op, sentence)
+	return fault.Wrap(err, code, op, message)
 }
 
 // writeTemporary writes and syncs a temporary file in the folder of path and returns its name.

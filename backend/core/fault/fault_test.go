@@ -8,14 +8,15 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 func TestErrorIncludesOperationMessageAndCode(t *testing.T) {
-	err := fault.Newf(fault.DiskFull, "store.Open", "The disk %s is full.", "D:")
+	err := fault.New(fault.DiskFull, "store.Open", i18n.Verbatim("The disk D: is full."))
 	if got, want := err.Error(), "store.Open: The disk D: is full. (disk_full)"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	wrapped := fault.Wrap(fs.ErrPermission, fault.ReadOnly, "store.Open", "The folder cannot be written.")
+	wrapped := fault.Wrap(fs.ErrPermission, fault.ReadOnly, "store.Open", i18n.Verbatim("The folder cannot be written."))
 	if got := wrapped.Error(); !strings.Contains(got, "store.Open") || !strings.Contains(got, fs.ErrPermission.Error()) {
 		t.Errorf("%q", got)
 	}
@@ -25,14 +26,14 @@ func TestErrorIncludesOperationMessageAndCode(t *testing.T) {
 }
 
 func TestWrapOfNilIsNil(t *testing.T) {
-	if err := fault.Wrap(nil, fault.Internal, "x", "y"); err != nil {
+	if err := fault.Wrap(nil, fault.Internal, "x", i18n.Verbatim("y")); err != nil {
 		t.Errorf("%v", err)
 	}
 }
 
 func TestOutermostFaultWins(t *testing.T) {
-	inner := fault.New(fault.NotFound, "store.Read", "There is no such record.")
-	outer := fault.Wrap(inner, fault.Unavailable, "desk.Change", "Try again later.")
+	inner := fault.New(fault.NotFound, "store.Read", i18n.Verbatim("There is no such record."))
+	outer := fault.Wrap(inner, fault.Unavailable, "desk.Change", i18n.Verbatim("Try again later."))
 	named := fmt.Errorf("while saving: %w", outer)
 	plain := errors.New("pipe burst")
 	for name, c := range map[string]struct {

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -55,19 +56,19 @@ func (f *File) Check() error {
 	const op = "attachment.Check"
 	switch {
 	case f.Size < 0 || f.Size > limit.BlobBytesMax:
-		return fault.Newf(
-			fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20,
+		return fault.New(
+			fault.Invalid, op, i18n.T("attachmentFile.tooLarge", "The file is larger than {{.max}} MiB. Split it, or store it elsewhere and add a link.", "max", limit.BlobBytesMax>>20),
 		)
 	case f.Name == "" || f.Name != SanitiseName(f.Name):
-		return fault.New(fault.Invalid, op, "The file needs a name without folders or control characters.")
+		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.invalidName", "The file needs a name without folders or control characters."))
 	case f.Media != NormaliseMediaType(f.Media):
-		return fault.Newf(fault.Invalid, op, "%q is not a type of file.", f.Media)
+		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.invalidType", "“{{.type}}” is not a valid file type.", "type", f.Media))
 	case (f.Signer == "") != (f.Signed == ""):
-		return fault.New(fault.Invalid, op, "A signature needs the name of whoever signs, and what is signed.")
+		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureIncomplete", "A signature needs the signer's name and the text that is being signed."))
 	case f.Signer != "" && !IsSafeImage(f.Media):
-		return fault.New(fault.Invalid, op, "A signature is a picture.")
+		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureNotImage", "A signature must be an image."))
 	case len(f.Signer) > limit.FileNameBytesMax || len(f.Signed) > signedBytesMax:
-		return fault.New(fault.Invalid, op, "This is more than one signature can stand under. Have the visits signed one by one.")
+		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureTooMuch", "This is too much for one signature. Have the visits signed one at a time."))
 	}
 	return nil
 }

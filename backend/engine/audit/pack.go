@@ -9,8 +9,10 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io"
+	"strconv"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -93,7 +95,7 @@ func VerifyPack(pack []byte) (*Report, error) {
 	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) ||
 		!ed25519.Verify(key, claimed.signedMessage(), signature) {
 		return nil, errPackAltered(
-			"the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently",
+			i18n.T("auditLog.sealInvalid", "The seal in its last line is missing or changed. Copy the file as it is: saving it from an editor or a browser changes it."),
 		)
 	}
 	if found := digestOf(content); found != claimed {
@@ -102,33 +104,33 @@ func VerifyPack(pack []byte) (*Report, error) {
 	_, encoded, _ := bytes.Cut(bytes.TrimSuffix(content, []byte(commentEnds)), []byte(historyBegins))
 	history, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(encoded)))
 	if err != nil {
-		return nil, errPackAltered("its history cannot be read")
+		return nil, errPackAltered(i18n.T("auditLog.packUnreadable", "Its history cannot be read."))
 	}
 	v := newVerifier()
 	report, err := v.read(history)
 	if report.SealedBy = record.DeviceOf(key).String(); err == nil && !v.authors[record.DeviceOf(key)] {
-		return nil, errPackAltered("it is sealed by a device that has written nothing in its history")
+		return nil, errPackAltered(i18n.T("auditLog.foreignSeal", "It was sealed by a device that has no edits in its history."))
 	}
 	return report, err
 }
 
 // errPackAltered returns the Altered fault for an audit pack. how describes the difference.
-func errPackAltered(how string) error {
-	return fault.Newf(Altered, "audit.VerifyPack", "The pack was altered: %s.", how)
+func errPackAltered(how i18n.Text) error {
+	return fault.New(Altered, "audit.VerifyPack", i18n.T("auditLog.packAltered", "The pack was altered. {{.finding}}", "finding", how))
 }
 
 // describeDifference explains how the content differs from the sealed digest.
-func (d digest) describeDifference(found digest, content []byte) string {
+func (d digest) describeDifference(found digest, content []byte) i18n.Text {
 	if found.Length != d.Length {
-		return fmt.Sprintf("%d bytes stand before its seal, not %d", found.Length, d.Length)
+		return i18n.T("auditLog.packLength", "There are {{.found}} bytes before its seal instead of {{.expected}}.", "found", found.Length, "expected", d.Length)
 	}
 	by := found.Sum - d.Sum
 	if at := (found.Weighted - d.Weighted) / cmp.Or(by, 1); at >= 0 && at < d.Length {
 		repaired := bytes.Clone(content)
 		if repaired[at] -= byte(by); sha256.Sum256(repaired) == d.Hash {
 			line, around := bytes.Count(content[:at], []byte("\n"))+1, content[max(at-20, 0):min(at+20, d.Length)]
-			return fmt.Sprintf("byte %d, in line %d, is %q and was %q, within %q", at+1, line, content[at], repaired[at], around)
+			return i18n.T("auditLog.packByte", "Byte {{.position}}, in line {{.line}}, is {{.found}} and was {{.expected}}, within {{.context}}.", "position", at+1, "line", line, "found", strconv.QuoteRune(rune(content[at])), "expected", strconv.QuoteRune(rune(repaired[at])), "context", strconv.Quote(string(around)))
 		}
 	}
-	return "several bytes were changed"
+	return i18n.T("auditLog.packBytes", "Several bytes were changed.")
 }

@@ -7,12 +7,12 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"maps"
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -63,22 +63,20 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 	}
 	if err := lines.Err(); err != nil {
 		if errors.Is(err, bufio.ErrTooLong) {
-			return v.report, v.errAltered("is longer than any entry can be")
+			return v.report, v.errAltered(i18n.T("auditLog.lineTooLong", "The line is longer than any valid entry."))
 		}
 		return v.report, fault.Wrap(
-			err, fault.Unavailable, opVerify, "The file could not be read to its end. Copy it again and repeat the check.",
+			err, fault.Unavailable, opVerify, i18n.T("auditLog.readFailed", "The file could not be read completely. Copy it again and repeat the check."),
 		)
 	}
 	switch {
 	case v.report.Head.Format == 0:
 		return v.report, notAHistory(nil)
 	case v.space != nil:
-		return v.report, fault.Newf(
+		return v.report, fault.New(
 			Altered,
 			opVerify,
-			"The file ends after entry %d of %q: its end is missing. Everything before is as it was agreed.",
-			v.space.commits,
-			v.space.name,
+			i18n.T("auditLog.truncated", "The file ends after entry {{.number}} of “{{.space}}”: its end is missing. Everything up to that point is as it was committed.", "number", v.space.commits, "space", v.space.name),
 		)
 	}
 	return v.report, nil
@@ -90,7 +88,7 @@ func notAHistory(err error) error {
 		errors.Join(errors.New("no head"), err),
 		fault.Invalid,
 		opVerify,
-		"This is not a history that Holdfast exported. Make one with “holdfast audit export”.",
+		i18n.T("auditLog.notAHistory", "This is not a history exported by Holdfast. Create one with “holdfast audit export”."),
 	)
 }
 
@@ -135,7 +133,7 @@ func (v *verifier) verifyLine(raw []byte) error {
 	}
 	switch {
 	case err != nil:
-		return v.errAltered("cannot be read")
+		return v.errAltered(i18n.T("auditLog.lineUnreadable", "The line cannot be read."))
 	case l.Device.ID != "":
 		return v.addDevice(&l.Device)
 	case l.Commit.Space != "":
@@ -143,7 +141,7 @@ func (v *verifier) verifyLine(raw []byte) error {
 	case l.End.Space != "":
 		return v.verifyEnd(&l.End)
 	}
-	return v.errAltered("is of no known kind")
+	return v.errAltered(i18n.T("auditLog.lineUnknown", "The line is of an unknown type."))
 }
 
 // verifyHead checks that the first line is a head in a supported format, and stores it in the report. err is the error from decoding
@@ -153,7 +151,7 @@ func (v *verifier) verifyHead(h Head, err error) error {
 	case err != nil || h.Format == 0:
 		return notAHistory(err)
 	case h.Format > FormatVersion:
-		return fault.New(fault.NewerFormat, opVerify, "A newer Holdfast wrote this history. Verify it with that version or a later one.")
+		return fault.New(fault.NewerFormat, opVerify, i18n.T("auditLog.newer", "This history was exported by a newer version of Holdfast. Verify it with that version or a later one."))
 	}
 	v.report.Head = h
 	return nil
@@ -163,7 +161,7 @@ func (v *verifier) verifyHead(h Head, err error) error {
 func (v *verifier) addDevice(d *Device) error {
 	id, err := record.ParseDevice(d.ID)
 	if err != nil || len(d.Key) != ed25519.PublicKeySize || record.DeviceOf(d.Key) != id {
-		return v.errAltered("gives a device a key that is not its own")
+		return v.errAltered(i18n.T("auditLog.wrongKey", "The key does not belong to the device."))
 	}
 	v.keys[id] = d.Key
 	v.report.Devices = len(v.keys)
@@ -178,25 +176,25 @@ func (v *verifier) verifyCommit(c *Commit) error {
 	}
 	s := v.space
 	if c.Space != s.name || c.Number != s.commits+1 {
-		return v.errAlteredAt(c, fmt.Sprintf("does not follow entry %d of %q: entries are missing or in another order", s.commits, s.name))
+		return v.errAlteredAt(c, i18n.T("auditLog.outOfOrder", "The entry does not follow entry {{.number}} of “{{.space}}”: entries are missing or out of order.", "number", s.commits, "space", s.name))
 	}
 	sealed := record.Sealed{Header: c.Header, Payload: c.Payload, Signature: c.Signature}
 	edit, err := record.Open(sealed)
 	if err != nil {
-		return v.errAlteredAt(c, "holds an edit whose content is not what its author signed")
+		return v.errAlteredAt(c, i18n.T("auditLog.contentAltered", "The content of the edit is not what its author signed."))
 	}
 	var outcome record.Outcome
 	if err := record.Decode(c.Outcome, &outcome); err != nil {
-		return v.errAlteredAt(c, "holds a decision that cannot be read")
+		return v.errAlteredAt(c, i18n.T("auditLog.outcomeUnreadable", "The decision cannot be read."))
 	}
 	if outcome.Commit != c.Number || outcome.Edit != edit.ID || outcome.Hash != sealed.Hash() || edit.Space != c.Space {
-		return v.errAlteredAt(c, "holds a decision about another edit")
+		return v.errAlteredAt(c, i18n.T("auditLog.outcomeMismatch", "The decision belongs to another edit."))
 	}
-	if why := s.editChainOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); why != "" {
+	if why := s.editChainOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); !why.IsZero() {
 		return v.errAlteredAt(c, why)
 	}
 	if edit.Redacted() != c.Removed {
-		return v.errAlteredAt(c, "lacks its content, or should lack it")
+		return v.errAlteredAt(c, i18n.T("auditLog.erasureMismatch", "The content is missing without being marked as erased, or is present although it is marked as erased."))
 	}
 	v.authors[edit.ID.Device] = true
 	return v.verifyChain(c, &outcome)
@@ -211,14 +209,14 @@ func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	if c.Removed {
 		after, err := hex.DecodeString(c.Chain)
 		if err != nil || len(after) != len(s.chain) {
-			return v.errAlteredAt(c, "does not say how the history goes on behind it")
+			return v.errAlteredAt(c, i18n.T("auditLog.chainMissing", "The erased entry has no valid chain hash."))
 		}
 		s.redacted++
 		s.chain = record.Hash(after)
 		s.removed[c.Number] = record.RedactedCommit{Number: c.Number, Before: before, After: s.chain}
 	}
 	if c.Chain != s.chain.String() {
-		return v.errAlteredAt(c, "holds a decision that is not the one that was agreed")
+		return v.errAlteredAt(c, i18n.T("auditLog.outcomeAltered", "The decision is not the one that was committed."))
 	}
 	if o.Redacts == nil {
 		return nil
@@ -239,26 +237,26 @@ func (s *spaceState) editChainOf(i record.Incarnation) *editChain {
 	return s.editChains[i]
 }
 
-// extend adds the device's next edit and checks the signature that covers it. It returns what is wrong, or "".
-func (c *editChain) extend(edit *record.Edit, key ed25519.PublicKey) string {
+// extend adds the device's next edit and checks the signature that covers it. It returns what is wrong, or the empty text.
+func (c *editChain) extend(edit *record.Edit, key ed25519.PublicKey) i18n.Text {
 	switch {
 	case key == nil:
-		return "names a device that the history does not introduce"
+		return i18n.T("auditLog.unknownDevice", "The entry names a device that is not listed in the history.")
 	case edit.ID.Sequence != c.sequence+1:
-		return "is not its device's next edit: one is missing, doubled or in another order"
+		return i18n.T("auditLog.editSequence", "The entry is not its device's next edit: an edit is missing, duplicated or out of order.")
 	case edit.Previous != c.last:
-		return "does not follow its device's edit before it"
+		return i18n.T("auditLog.editChain", "The entry does not follow its device's previous edit.")
 	}
 	c.sequence, c.last = edit.ID.Sequence, edit.Sealed.Hash()
 	c.unsigned = append(c.unsigned, record.Sealed{Header: edit.Sealed.Header, Signature: edit.Sealed.Signature})
 	if len(edit.Sealed.Signature) == 0 {
-		return ""
+		return i18n.Text{}
 	}
 	if err := record.VerifyBatch(key, c.unsigned); err != nil {
-		return "is not signed by the device that it names"
+		return i18n.T("auditLog.badSignature", "The entry is not signed by the device that it names.")
 	}
 	c.unsigned = nil
-	return ""
+	return i18n.Text{}
 }
 
 // verifyEnd checks that the verified commits match what the replica reported for the space, and that a later commit has confirmed each
@@ -267,14 +265,14 @@ func (v *verifier) verifyEnd(e *End) error {
 	s := v.space
 	switch {
 	case s == nil:
-		return v.errAltered("closes a space that has no entries")
+		return v.errAltered(i18n.T("auditLog.emptySection", "The line ends a section that has no entries."))
 	case e.Space != s.name || e.Last != s.commits:
-		return v.errAltered(fmt.Sprintf("says that %q has %d entries, but there are %d", e.Space, e.Last, s.commits))
+		return v.errAltered(i18n.T("auditLog.entryCount", "The line says that “{{.space}}” has {{.claimed}} entries, but there are {{.found}}.", "space", e.Space, "claimed", e.Last, "found", s.commits))
 	case len(s.removed) > 0:
 		first := slices.Min(slices.Collect(maps.Keys(s.removed)))
-		return v.errAltered(fmt.Sprintf("ends %q, but no decision in it removed the content of entry %d", e.Space, first))
+		return v.errAltered(i18n.T("auditLog.unconfirmedErasure", "The line ends “{{.space}}”, but no decision in it erased the content of entry {{.number}}.", "space", e.Space, "number", first))
 	case e.Chain != s.chain.String():
-		return v.errAltered(fmt.Sprintf("does not name the last entry of %q", e.Space))
+		return v.errAltered(i18n.T("auditLog.wrongEnd", "The line does not name the last entry of “{{.space}}”.", "space", e.Space))
 	}
 	report := SpaceReport{Space: s.name, Commits: s.commits, Chain: e.Chain, Redacted: s.redacted}
 	for _, r := range s.editChains {
@@ -285,12 +283,12 @@ func (v *verifier) verifyEnd(e *End) error {
 	return nil
 }
 
-// errAltered returns the Altered fault for the current line. why completes the sentence "line 7 …".
-func (v *verifier) errAltered(why string) error {
-	return fault.Newf(Altered, opVerify, "The history was altered: line %d %s.", v.number, why)
+// errAltered returns the Altered fault for the current line. why says what is wrong with it.
+func (v *verifier) errAltered(why i18n.Text) error {
+	return fault.New(Altered, opVerify, i18n.T("auditLog.altered", "The history was altered at line {{.line}}. {{.finding}}", "line", v.number, "finding", why))
 }
 
 // errAlteredAt is errAltered for a line that holds a commit, and also names the commit's number and space.
-func (v *verifier) errAlteredAt(c *Commit, why string) error {
-	return fault.Newf(Altered, opVerify, "The history was altered: entry %d of %q (line %d) %s.", c.Number, c.Space, v.number, why)
+func (v *verifier) errAlteredAt(c *Commit, why i18n.Text) error {
+	return fault.New(Altered, opVerify, i18n.T("auditLog.alteredAt", "The history was altered at entry {{.number}} of “{{.space}}” (line {{.line}}). {{.finding}}", "number", c.Number, "space", c.Space, "line", v.number, "finding", why))
 }

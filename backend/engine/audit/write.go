@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -41,9 +42,8 @@ func (w *Writer) WriteCommit(c *Commit, after record.Hash) error {
 // WriteEnd closes the current space, whose replica is at frontier f. It fails with Altered if the written commits do not lead to f.
 func (w *Writer) WriteEnd(f record.Frontier) error {
 	if w.chain != f.Chain {
-		return fault.Newf(Altered, "audit.Writer.End",
-			"The history of %q on this device is not the one that was agreed. Run “holdfast doctor”, and export it on another device.",
-			f.Space)
+		return fault.New(Altered, "audit.Writer.End",
+			i18n.T("auditLog.localAltered", "The history of “{{.space}}” on this device differs from the committed one. Run “holdfast doctor”, and export the history on another device.", "space", f.Space))
 	}
 	return w.out.Encode(End{Space: f.Space, Last: f.Commit, Chain: f.Chain.String()})
 }

@@ -1,9 +1,11 @@
 package record
 
 import (
+	"fmt"
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Check validates the catalogue. It rejects missing, duplicate and reserved names, and invalid combinations of rule and type.
@@ -49,7 +51,7 @@ func (c Catalogue) Understands(e *Edit) bool {
 }
 
 func errInvalidCatalogue(format string, args ...any) error {
-	return fault.Newf(fault.Invalid, "record.Check", "The kinds are defined wrongly: "+format+".", args...)
+	return fault.New(fault.Invalid, "record.Check", i18n.T("record.invalidCatalogue", "The record types are not defined correctly: {{.detail}}.", "detail", fmt.Sprintf(format, args...)))
 }
 
 // check validates one kind: field names are unique and not reserved, each merge rule suits its type, and the number and title fields

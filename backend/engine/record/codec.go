@@ -6,6 +6,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -46,7 +47,7 @@ func Decode(raw []byte, into any) error {
 // errUnreadable wraps an error from decoding another device's data as an Invalid fault.
 func errUnreadable(err error) error {
 	return fault.Wrap(
-		err, fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",
+		err, fault.Invalid, "record.Decode", i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
 	)
 }
 

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+
+	"holdfast/backend/core/i18n"
 )
 
 // buildOutcome converts the evaluation into the outcome that every replica applies. A Parked or Poison outcome gets no effects here.
@@ -33,9 +35,7 @@ func (e *evaluation) addEffects(o *Outcome) {
 
 // poisonOutcome returns the outcome for an edit that cannot be decoded or whose evaluation panicked. It writes nothing.
 func (e *evaluation) poisonOutcome() *Outcome {
-	return e.buildOutcome(Poison, &Reason{
-		Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it.",
-	})
+	return e.buildOutcome(Poison, NewReason(ReasonPoison, i18n.T("record.poison", "This edit cannot be read or applied. It is kept and does not block other edits."), nil))
 }
 
 // buildWrites returns a write for every modified field and stamps the modified records.
@@ -177,34 +177,34 @@ const FieldNotes = "notes"
 // claimConflictReason returns the reason for rejecting a claim, naming whoever claimed the field first.
 func (e *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
-	reason := &Reason{
-		Code:     ReasonClaimed,
-		Sentence: "Somebody else was first; it is free again now. Look at the record, and take it if it is still yours to do.",
-	}
+	message := i18n.T("record.claimReleased", "Someone else claimed this record first and has since released it. Check the record, and claim it again if necessary.")
 	if len(f.Values) == 0 {
-		return reason
+		return NewReason(ReasonClaimed, message, nil)
 	}
 	held := &f.Values[0]
 	at := held.When().Time()
-	reason.Args = map[string]string{"by": held.Author.String(), "at": at.Format(time.RFC3339)}
+	args := map[string]string{"by": held.Author.String(), "at": at.Format(time.RFC3339)}
 	holder := held.Value.AsRef()
 	if len(held.Value) == 0 {
-		return reason
+		return NewReason(ReasonClaimed, message, args)
 	}
 	if holder == (ID{}) {
 		holder = held.Author
 	}
-	reason.Args["holder"] = holder.String()
-	reason.Sentence = "Claimed by " + e.displayName(holder) + " on " + at.Format("2 January 2006 at 15:04") + " UTC."
-	return reason
+	args["holder"] = holder.String()
+	message = i18n.T("record.claimedByUnknown", "Claimed by someone else on {{.at}} UTC.", "at", at.UTC())
+	if name := e.displayName(holder); name != "" {
+		message = i18n.T("record.claimedBy", "Claimed by {{.holder}} on {{.at}} UTC.", "holder", name, "at", at.UTC())
+	}
+	return NewReason(ReasonClaimed, message, args)
 }
 
-// displayName returns a record's title for use in a message, or "somebody else" if it is unknown or has none.
+// displayName returns a record's title for use in a message, or "" if it is unknown or has none.
 func (e *evaluation) displayName(id ID) string {
 	if s, err := e.reader.Committed(id); err == nil && s != nil {
 		if kind, ok := e.kinds.Kind(s.Kind); ok && s.Shown(kind.Title).AsText() != "" {
 			return s.Shown(kind.Title).AsText()
 		}
 	}
-	return "somebody else"
+	return ""
 }

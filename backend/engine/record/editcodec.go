@@ -3,6 +3,7 @@ package record
 import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -177,7 +178,7 @@ func decodeHeader(raw []byte, h *Header) error {
 func (r *cborReader) finish() error {
 	if r.failed || len(r.rest) != 0 {
 		return fault.New(
-			fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",
+			fault.Invalid, "record.Decode", i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
 		)
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // ID identifies a record. It is a UUIDv7 generated on the creating device, but no ordering relies on that.
@@ -43,7 +44,7 @@ func (d DeviceID) IsZero() bool { return d == DeviceID{} }
 func ParseDevice(text string) (DeviceID, error) {
 	raw, err := hex.DecodeString(text)
 	if err != nil || len(raw) != len(DeviceID{}) {
-		return DeviceID{}, fault.Newf(fault.Invalid, "record.ParseDevice", "%q is not a device id.", text)
+		return DeviceID{}, fault.New(fault.Invalid, "record.ParseDevice", i18n.T("record.invalidDeviceID", "“{{.id}}” is not a valid device ID.", "id", text))
 	}
 	return DeviceID(raw), nil
 }
@@ -106,7 +107,7 @@ func (e EditID) String() string {
 // ParseEditID parses the form "device.incarnation.sequence" that EditID.String returns, or fails with fault.Invalid.
 func ParseEditID(text string) (EditID, error) {
 	refuse := func() (EditID, error) {
-		return EditID{}, fault.Newf(fault.Invalid, "record.ParseEditID", "%q is not the id of an edit.", text)
+		return EditID{}, fault.New(fault.Invalid, "record.ParseEditID", i18n.T("record.invalidEditID", "“{{.id}}” is not a valid edit ID.", "id", text))
 	}
 	parts := strings.Split(text, ".")
 	if len(parts) != 3 {

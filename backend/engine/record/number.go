@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Internal kinds store state that only the leader may allocate. Users never see their records; filter them out with Internal.
@@ -101,7 +102,7 @@ func (e *evaluation) internalRecord(kind string, id ID) (*State, error) {
 		return nil, fault.New(
 			fault.Corrupt,
 			"record.Evaluate",
-			"A record of the numbering is not what it should be. Check the data folder with the doctor command.",
+			i18n.T("record.numberingDamaged", "An internal record for numbering is not valid. Check the data folder with holdfast doctor."),
 		)
 	}
 	return s, nil

@@ -1,6 +1,10 @@
 package record
 
-import "slices"
+import (
+	"slices"
+
+	"holdfast/backend/core/i18n"
+)
 
 // Keys in a list entry: EntryBlob holds the SHA-256 of its file and EntryText its text.
 const (
@@ -40,10 +44,7 @@ type RedactedCommit struct {
 func (e *evaluation) redact(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	if len(e.edit.Mutations) != 1 || e.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
-		return &Reason{
-			Code:     ReasonNothing,
-			Sentence: "There is nothing there that can be removed for good. Texts, values and entries of lists can; states, numbers and sums cannot.",
-		}
+		return NewReason(ReasonNothing, i18n.T("record.nothingToErase", "There is nothing here that can be erased permanently. Texts, values and list entries can be erased; statuses, numbers and totals cannot."), nil)
 	}
 	e.redaction = &Redaction{Record: s.ID, Field: m.Field, Item: m.Item}
 	switch {

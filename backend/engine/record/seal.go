@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -16,11 +17,14 @@ func Seal(h Header, p Payload) (Sealed, error) {
 	if err := checkHeader(op, &h); err != nil {
 		return Sealed{}, err
 	}
+	if len(p.Mutations) > limit.MutationsMax {
+		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.tooManySteps", "The edit has too many steps. Save it in several parts."))
+	}
 	if why := checkPayload(&p); why != "" {
-		return Sealed{}, fault.New(fault.Invalid, op, why)
+		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", why))
 	}
 	if !hasWellFormedValues(&p) {
-		return Sealed{}, fault.New(fault.Invalid, op, "The change holds a value that cannot be stored.")
+		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.invalidValue", "The edit contains a value that cannot be stored."))
 	}
 	payload := appendPayload(make([]byte, 0, 64+64*len(p.Mutations)), &p)
 	if len(payload) > limit.EditBytesMax {
@@ -50,10 +54,10 @@ func Open(s Sealed) (*Edit, error) {
 		return e, nil
 	}
 	if sha256.Sum256(s.Payload) != e.Header.Payload {
-		return nil, fault.New(fault.Corrupt, op, "A change was altered on its way. It was set aside; ask for it again from another device.")
+		return nil, fault.New(fault.Corrupt, op, i18n.T("record.altered", "An edit was altered in transit and was ignored. It must be synced again from another device."))
 	}
 	if err := decodePayload(s.Payload, &e.Payload); err != nil {
-		e.Payload, e.Unreadable = Payload{}, "The change cannot be read."
+		e.Payload, e.Unreadable = Payload{}, "its content cannot be decoded"
 		return e, nil
 	}
 	if why := checkPayload(&e.Payload); why != "" {
@@ -70,9 +74,11 @@ func (e *Edit) Redacted() bool { return len(e.Sealed.Payload) == 0 }
 // edit follows those already stored.
 func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 	const op = "record.VerifyBatch"
-	refuse := func(why string) error { return fault.New(fault.Invalid, op, why) }
+	refuse := func(why string) error {
+		return fault.New(fault.Invalid, op, i18n.T("record.unverified", "Edits from another device could not be verified ({{.detail}}).", "detail", why))
+	}
 	if len(run) == 0 || len(key) != ed25519.PublicKeySize {
-		return refuse("There is nothing to verify the changes by.")
+		return refuse("there are no edits or no key")
 	}
 	var before Header
 	var hash Hash
@@ -83,16 +89,16 @@ func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 		}
 		switch {
 		case i == 0 && h.ID.Device != DeviceOf(key):
-			return refuse("The changes name another device than the one that signed them.")
+			return refuse("the edits name another device than the one that signed them")
 		case i > 0 && (h.ID.Incarnation != before.ID.Incarnation || h.ID.Sequence != before.ID.Sequence+1):
-			return refuse("The changes are not in an unbroken order.")
+			return refuse("the sequence has a gap")
 		case i > 0 && (h.Previous != hash || h.Space != before.Space):
-			return refuse("A change does not follow the one before it.")
+			return refuse("an edit does not follow the previous one")
 		}
 		before, hash = h, run[i].Hash()
 	}
 	if !ed25519.Verify(key, hash[:], run[len(run)-1].Signature) {
-		return refuse("The signature of the changes is wrong.")
+		return refuse("the signature is wrong")
 	}
 	return nil
 }
@@ -102,40 +108,40 @@ const headerBytesMax = 1024
 
 // errTooLarge returns the Invalid fault for an edit that exceeds limit.EditBytesMax.
 func errTooLarge(op string) error {
-	return fault.Newf(fault.Invalid, op, "The change is larger than %d KiB. Add large content as an attachment.", limit.EditBytesMax>>10)
+	return fault.New(fault.Invalid, op, i18n.T("record.tooLarge", "The edit is larger than {{.max}} KiB. Add large content as an attachment.", "max", limit.EditBytesMax>>10))
 }
 
 // checkHeader returns an Invalid fault if a header lacks its format, edit id or space, or if the space or action is not a valid name.
 func checkHeader(op string, h *Header) error {
 	switch {
 	case h.Format == 0:
-		return fault.New(fault.Invalid, op, "The change has no format number.")
+		return fault.New(fault.Invalid, op, i18n.T("record.noFormat", "The edit has no format number."))
 	case h.ID.Sequence == 0 || h.ID.Device.IsZero():
-		return fault.New(fault.Invalid, op, "The change does not say which device made it.")
+		return fault.New(fault.Invalid, op, i18n.T("record.noDevice", "The edit does not name the device on which it was made."))
 	case !validName(string(h.Space)) || h.Space == "":
-		return fault.New(fault.Invalid, op, "The change does not say which space it belongs to.")
+		return fault.New(fault.Invalid, op, i18n.T("record.noSpace", "The edit does not name the part of the organisation that it belongs to."))
 	case !validName(h.Action):
-		return fault.Newf(fault.Invalid, op, "The name of an action has at most %d bytes.", limit.NameBytesMax)
+		return fault.New(fault.Invalid, op, i18n.T("record.actionTooLong", "The name of an action can have at most {{.max}} bytes.", "max", limit.NameBytesMax))
 	}
 	return nil
 }
 
-// checkPayload returns a message about the first violated limit, or "".
+// checkPayload describes the first violated limit, or returns "".
 func checkPayload(p *Payload) string {
 	if len(p.Mutations) > limit.MutationsMax {
-		return "The change has too many steps."
+		return "it has too many steps"
 	}
 	for i := range p.Mutations {
 		m := &p.Mutations[i]
 		if m.Op == "" || !validName(string(m.Op)) || !validName(m.Kind) || !validName(m.Field) || !validName(m.From) {
-			return "A step of the change has a name that is missing or too long."
+			return "a step has a name that is missing or too long"
 		}
 		if len(m.With) > limit.MutationsMax {
-			return "A step of the change has too many fields."
+			return "a step has too many fields"
 		}
 		for _, pair := range m.With {
 			if pair.Field == "" || !validName(pair.Field) {
-				return "A step of the change has a name that is missing or too long."
+				return "a step has a name that is missing or too long"
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // stateVersion is the first byte of an encoded state. Version 1 is the first.
@@ -82,7 +83,7 @@ func DecodeState(raw []byte) (*State, error) {
 }
 
 func errDamaged(op string) error {
-	return fault.New(fault.Corrupt, op, "A stored record is damaged. Run the doctor command; another device can repair it.")
+	return fault.New(fault.Corrupt, op, i18n.T("record.damaged", "A stored record is damaged. Run holdfast doctor; the record can be repaired from another device."))
 }
 
 // field writes a field's merge rule, a byte of flags, and its non-empty parts.

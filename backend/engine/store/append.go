@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -55,7 +56,7 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 	select {
 	case s.requests <- r:
 	case <-ctx.Done():
-		return nil, fault.Wrap(ctx.Err(), fault.Unavailable, "store.Append", "Saving was cancelled; nothing was saved.")
+		return nil, fault.Wrap(ctx.Err(), fault.Unavailable, "store.Append", i18n.T("store.saveCancelled", "Saving was cancelled. Nothing was saved."))
 	case <-s.stop:
 		return nil, errClosed
 	}
@@ -207,7 +208,7 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		}
 		tail, err := s.ownTailIn(d.Space, updated)
 		if err != nil {
-			return fault.Wrap(err, fault.Internal, "store.Append", "This computer gave no random numbers. Nothing was saved.")
+			return fault.Wrap(err, fault.Internal, "store.Append", i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."))
 		}
 		b := batches[d.Space]
 		if b == nil {
@@ -220,8 +221,8 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		}
 		last := &r.edits[len(r.edits)-1].Sealed
 		if size += len(last.Header) + len(last.Payload); size > appendBytesMax {
-			return fault.Newf(
-				fault.Invalid, "store.Append", "More than %d MiB cannot be saved in one step. Save it in parts.", appendBytesMax>>20,
+			return fault.New(
+				fault.Invalid, "store.Append", i18n.T("store.saveTooLarge", "More than {{.max}} MiB cannot be saved at once. Save it in several steps.", "max", appendBytesMax>>20),
 			)
 		}
 	}
@@ -250,7 +251,7 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		p.Mutations = remapSeenIDs(d.Mutations, r.reissue[:at], r.ids)
 	}
 	if _, err := io.ReadFull(s.cfg.Random, p.Salt); err != nil {
-		return tail, fault.Wrap(err, fault.Internal, "store.Append", "This computer gave no random numbers. Nothing was saved.")
+		return tail, fault.Wrap(err, fault.Internal, "store.Append", i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."))
 	}
 	sealed, err := record.Seal(h, p)
 	if err != nil {
@@ -268,7 +269,7 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		return tail, err
 	}
 	if edit.Unreadable != "" {
-		return tail, fault.New(fault.Invalid, "store.Append", edit.Unreadable)
+		return tail, fault.New(fault.Invalid, "store.Append", i18n.T("store.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", edit.Unreadable))
 	}
 	r.addEdit(edit, at)
 	return ownTail{tail.Incarnation, h.ID.Sequence, hash}, nil

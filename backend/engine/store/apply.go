@@ -3,8 +3,10 @@ package store
 import (
 	"bytes"
 	"context"
+	"fmt"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -69,11 +71,10 @@ func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, err
 	for i := range entries {
 		entry := &entries[i]
 		if entry.Format > record.EntryFormat {
-			return nil, fault.Newf(
+			return nil, fault.New(
 				fault.NewerFormat,
 				"store.Apply",
-				"The agreed changes were written by a newer Holdfast (format %d). Install the newer version; they wait until then.",
-				entry.Format,
+				i18n.T("store.newerEntry", "The committed edits were written by a newer version of Holdfast (format {{.format}}). Install the newer version to apply them.", "format", entry.Format),
 			)
 		}
 		if len(entry.Edits) != len(entry.Outcomes) {
@@ -91,7 +92,7 @@ func errInvalidEntry(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid,
 		"store.Apply",
-		"An entry of the agreed changes breaks a rule: "+fault.Newf("", "", format, args...).Message.String()+". Nothing was changed.",
+		i18n.T("store.invalidEntry", "A committed log entry is not valid: {{.detail}}. Nothing was changed.", "detail", fmt.Sprintf(format, args...)),
 	)
 }
 
@@ -228,11 +229,10 @@ func (d *decision) decodeEdit() error {
 	switch {
 	case d.edit != nil:
 	case len(d.sealed.Header) == 0:
-		return fault.Newf(
+		return fault.New(
 			fault.NotFound,
 			"store.Apply",
-			"The edit %s came without its content and is not held here. Ask for it with its content.",
-			d.outcome.Edit,
+			i18n.T("store.contentMissing", "The edit {{.edit}} arrived without its content, which this device does not have. It must be requested again with its content.", "edit", d.outcome.Edit),
 		)
 	default:
 		edit, err := record.Open(d.sealed)

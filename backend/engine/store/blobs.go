@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -208,7 +209,7 @@ func (b *Blobs) notFoundError(err error) error {
 			err,
 			fault.NotFound,
 			"store.Blobs",
-			"The attached file is not on this device yet. It comes with the next exchange with a device that holds it.",
+			i18n.T("store.blobNotHere", "The attachment is not on this device yet. It will be downloaded at the next sync with a device that has it."),
 		)
 	}
 	return folderFault(err, "store.Blobs", b.folder)
@@ -266,7 +267,7 @@ func (b *Blobs) forgetDownload(h record.Hash) {
 func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (done bool, err error) {
 	const op = "store.Blobs.WriteChunk"
 	if total < 0 || total > limit.BlobBytesMax || offset < 0 || offset+int64(len(chunk)) > total {
-		return false, fault.New(fault.Invalid, op, "A piece of an attached file does not fit its size. It was refused.")
+		return false, fault.New(fault.Invalid, op, i18n.T("store.chunkSize", "A chunk of an attachment does not match the attachment's size and was rejected."))
 	}
 	if b.isRedacted(h) { // erased during the transfer
 		return false, errBlobErased(op)
@@ -282,7 +283,7 @@ func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 		return false, b.resetCorruptDownload(op, h)
 	}
 	if offset != d.size {
-		return false, fault.Newf(fault.Conflict, op, "The piece of the attached file starts at %d, but %d bytes are here.", offset, d.size)
+		return false, fault.New(fault.Conflict, op, i18n.T("store.chunkOffset", "The chunk starts at byte {{.offset}}, but {{.size}} bytes of the file have been received.", "offset", offset, "size", d.size))
 	}
 	if err := b.appendChunk(ctx, d, b.partialPath(h), chunk); err != nil {
 		return false, err
@@ -301,7 +302,7 @@ func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 // requested.
 func (b *Blobs) resetCorruptDownload(op string, h record.Hash) error {
 	return errors.Join(
-		fault.New(fault.Corrupt, op, "The attached file arrived damaged. It was dropped and will be asked for again."),
+		fault.New(fault.Corrupt, op, i18n.T("store.downloadDamaged", "The attachment was damaged in transit. It was discarded and will be downloaded again.")),
 		os.Truncate(b.partialPath(h), 0))
 }
 

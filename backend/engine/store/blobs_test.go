@@ -122,7 +122,7 @@ func wrongContentIsNoBlob(t *testing.T, key []byte) {
 	must(t, os.WriteFile(b.path(hash), rotten, fileMode))
 	found, err := s.Verify(ctx)
 	must(t, err)
-	if len(found) != 1 || !isSentence(found[0].What) {
+	if len(found) != 1 || !isSentence(found[0].What.String()) {
 		t.Errorf("found %v", found)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 )
@@ -227,6 +228,6 @@ func sealedFault(err error) error {
 	}
 	return fault.Wrap(
 		err, fault.Corrupt, "store.Blobs",
-		"An attached file on this device is damaged and cannot be read. Other devices may hold it whole.",
+		i18n.T("store.blobUnreadable", "An attachment on this device is damaged and cannot be read. Other devices may have an intact copy."),
 	)
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -65,11 +66,11 @@ func (b *Blobs) moveUnlabelledAside(path string) error {
 }
 
 // verify reports every blob whose content does not match its name.
-func (b *Blobs) verify(ctx context.Context, report func(sentence string)) error {
+func (b *Blobs) verify(ctx context.Context, report func(message i18n.Text)) error {
 	return b.walk(ctx, "store.Verify", func(path string) error {
 		intact, err := b.verifyFile(ctx, path)
 		if err == nil && !intact {
-			report("The attached file " + path + " is damaged.")
+			report(i18n.T("store.blobDamaged", "The attachment {{.path}} is damaged.", "path", path))
 		}
 		return err
 	})

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -23,7 +24,7 @@ func (s *Store) Chains(ctx context.Context, space record.Space, maxCount int) ([
 	next := uint64(1)
 	err = scan(r.txn, spaceKey(famCommit, space), func(key, value []byte) error {
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, op, "Reading the agreed changes was cancelled.")
+			return fault.Wrap(err, fault.Unavailable, op, i18n.T("store.readCancelled", "Reading the committed edits was cancelled."))
 		}
 		if binary.BigEndian.Uint64(key[len(key)-8:]) != next || next > frontier.Commit {
 			return errStop

@@ -253,7 +253,7 @@ func TestADamagedJournalIsMovedAsideAndReported(t *testing.T) {
 	s, err = Open(context.Background(), configIn(dir, device))
 	must(t, err)
 	saves.check(t, s) // the database has its copy
-	if len(s.Health().Damage) != 1 || !isSentence(s.Health().Damage[0]) {
+	if len(s.Health().Damage) != 1 || !isSentence(s.Health().Damage[0].String()) {
 		t.Errorf("damage %q", s.Health().Damage)
 	}
 	if _, err := os.Stat(name + damagedMark + "0"); err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/dgraph-io/badger/v4/options"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -170,7 +171,7 @@ func openFault(err error, folder string) error {
 }
 
 func errCorruptDatabase(err error, folder string) error {
-	return fault.Wrap(err, fault.Corrupt, "store.Open", "The database in "+folder+" is damaged.")
+	return fault.Wrap(err, fault.Corrupt, "store.Open", i18n.T("store.databaseDamaged", "The database in {{.folder}} is damaged.", "folder", folder))
 }
 
 // readFault wraps a Badger read error as fault.Corrupt. Nil and existing faults pass through.
@@ -186,7 +187,7 @@ func (db *database) readFault(err error, op string) error {
 		err,
 		fault.Corrupt,
 		op,
-		"The database in "+db.folder+" could not be read: it is damaged, or the disk fails. Close Holdfast and start it again to have it repaired.",
+		i18n.T("store.databaseUnreadable", "The database in {{.folder}} could not be read: it is damaged, or the disk is failing. Restart Holdfast to repair it.", "folder", db.folder),
 	)
 }
 
@@ -283,7 +284,7 @@ func (w *writeSet) remove(key []byte) {
 func (w *writeSet) putEncoded(key []byte, v any) error {
 	raw, err := record.Encode(v)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "store", "Something could not be encoded. Nothing was changed.")
+		return fault.Wrap(err, fault.Internal, "store", i18n.T("store.encodeFailed", "A value could not be encoded for the database. Nothing was changed."))
 	}
 	w.put(key, raw)
 	return nil
@@ -336,7 +337,7 @@ func writeFault(err error, folder string) error {
 		return nil
 	}
 	if errors.Is(err, badger.ErrTxnTooBig) {
-		return fault.Wrap(err, fault.Internal, "store", "A change was too large for one step of the database. Nothing was changed.")
+		return fault.Wrap(err, fault.Internal, "store", i18n.T("store.transactionTooLarge", "An edit was too large for one database transaction. Nothing was changed."))
 	}
 	return folderFault(err, "store", folder)
 }

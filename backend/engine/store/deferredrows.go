@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -58,7 +59,7 @@ func (r *deferredRows) sortedRows() ([]Row, error) {
 			var err error
 			if value, err = record.Encode(row.edit.Sealed); err != nil {
 				return nil, fault.Wrap(
-					err, fault.Internal, "store.payOwed", "A saved change could not be copied to the database. The journal has it.",
+					err, fault.Internal, "store.payOwed", i18n.T("store.copyFailed", "A saved edit could not be copied to the database. It is safe in the journal."),
 				)
 			}
 		}

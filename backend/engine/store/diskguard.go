@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // diskGuard refuses writes before the disk is full. Badger writes through memory maps, where a full disk kills the process, and it
@@ -63,8 +64,7 @@ func checkDiskForClose(files FileSystem, dir string) error {
 		return fault.New(
 			fault.DiskFull,
 			"store.Close",
-			"The disk that holds "+dir+
-				" is full, so the database was left as it is. Nothing that was saved is lost. Free some space, then start Holdfast again.",
+			i18n.T("store.diskFullAtClose", "The disk that holds {{.folder}} is full, so the database was left as it is. No saved data was lost. Free some space, then start Holdfast again.", "folder", dir),
 		)
 	}
 	return nil
@@ -73,6 +73,6 @@ func checkDiskForClose(files FileSystem, dir string) error {
 func errDiskFull(dir string) error {
 	return fault.New(
 		fault.DiskFull, "store",
-		"The disk that holds "+dir+" is nearly full. Free some space, then try again; nothing that was saved is lost.",
+		i18n.T("store.diskNearlyFull", "The disk that holds {{.folder}} is nearly full. Free some space, then try again. No saved data was lost.", "folder", dir),
 	)
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -112,9 +113,8 @@ func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, inclu
 }
 
 func errLogTrimmed(op string, from uint64, space record.Space) error {
-	return fault.Newf(
-		Trimmed, op, "The agreed changes from number %d of %q are no longer kept one by one. Take a snapshot of the space instead.", from,
-		space,
+	return fault.New(
+		Trimmed, op, i18n.T("store.logTrimmed", "The log of “{{.space}}” no longer contains the edits from commit {{.commit}} onwards. A snapshot is needed instead.", "commit", from, "space", space),
 	)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -21,7 +22,7 @@ func (s *Store) FullSnapshot(ctx context.Context) (*Snapshot, error) {
 		return nil, fault.New(
 			fault.DiskFull,
 			"store.WholeSnapshot",
-			"The disk that holds the data folder is full. Free some space, then try again; nothing that was saved is lost.",
+			i18n.T("store.dataDiskFull", "The disk that holds the data folder is full. Free some space, then try again. No saved data was lost."),
 		)
 	}
 	return s.Snapshot(ctx)

@@ -11,17 +11,18 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
 // Health describes the store's condition for users and monitoring.
 type Health struct {
-	ClockSuspicion string   // a warning if the device's clock looks wrong, or ""
-	FolderWarning  string   // a sentence when the folder looks unsuitable (network drive), or ""
-	Rebuilt        string   // the path of a damaged database that was moved aside, until MarkComplete is called; otherwise ""
-	Damage         []string // messages about damaged files found at Open
-	Forks          int      // runs of edits received since Open that revealed a cloned or restored device; Quarantine lists the edits
-	Quarantined    int      // quarantined edits, including those already reissued
+	ClockSuspicion i18n.Text   // a warning if the device's clock looks wrong, or empty
+	FolderWarning  i18n.Text   // a sentence when the folder looks unsuitable (network drive), or empty
+	Rebuilt        string      // the path of a damaged database that was moved aside, until MarkComplete is called; otherwise ""
+	Damage         []i18n.Text // messages about damaged files found at Open
+	Forks          int         // runs of edits received since Open that revealed a cloned or restored device; Quarantine lists the edits
+	Quarantined    int         // quarantined edits, including those already reissued
 	Pending        int
 	DatabaseBytes  int64
 	JournalBytes   int64
@@ -66,12 +67,12 @@ func (s *Store) CaughtUp() bool {
 
 // healthState holds the facts for Health that Open and the writers collect.
 type healthState struct {
-	folderWarning string
+	folderWarning i18n.Text
 	rebuilt       string
 	// completed is set once the rebuilt database has caught up.
 	completed           atomic.Bool
-	openRepairs         []string // messages about repairs made before the database was opened
-	damage              []string
+	openRepairs         []i18n.Text // messages about repairs made before the database was opened
+	damage              []i18n.Text
 	forks               atomic.Int64
 	tablesDamaged       atomic.Bool
 	commitsBeforeDamage map[record.Space]uint64 // the damaged database's last commit in each space, where readable
@@ -119,33 +120,29 @@ const (
 	clockAheadMax  = 10 // years
 )
 
-// clockWarning returns a message if the wall clock looks wrong, or "".
-func clockWarning(now time.Time, newest clock.Stamp) string {
+// clockWarning returns a message if the wall clock looks wrong, or empty.
+func clockWarning(now time.Time, newest clock.Stamp) i18n.Text {
 	if newest != 0 && newest.Time().Sub(now) > clockBehindMax {
-		return fmt.Sprintf("This computer's clock says %s, but changes from %s are here already. Set the clock; nothing is refused because of it.",
-			now.Format(time.DateOnly), newest.Time().Format(time.DateOnly))
+		return i18n.T("store.clockBehind", "This computer's clock says {{.now}}, but this device already has edits from {{.newest}}. Correct the clock. You can continue working in the meantime.", "now", i18n.Date(now), "newest", i18n.Date(newest.Time()))
 	}
 	if now.Year() > releaseYear+clockAheadMax {
-		return fmt.Sprintf(
-			"This computer's clock says %s, which is far in the future. Set the clock; nothing is refused because of it.",
-			now.Format(time.DateOnly),
-		)
+		return i18n.T("store.clockAhead", "This computer's clock says {{.now}}, which is far in the future. Correct the clock. You can continue working in the meantime.", "now", i18n.Date(now))
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // networkWarning returns a sentence when the folder is on a network drive.
-func networkWarning(dir string) string {
+func networkWarning(dir string) i18n.Text {
 	if !onNetwork(dir) && !strings.HasPrefix(dir, `\\`) {
-		return ""
+		return i18n.Text{}
 	}
-	return "The data folder " + dir + " is on a network drive. Holdfast may lose work there when the network fails; move it to this computer's own disk."
+	return i18n.T("store.networkDrive", "The data folder {{.folder}} is on a network drive. Holdfast may lose work there if the network fails. Move it to a local disk.", "folder", dir)
 }
 
 // Finding is one problem that Verify found.
 type Finding struct {
 	Space record.Space // "" if the problem concerns no particular space
-	What  string       // a sentence
+	What  i18n.Text
 }
 
 // Verify checks the whole store: table checksums, each space's digest and chain against its frontier, and each blob against its hash.
@@ -157,11 +154,9 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	}
 	defer r.close()
 	var found []Finding
-	report := func(space record.Space, what string) { found = append(found, Finding{space, what}) }
+	report := func(space record.Space, what i18n.Text) { found = append(found, Finding{space, what}) }
 	if !s.tablesIntact(r.db) {
-		report("", "The database in "+r.db.folder+
-			" fails its checksums. Start Holdfast again: it sets that part aside and brings back what is missing. "+
-			"One of several nodes does so by itself.")
+		report("", i18n.T("store.checksums", "The database in {{.folder}} fails its checksums. Restart Holdfast: it moves the damaged data aside and recovers what is missing. A node in a cluster of several nodes does this automatically.", "folder", r.db.folder))
 	}
 	for _, what := range s.health.damage {
 		report("", what)
@@ -169,12 +164,12 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	for _, f := range s.Frontiers() {
 		if err := r.verifySpace(ctx, f.Space, report); err != nil {
 			if ctx.Err() != nil {
-				return found, fault.Wrap(err, fault.Unavailable, "store.Verify", "The check was cancelled.")
+				return found, fault.Wrap(err, fault.Unavailable, "store.Verify", i18n.T("store.checkCancelled", "The check was cancelled."))
 			}
-			report(f.Space, "It could not be read: "+fault.SentenceOf(err))
+			report(f.Space, i18n.T("store.spaceUnreadable", "The data could not be read: {{.reason}}", "reason", fault.MessageOf(err)))
 		}
 	}
-	return found, s.blobs.verify(ctx, func(what string) { report("", what) })
+	return found, s.blobs.verify(ctx, func(what i18n.Text) { report("", what) })
 }
 
 // CheckTables verifies the checksums of the open database's tables and records the result for Health. It is meant for idle hours.
@@ -210,7 +205,7 @@ func (db *database) verifyTables() (err error) {
 }
 
 // verifySpace recomputes a space's digest and, if the log is complete, its chain, and reports any mismatch with the frontier.
-func (r *reader) verifySpace(ctx context.Context, space record.Space, report func(record.Space, string)) error {
+func (r *reader) verifySpace(ctx context.Context, space record.Space, report func(record.Space, i18n.Text)) error {
 	var frontier record.Frontier
 	raw, err := r.get("store.Verify", spaceKey(famFrontier, space))
 	if err != nil {
@@ -228,14 +223,14 @@ func (r *reader) verifySpace(ctx context.Context, space record.Space, report fun
 		return r.db.readFault(err, "store.Verify")
 	}
 	if digest != frontier.Digest {
-		report(space, "Its records do not match its digest: they were altered or damaged.")
+		report(space, i18n.T("store.digestMismatch", "The records do not match their digest: they were altered or damaged."))
 	}
 	return r.verifyChain(ctx, frontier, report)
 }
 
 // verifyChain recomputes a space's chain hash from its log, and reports a missing or altered commit or a mismatch with the frontier. It
 // stops silently if the start of the log was trimmed or an erased commit has no chain hash.
-func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, report func(record.Space, string)) error {
+func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, report func(record.Space, i18n.Text)) error {
 	var chain record.Hash
 	next := uint64(1)
 	err := scan(r.txn, spaceKey(famCommit, frontier.Space), func(key, value []byte) error {
@@ -251,7 +246,7 @@ func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, repo
 			return errStop // the log was trimmed, so the chain cannot be computed from its start
 		}
 		if o.Commit != next || c.Sealed.Hash() != o.Hash {
-			report(frontier.Space, fmt.Sprintf("Commit %d of its log is missing or altered.", next))
+			report(frontier.Space, i18n.T("store.commitAltered", "Commit {{.commit}} of the log is missing or altered.", "commit", next))
 			return errStop
 		}
 		if chain, next = record.ChainHash(chain, c.Outcome), next+1; c.Redacted {
@@ -265,7 +260,7 @@ func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, repo
 		return r.db.readFault(err, "store.Verify")
 	}
 	if next == frontier.Commit+1 && chain != frontier.Chain {
-		report(frontier.Space, "The chain of its outcomes is broken: its log was altered.")
+		report(frontier.Space, i18n.T("store.chainBroken", "The hash chain is broken: the log was altered."))
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -56,10 +57,10 @@ type journal struct {
 	seal   cipher.AEAD // nil if the store is not encrypted
 	random io.Reader
 
-	segments  []*segment // oldest first; the last is written to while file is set
-	file      File       // nil: the next append begins a new segment
-	fileBytes int64      // the file's length, including preallocated zeros
-	damage    []string   // messages about damaged segments found when opening
+	segments  []*segment  // oldest first; the last is written to while file is set
+	file      File        // nil: the next append begins a new segment
+	fileBytes int64       // the file's length, including preallocated zeros
+	damage    []i18n.Text // messages about damaged segments found when opening
 }
 
 // segment holds what is needed to decide when a journal file can be deleted.
@@ -155,7 +156,7 @@ type save struct {
 }
 
 // errUncertain marks a failed append whose bytes could not be rolled back.
-var errUncertain = errors.New("the journal could not be cut back")
+var errUncertain = errors.New("the journal could not be truncated")
 
 // rollBack truncates what a failed append wrote. If that fails too, the segment is abandoned and the next append starts a new one.
 func (j *journal) rollBack(g *segment, cause error) error {

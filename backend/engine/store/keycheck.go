@@ -68,7 +68,7 @@ func errWrongKey(err error) error {
 		Code:    WrongKey,
 		Op:      "store.Open",
 		Err:     err,
-		Message: i18n.Verbatim("The data is locked with another key. Use the recovery code; nothing was changed."),
+		Message: i18n.T("store.wrongKey", "The data is encrypted with another key. Use the recovery code. Nothing was changed."),
 	}
 }
 
@@ -94,31 +94,30 @@ func classifyKeyFault(err error, keyVerified bool, folder string) error {
 		err,
 		KeyUncertain,
 		"store.Open",
-		"The data does not open with this folder's key. Either the key is another folder's: put device/vault.json back from a copy of this folder. "+
-			"Or the file "+filepath.Join(folder, badger.KeyRegistryFileName)+" is damaged: put that one back. Nothing was changed.",
+		i18n.T("store.keyOrRegistry", "The data cannot be decrypted with this folder's key. If the key belongs to another folder, restore device/vault.json from a copy of this folder. Otherwise the file {{.path}} is damaged and must be restored. Nothing was changed.", "path", filepath.Join(folder, badger.KeyRegistryFileName)),
 	)
 }
 
-// repairRegistry restores a damaged or missing key registry from its backup and returns a message about the repair, or "". The key must
+// repairRegistry restores a damaged or missing key registry from its backup and returns a message about the repair, if any. The key must
 // have been verified. Damage that it cannot repair is detected when the database opens.
-func repairRegistry(folder string, key []byte) (message string, err error) {
+func repairRegistry(folder string, key []byte) (message i18n.Text, err error) {
 	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil || canOpenRegistry(folder, key) {
-		return "", nil
+		return i18n.Text{}, nil
 	}
 	backup, err := os.ReadFile(filepath.Join(folder, registryCopy))
 	if key != nil && (err != nil || !isRegistryIntact(backup)) {
-		return "", nil
+		return i18n.Text{}, nil
 	}
 	name := filepath.Join(folder, badger.KeyRegistryFileName)
 	if err := diskfile.Rename(name, name+damagedMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return "", folderFault(err, "store.Open", folder)
+		return i18n.Text{}, folderFault(err, "store.Open", folder)
 	}
 	if key != nil { // an unencrypted database's registry holds nothing, and Badger recreates it
 		if err := diskfile.Replace(name, backup, fileMode); err != nil {
-			return "", err
+			return i18n.Text{}, err
 		}
 	}
-	return "The file " + badger.KeyRegistryFileName + " of the database was damaged. Its copy was put in its place; nothing was lost.", nil
+	return i18n.T("store.registryRepaired", "The database file {{.file}} was damaged and has been restored from its spare copy. No data was lost.", "file", badger.KeyRegistryFileName), nil
 }
 
 // canOpenRegistry reports whether Badger can read the folder's registry with key. The lengths are checked first, because Badger trusts

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // formatVersion is the version of the folder and key layout that this release writes. It opens every version up to this one. Version 1
@@ -51,12 +52,10 @@ func checkFormat(dir string) error {
 		return err
 	}
 	if _, backupErr := os.Stat(path + diskfile.BackupSuffix); !errors.Is(backupErr, fs.ErrNotExist) {
-		return fault.Newf(
+		return fault.New(
 			fault.Corrupt,
 			"store.Open",
-			"The files %s and %s are damaged: they should hold a number. Put one of them back from a copy of this folder; no other file was touched.",
-			path,
-			path+diskfile.BackupSuffix,
+			i18n.T("store.formatFilesDamaged", "The files {{.path}} and {{.spare}} are damaged: they should contain a number. Restore one of them from a copy of this folder. No other file was changed.", "path", path, "spare", path+diskfile.BackupSuffix),
 		)
 	}
 	version := formatVersion
@@ -70,13 +69,10 @@ func checkFormat(dir string) error {
 func readFormat(path string) (int, error) {
 	version, err := readNumber(path)
 	if err == nil && version > formatVersion {
-		return 0, fault.Newf(
+		return 0, fault.New(
 			fault.NewerFormat,
 			"store.Open",
-			"The data in %s was written by a newer Holdfast (format %d; this one reads up to %d). Install the newer version; nothing was changed.",
-			filepath.Dir(path),
-			version,
-			formatVersion,
+			i18n.T("store.newerFormat", "The data in {{.folder}} was written by a newer version of Holdfast (format {{.format}}; this version reads up to {{.supported}}). Install the newer version. Nothing was changed.", "folder", filepath.Dir(path), "format", version, "supported", formatVersion),
 		)
 	}
 	return version, err
@@ -92,7 +88,7 @@ func readNumber(path string) (int, error) {
 	line, complete := strings.CutSuffix(string(raw), "\n")
 	number, err := strconv.Atoi(strings.TrimSpace(line))
 	if err != nil || number < 1 || !complete {
-		return 0, fault.Newf(fault.Corrupt, "store.Open", "The file %s is damaged: it should hold a number.", path)
+		return 0, fault.New(fault.Corrupt, "store.Open", i18n.T("store.numberFileDamaged", "The file {{.path}} is damaged: it should contain a number.", "path", path))
 	}
 	return number, nil
 }
@@ -188,14 +184,14 @@ func folderFault(err error, op, path string) error {
 		return err
 	}
 	code := diskfile.Code(err)
-	sentence := "The data folder " + path + " cannot be used right now. Check the disk, then try again; nothing was lost."
+	message := i18n.T("store.folderFailed", "The data folder {{.path}} cannot be used right now. Check the disk, then try again. No data was lost.", "path", path)
 	switch code {
 	case fault.DiskFull:
-		sentence = "The disk that holds " + path + " is full. Free some space, then try again; nothing that was saved is lost."
+		message = i18n.T("store.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No saved data was lost.", "path", path)
 	case fault.ReadOnly:
-		sentence = "Holdfast may not write in " + path + ". Give this user the right to write there, or choose another folder."
+		message = i18n.T("store.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path", path)
 	case fault.NotFound:
-		sentence = "A file that should be in " + path + " is missing. Check that the disk is connected."
+		message = i18n.T("store.fileMissing", "A file that should be in {{.path}} is missing. Check that the disk is connected.", "path", path)
 	}
-	return fault.Wrap(err, code, op, sentence)
+	return fault.Wrap(err, code, op, message)
 }

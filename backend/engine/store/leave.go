@@ -11,6 +11,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -29,11 +30,10 @@ func (s *Store) checkNotRetired(space record.Space) error {
 	if !slices.Contains(s.retired, space) {
 		return nil
 	}
-	return fault.Newf(
+	return fault.New(
 		fault.Forbidden,
 		"store.Append",
-		"This device no longer takes part in the site %s. Nothing was saved there; ask an administrator if it should.",
-		space.Site(),
+		i18n.T("store.siteLeft", "This device no longer belongs to the site {{.site}}, so nothing was saved there. Contact an administrator if it should.", "site", space.Site()),
 	)
 }
 
@@ -63,8 +63,8 @@ func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 	for key := range s.pending.tails {
 		if key.Device == s.device && slices.Contains(spaces, key.space) {
 			s.mu.RUnlock()
-			return fault.Newf(
-				fault.Conflict, op, "Changes of this device in %q are not decided yet, so it stays there until they are.", key.space,
+			return fault.New(
+				fault.Conflict, op, i18n.T("store.pendingInSpace", "This device has edits in “{{.space}}” that are not committed yet, so it keeps that data until they are.", "space", key.space),
 			)
 		}
 	}

@@ -15,19 +15,20 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
 // validateAndSetDefaults validates the configuration and fills in the optional fields.
 func (c *Config) validateAndSetDefaults() error {
-	refuse := func(why string) error { return fault.New(fault.Invalid, "store.Open", why) }
+	refuse := func(why i18n.Text) error { return fault.New(fault.Invalid, "store.Open", why) }
 	switch {
 	case c.Dir == "":
-		return refuse("No data folder is named.")
+		return refuse(i18n.T("store.noFolder", "No data folder is specified."))
 	case c.Device == nil:
-		return refuse("The device has no identity.")
+		return refuse(i18n.T("store.noIdentity", "The device has no identity."))
 	case c.Key != nil && len(c.Key) != 16 && len(c.Key) != 24 && len(c.Key) != 32:
-		return refuse("The key of the data has 16, 24 or 32 bytes.")
+		return refuse(i18n.T("store.keyLength", "The encryption key must have 16, 24 or 32 bytes."))
 	}
 	if c.Wall == nil {
 		c.Wall = time.Now
@@ -166,11 +167,11 @@ func (s *Store) setTentative(edits []*record.Edit) {
 		return cmp.Or(cmp.Compare(a.Space, b.Space), a.ID.Compare(b.ID))
 	})
 	s.pending = newPendingSet()
-	const missing = "Some changes of this device are missing from its journal. They come back from other devices that hold them."
+	missing := i18n.T("store.journalGap", "Some of this device's edits are missing from its journal. They will be recovered from other devices that have them.")
 	for _, e := range edits {
 		tail := s.pending.tails[spaceIncarnation{e.Space, e.ID.Incarnation}]
 		if n := len(tail); n > 0 && (tail[n-1].ID.Sequence+1 != e.ID.Sequence || tail[n-1].Sealed.Hash() != e.Previous) {
-			if !slices.Contains(s.health.damage, missing) {
+			if !slices.ContainsFunc(s.health.damage, func(damage i18n.Text) bool { return damage.ID() == missing.ID() }) {
 				s.health.damage = append(s.health.damage, missing)
 			}
 			s.cfg.Log.Error("There is a gap before a tentative edit.", "edit", e.ID.String())

@@ -1,11 +1,11 @@
 package store
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // lockFolder takes the exclusive lock that keeps other processes out of the folder. Closing the file releases it.
@@ -20,13 +20,12 @@ func lockFolder(dir string) (*os.File, error) {
 	}
 	f.Close()
 	if held {
-		return nil, fault.Newf(
+		return nil, fault.New(
 			fault.InUse,
 			"store.Open",
-			"Holdfast is already running on this folder (%s). Use the window that is open, or close it first.",
-			dir,
+			i18n.T("store.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Use the open window, or close it first.", "folder", dir),
 		)
 	}
 	return nil, fault.Wrap(err, fault.Unavailable, "store.Open",
-		fmt.Sprintf("The folder %s cannot be locked. It may be on a network drive; choose a folder on this computer's own disk.", dir))
+		i18n.T("store.cannotLock", "The folder {{.folder}} cannot be locked. It may be on a network drive; choose a folder on a local disk.", "folder", dir))
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -80,7 +81,7 @@ func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string
 	const op = "store.Parked"
 	from, err := hex.DecodeString(cursor)
 	if err != nil {
-		return nil, "", fault.New(fault.Invalid, op, "The place in the list is not one that this list gave. Start from its beginning.")
+		return nil, "", fault.New(fault.Invalid, op, i18n.T("store.invalidCursor", "The cursor does not belong to this list. Start from the first page."))
 	}
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
@@ -263,7 +264,7 @@ const metaBytesMax = 64 << 10
 // SetMeta durably stores a local metadata value of up to 64 KiB under a name of up to limit.NameBytesMax bytes. A nil value deletes it.
 func (s *Store) SetMeta(ctx context.Context, name string, value []byte) error {
 	if len(name) == 0 || len(name) > limit.NameBytesMax || len(value) > metaBytesMax {
-		return fault.New(fault.Invalid, "store.SetMeta", "The name or the value of a setting is too long.")
+		return fault.New(fault.Invalid, "store.SetMeta", i18n.T("store.settingTooLong", "The name or the value of a setting is too long."))
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -22,7 +23,7 @@ func (s *Store) TrimLog(ctx context.Context, space record.Space, before uint64) 
 			return err
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "store.TrimLog", "Trimming was cancelled; it can be gone on with at any time.")
+			return fault.Wrap(err, fault.Unavailable, "store.TrimLog", i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."))
 		}
 	}
 }
@@ -95,7 +96,7 @@ func (s *Store) DropOwn(ctx context.Context, space record.Space, generation, thr
 			return err
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "store.DropOwn", "Tidying up was cancelled; it can be gone on with at any time.")
+			return fault.Wrap(err, fault.Unavailable, "store.DropOwn", i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."))
 		}
 	}
 }

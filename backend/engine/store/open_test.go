@@ -276,7 +276,7 @@ func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 			corruptRegistry(t, cfg.Dir, spoil)
 			s = openStore(t, cfg)
 			if h := s.Health(); s.Frontier(lyon) != want || h.Rebuilt != "" || len(h.Damage) != 1 ||
-				!strings.Contains(h.Damage[0], "KEYREGISTRY") {
+				!strings.Contains(h.Damage[0].String(), "KEYREGISTRY") {
 				t.Errorf("at %v, want %v; %+v", s.Frontier(lyon), want, h)
 			}
 			if found, err := s.Verify(ctx); err != nil || len(found) != 1 { // the notice itself
@@ -362,13 +362,13 @@ func TestAWrongClockIsReportedButBlocksNothing(t *testing.T) {
 	cfg.Wall = func() time.Time { return now }
 	s := openStore(t, cfg)
 	commitRecords(t, s, 1)
-	if got := s.Health().ClockSuspicion; got != "" {
+	if got := s.Health().ClockSuspicion.String(); got != "" {
 		t.Errorf("a good clock: %q", got)
 	}
 	newest := s.Frontier(lyon).Time
 	for _, wrong := range []time.Time{time.Unix(0, 0), now.AddDate(-2, 0, 0), now.AddDate(30, 0, 0)} {
 		now = wrong
-		if got := s.Health().ClockSuspicion; !isSentence(got) {
+		if got := s.Health().ClockSuspicion.String(); !isSentence(got) {
 			t.Errorf("at %v: %q", wrong, got)
 		}
 		_, err := s.Append(ctx, draftOf(newID(), true, "x"))

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -40,7 +41,7 @@ func (i *SpaceImport) Preview(states [][]byte) error {
 		}
 		if err != nil {
 			return fault.Wrap(
-				err, fault.Invalid, "store.ImportSpace", "The first records of the other device cannot be read. They were refused.",
+				err, fault.Invalid, "store.ImportSpace", i18n.T("store.previewUnreadable", "The first records from the other device cannot be read and were rejected."),
 			)
 		}
 		c.previews[state.ID] = state

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -58,7 +59,7 @@ func (s *Store) failSaves(saves []*appendRequest, published bool, err error) {
 		s.ownTails = map[record.Space]ownTail{}
 		err = fault.Wrap(
 			err, fault.CodeOf(err), "store.Append",
-			fault.SentenceOf(err)+" Before you save this again, look whether it is there after all.",
+			i18n.T("store.saveUncertain", "{{.reason}} Before you save again, check whether the edit was saved after all.", "reason", fault.MessageOf(err)),
 		)
 	}
 	if published {

@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -25,8 +26,8 @@ func (s *Store) Receive(
 	}
 	key := keys(edits[0].ID.Device)
 	if key == nil {
-		return Received{}, fault.Newf(
-			fault.Forbidden, op, "The device %s is not known here. Its changes wait until it is.", edits[0].ID.Device,
+		return Received{}, fault.New(
+			fault.Forbidden, op, i18n.T("store.unknownDevice", "The device {{.device}} is not known here. Its edits will be accepted once it is.", "device", edits[0].ID.Device),
 		)
 	}
 	if err := record.VerifyBatch(key, run); err != nil {
@@ -53,7 +54,7 @@ func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]
 	}
 	for _, e := range edits {
 		if e.Space != space {
-			return nil, fault.Newf(fault.Invalid, "store.Receive", "A change of %q was sent as one of %q. It was refused.", e.Space, space)
+			return nil, fault.New(fault.Invalid, "store.Receive", i18n.T("store.wrongSpace", "An edit of “{{.actual}}” was sent as an edit of “{{.claimed}}” and was rejected.", "actual", e.Space, "claimed", space))
 		}
 	}
 	return edits, nil
@@ -67,8 +68,8 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	held, last := s.lastContiguous(space, incarnation)
 	result.Held = held
 	if edits[0].ID.Sequence > held+1 {
-		return result, fault.Newf(
-			Gap, "store.Receive", "Changes are missing before number %d of device %s.", edits[0].ID.Sequence, incarnation.Device,
+		return result, fault.New(
+			Gap, "store.Receive", i18n.T("store.gap", "Edits are missing before number {{.number}} of device {{.device}}.", "number", edits[0].ID.Sequence, "device", incarnation.Device),
 		)
 	}
 	afterGap := s.editsAfterGap(space, incarnation, held)

@@ -11,6 +11,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -93,8 +94,8 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 		return err
 	})
 	if err == nil && len(found) > redactedCommitsMax {
-		return fault.Newf(
-			fault.Invalid, op, "This was changed more than %d times, too often to be removed in one step.", redactedCommitsMax,
+		return fault.New(
+			fault.Invalid, op, i18n.T("store.tooManyToErase", "This value was edited more than {{.max}} times, which is too often to erase it in one step.", "max", redactedCommitsMax),
 		)
 	}
 	if err == nil && len(found) > 0 {
@@ -237,7 +238,7 @@ func checkRedactionEntries(entries []record.Entry, decoded []decision) (redacts 
 		n := len(entries[i].Outcomes)
 		for _, d := range decoded[at : at+n] {
 			if d.outcome.Redacts != nil && n > 1 {
-				return true, errInvalidEntry("it removes something for good and does more")
+				return true, errInvalidEntry("it combines an erasure with other edits")
 			}
 		}
 		at += n
@@ -379,5 +380,5 @@ func (b *Blobs) isRedacted(h record.Hash) bool {
 }
 
 func errBlobErased(op string) error {
-	return fault.New(fault.Forbidden, op, "This very file was removed for good before, so it cannot be attached again.")
+	return fault.New(fault.Forbidden, op, i18n.T("store.blobErased", "This file was erased permanently, so it cannot be attached again."))
 }

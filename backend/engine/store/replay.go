@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"hash/crc32"
 	"io"
 	"os"
@@ -16,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -274,10 +274,7 @@ func (j *journal) moveSegmentAside(number int) error {
 	aside := j.path(number) + damagedMark + "0"
 	j.damage = append(
 		j.damage,
-		fmt.Sprintf(
-			"The file %s was damaged. It was set aside as %s; what could be read of it was kept.", filepath.Base(j.path(number)),
-			filepath.Base(aside),
-		),
+		i18n.T("store.segmentDamaged", "The file {{.file}} was damaged and has been renamed to {{.renamed}}. Everything that could be read from it was kept.", "file", filepath.Base(j.path(number)), "renamed", filepath.Base(aside)),
 	)
 	if err := j.files.Rename(j.path(number), aside); err != nil {
 		return err

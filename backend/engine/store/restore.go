@@ -110,7 +110,7 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 			}
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "store.Restore", "Taking over the snapshot was cancelled; the data is as before.")
+			return fault.Wrap(err, fault.Unavailable, "store.Restore", i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."))
 		}
 	}
 }
@@ -120,7 +120,7 @@ func errDamagedSnapshot(err error) error {
 	return &fault.Fault{
 		Code:    fault.Corrupt,
 		Op:      "store.Restore",
-		Message: i18n.Verbatim("The snapshot is damaged or incomplete. The data is as before; take another snapshot."),
+		Message: i18n.T("store.snapshotDamaged", "The snapshot is damaged or incomplete. The data is unchanged; use another snapshot."),
 		Err:     err,
 	}
 }

@@ -38,7 +38,7 @@ func TestDamageToAnOpenDatabaseIsReported(t *testing.T) {
 		t.Error("a look at the tables finds nothing")
 	}
 	found, err := s.Verify(t.Context())
-	if err != nil || len(found) == 0 || !strings.Contains(found[0].What, "fails its checksums") {
+	if err != nil || len(found) == 0 || !strings.Contains(found[0].What.String(), "fails its checksums") {
 		t.Errorf("the check says %+v: %v", found, err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -217,12 +218,10 @@ func readSalvage(path string) (string, error) {
 	}
 	name, complete := strings.CutSuffix(string(raw), "\n")
 	if number, _, marked := strings.Cut(name, damagedMark); !complete || !marked || filepath.Base(name) != name || number == "" {
-		return "", fault.Newf(
+		return "", fault.New(
 			fault.Corrupt,
 			"store.Open",
-			"The file %s is damaged: it should name a folder in %s. Write the name of the newest one that was set aside into it.",
-			path,
-			filepath.Join(filepath.Dir(path), databasesName),
+			i18n.T("store.salvageFileDamaged", "The file {{.path}} is damaged: it should name a folder in {{.folder}}. Enter the name of the most recent folder that was moved aside into the file.", "path", path, "folder", filepath.Join(filepath.Dir(path), databasesName)),
 		)
 	}
 	return name, nil

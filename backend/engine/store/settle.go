@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Settle waits until the appender has finished the background work that is pending: reissuing lost edits, trimming the journal and
@@ -15,7 +16,7 @@ func (s *Store) Settle(ctx context.Context) error {
 	case <-s.stop:
 		return errClosed
 	case <-ctx.Done():
-		return fault.Wrap(ctx.Err(), fault.Unavailable, "store.Settle", "Waiting was cancelled; the work goes on.")
+		return fault.Wrap(ctx.Err(), fault.Unavailable, "store.Settle", i18n.T("store.waitCancelled", "Waiting was cancelled. The operation continues in the background."))
 	}
 	<-done
 	return nil

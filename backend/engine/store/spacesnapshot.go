@@ -10,6 +10,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -47,7 +48,7 @@ func (s *Store) SnapshotSpace(ctx context.Context, space record.Space, logCommit
 	defer s.mu.RUnlock()
 	f, found := s.frontiers[space]
 	if !found {
-		return nil, fault.Newf(fault.NotFound, "store.SnapshotSpace", "Nothing is agreed in %q yet.", space)
+		return nil, fault.New(fault.NotFound, "store.SnapshotSpace", i18n.T("store.nothingCommitted", "Nothing has been committed in “{{.space}}” yet.", "space", space))
 	}
 	r, err := s.readerLocked()
 	if err != nil {

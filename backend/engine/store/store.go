@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -234,7 +235,7 @@ func (s *Store) openWithKey(folder string) error {
 		if err != nil {
 			return err
 		}
-		if message != "" {
+		if !message.IsZero() {
 			s.health.openRepairs = append(s.health.openRepairs, message)
 		}
 	}
@@ -331,4 +332,4 @@ func (s *Store) closeAfterFailedOpen() {
 	s.lock.Close()
 }
 
-var errClosed = fault.New(fault.Unavailable, "store", "Holdfast is closing. What was saved before is safe.")
+var errClosed = fault.New(fault.Unavailable, "store", i18n.T("store.closing", "Holdfast is shutting down. Everything saved so far is safe."))

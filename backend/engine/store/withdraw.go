@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -32,13 +33,10 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 	}
 	local := s.Frontier(space)
 	if start > 1 && local.Commit > 0 {
-		return fault.Newf(
+		return fault.New(
 			Trimmed,
 			"store.WithdrawSpace",
-			"The cluster was recovered without the agreed changes of %q, and this device does not keep all of them one by one any more. They stay here as they are; "+
-				"recover the cluster on a device that holds %q.",
-			space,
-			space,
+			i18n.T("store.cannotWithdraw", "The cluster was recovered without the committed edits of “{{.space}}”, and this device no longer has the complete log of them. They stay on this device unchanged. Recover the cluster on a device that has this data.", "space", space),
 		)
 	}
 	i, err := s.ReplaceSpace(ctx, record.Frontier{Space: space, Generation: local.Generation + 1}, 0)
@@ -96,7 +94,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 		w := &withdrawal{i, out, txn, map[record.Incarnation]bool{}}
 		each := func(key, value []byte) error {
 			if err := ctx.Err(); err != nil {
-				return fault.Wrap(err, fault.Unavailable, op, "Taking over the data was cancelled; it is as before.")
+				return fault.Wrap(err, fault.Unavailable, op, i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."))
 			}
 			var c Commit
 			if err := record.Decode(value, &c); err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -111,7 +112,7 @@ func (Decider) Decide(
 	case ActionPanic:
 		panic("out of order")
 	case ActionFail:
-		return nil, nil, fault.New(fault.Unavailable, "nodetest.Decide", "The disk is away.")
+		return nil, nil, fault.New(fault.Unavailable, "nodetest.Decide", i18n.Verbatim("The disk is unavailable."))
 	}
 	return record.Evaluate(committed, rules{}, Kinds(), e, received)
 }

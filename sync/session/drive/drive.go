@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/session"
 )
 
@@ -232,6 +233,6 @@ func (l *loop) flush() {
 
 func connectionLostError(err error) error {
 	return fault.Wrap(
-		err, fault.Unavailable, "drive.Run", "The connection to the other device was cut. Nothing was lost; it is tried again.",
+		err, fault.Unavailable, "drive.Run", i18n.T("syncSession.connectionLost", "The connection to the other device was lost. No data was lost, and Holdfast will try again."),
 	)
 }
