@@ -35,8 +35,8 @@ type ConfigStatus struct {
 
 // ConfigLocation is a file or folder that the configuration supports.
 type ConfigLocation struct {
-	Pattern string `json:"pattern" doc:"the file's path, where * stands for a name of your choice"`
-	Purpose string `json:"means"`
+	Pattern string    `json:"pattern" doc:"the file's path, where * stands for a name of your choice"`
+	Purpose i18n.Text `json:"means"`
 }
 
 // DraftStatus summarises the unpublished edits.
@@ -55,17 +55,17 @@ type ConfigFileInfo struct {
 
 // ConfigFile is one file with its text.
 type ConfigFile struct {
-	Path   string `json:"path"`
-	Text   string `json:"text"`
-	Commit string `json:"commit"`
-	Schema string `json:"schema,omitempty" doc:"a description of what the file may contain"`
+	Path   string    `json:"path"`
+	Text   string    `json:"text"`
+	Commit string    `json:"commit"`
+	Schema i18n.Text `json:"schema,omitzero" doc:"a description of what the file may contain"`
 }
 
 // ConfigFileSchema describes what a configuration file may contain.
 type ConfigFileSchema struct {
-	Purpose  string `json:"means" doc:"the file's purpose; empty if the path is not supported"`
-	Outline  string `json:"outline" doc:"every key that it may contain, with its type"`
-	Template string `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
+	Purpose  i18n.Text `json:"means" doc:"the file's purpose; empty if the path is not supported"`
+	Outline  string    `json:"outline" doc:"every key that it may contain, with its type"`
+	Template string    `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
 }
 
 // ConfigEditResult is the result of editing the draft.

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
 )
 
 // ConfigForm is a configuration file parsed for editing in a form.
@@ -85,8 +87,8 @@ type ConfigEffectsInput struct {
 
 // AgreementTarget is the resolution time agreed with a supplier or a team.
 type AgreementTarget struct {
-	Level      string   `json:"level" doc:"the service level that it is part of"`
-	Within     string   `json:"within" doc:"such as 4 hours"`
-	Calendar   string   `json:"calendar" doc:"the calendar whose business hours count"`
-	Priorities []string `json:"priorities"`
+	Level      string    `json:"level" doc:"the service level that it is part of"`
+	Within     i18n.Text `json:"within" doc:"such as 4 hours"`
+	Calendar   string    `json:"calendar" doc:"the calendar whose business hours count"`
+	Priorities []string  `json:"priorities"`
 }

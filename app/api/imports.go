@@ -93,6 +93,7 @@ type ImportPlan struct {
 	MissingFields map[string]int            `json:"lacking" doc:"the number of new records with a missing required value, by field"`
 	LeftOut       map[string]map[string]int `json:"leftOut" doc:"the number of new records with data that their kind has no field for, by kind and field"`
 	Kept          map[string]int            `json:"kept" doc:"the number of records whose local edits are kept although the file differs, by field"`
+	Labels        map[string]i18n.Text      `json:"labels,omitempty" doc:"the display text for each reason and field in reasons, lacking, leftOut and kept"`
 
 	Warnings []ImportWarning `json:"warnings,omitempty" doc:"cells that are not imported although their rows are, by cause and column"`
 

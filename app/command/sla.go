@@ -126,8 +126,8 @@ func (p *timeParser) parse(text string) time.Time {
 	if err != nil && p.err == nil {
 		p.err = errors.New(fault.SentenceOf(err))
 	}
-	if warning != "" && !slices.Contains(p.warnings, warning) {
-		p.warnings = append(p.warnings, warning)
+	if !warning.IsZero() && !slices.Contains(p.warnings, warning.String()) {
+		p.warnings = append(p.warnings, warning.String())
 	}
 	return at
 }

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
@@ -58,8 +59,8 @@ type Service struct {
 	mu             sync.Mutex  // one change of draft or published branch at a time
 	publishMu      sync.Mutex  // one publication at a time; held while its outcome is awaited
 	retryRequested atomic.Bool // overtaken publications must be looked for once publishing is free
-	// refused says why the published version is not in force, or is "" if it is.
-	refused atomic.Pointer[string]
+	// refused says why the published version is not active, or is empty if it is.
+	refused atomic.Pointer[i18n.Text]
 	// changed holds a value after another version has come into force, so that derived data is recomputed.
 	changed         chan struct{}
 	formerRulebooks rulebookCache
@@ -237,9 +238,8 @@ func (se *Service) activate(ctx context.Context, commit config.Hash) error {
 	}
 	value, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return fault.Newf(fault.Invalid, "program.enforce",
-			"The published configuration has a mistake in %s, line %d: %s The one before it stays in force.", problems[0].File,
-			problems[0].Line, problems[0].What)
+		return fault.New(fault.Invalid, "program.enforce",
+			i18n.T("configsync.publishedInvalid", "The published configuration has an error in {{.file}}, line {{.line}}: {{.problem}} The previous version remains active.", "file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What))
 	}
 	rules := se.rulebookOf(value, shortHash(commit))
 	rules.At = se.rulebookAt
@@ -281,8 +281,8 @@ func (se *Service) LogMapping(text string) (config.Mapping, string, error) {
 	tree[logMappingFile] = text
 	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return config.Mapping{}, text, fault.Newf(
-			fault.Invalid, "program.logMapping", "Line %d of the mapping: %s", problems[0].Line, problems[0].What,
+		return config.Mapping{}, text, fault.New(
+			fault.Invalid, "program.logMapping", i18n.T("configsync.mappingInvalid", "Line {{.line}} of the mapping: {{.problem}}", "line", problems[0].Line, "problem", problems[0].What),
 		)
 	}
 	return loaded.Mappings[logMappingKey], text, nil
@@ -311,9 +311,9 @@ func (se *Service) applyPublished(ctx context.Context) error {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	err := se.advancePublished(ctx)
-	refused := ""
+	var refused i18n.Text
 	if fault.Is(err, fault.Invalid) {
-		refused = fault.SentenceOf(err)
+		refused = fault.MessageOf(err)
 	}
 	se.refused.Store(&refused)
 	return err

@@ -29,7 +29,7 @@ func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
 		views = append(views, api.ConfigProblem{
-			File: p.File, Line: p.Line, Column: p.Column, What: i18n.Verbatim(p.What), Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
+			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
 		})
 	}
 	return views
@@ -130,7 +130,7 @@ func (se *Service) File(ctx context.Context, name, commit string) (api.ConfigFil
 	}
 	text, ok := tree[name]
 	if !ok {
-		return api.ConfigFile{}, fault.New(fault.NotFound, op, "This version of the configuration has no file "+name+".")
+		return api.ConfigFile{}, fault.New(fault.NotFound, op, i18n.T("configsync.fileNotFound", "This version of the configuration has no file {{.file}}.", "file", name))
 	}
 	file := api.ConfigFile{Path: name, Text: text, Commit: string(from)}
 	if schema, ok := se.env.Schema.Describe(name); ok {
@@ -179,7 +179,7 @@ func (se *Service) Edit(ctx context.Context, name, text, base string) (api.Confi
 			return api.ConfigEditResult{}, fault.New(
 				fault.Conflict,
 				op,
-				"The file was changed in another window since you opened it. Your text is kept here; open the file again to compare.",
+				i18n.T("configsync.editedElsewhere", "The file was changed in another window since you opened it. Your text is kept here; open the file again to compare."),
 			)
 		}
 	}
@@ -272,7 +272,7 @@ func (se *Service) Revert(ctx context.Context, commit string) (api.ConfigEditRes
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo("Take back "+shortHash(hash)))
+	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo("Revert "+shortHash(hash)))
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
@@ -280,7 +280,7 @@ func (se *Service) Revert(ctx context.Context, commit string) (api.ConfigEditRes
 		return api.ConfigEditResult{}, fault.New(
 			fault.Conflict,
 			op,
-			"Later versions changed the same lines of "+reverted.Conflicts[0].Path+". Edit the file by hand instead.",
+			i18n.T("configsync.revertConflict", "Later versions changed the same lines of {{.file}}. Edit the file manually instead.", "file", reverted.Conflicts[0].Path),
 		)
 	}
 	return se.setDraft(ctx, reverted.Commit)

@@ -10,6 +10,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
@@ -28,7 +29,7 @@ type Occurrences func(loaded *config.Configuration, key string, now time.Time, l
 func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
 	schema, known := se.env.Schema.Describe(name)
 	if !known {
-		return api.ConfigForm{}, fault.Newf(fault.Invalid, "program.Form", "A file at %s has no meaning, so it has no form.", name)
+		return api.ConfigForm{}, fault.New(fault.Invalid, "program.Form", i18n.T("configsync.noForm", "{{.file}} is not a recognised configuration file, so it has no form.", "file", name))
 	}
 	if value != nil {
 		var err error
@@ -129,8 +130,8 @@ func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, re
 	}
 	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return nil, nil, fault.Newf(
-			fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What,
+		return nil, nil, fault.New(
+			fault.Invalid, "program.Effects", i18n.T("configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What),
 		)
 	}
 	rules := se.rulebookOf(loaded, branchDraft)

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 )
 
@@ -42,8 +43,7 @@ func (se *Service) Merge(ctx context.Context, commit string) (api.Publication, e
 			err,
 			fault.NotFound,
 			"program.Merge",
-			"This device does not have the version "+shortHash(hash)+
-				" of the configuration. It comes with the publication that it belongs to.",
+			i18n.T("configsync.versionNotSynced", "This device does not have version {{.version}} of the configuration. It arrives when its publication is synced.", "version", shortHash(hash)),
 		)
 	}
 	draft, err := se.repository.Head(branchDraft)

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/storewatch"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
@@ -28,7 +29,7 @@ func (se *Service) Publish(ctx context.Context, message string) (api.Publication
 		return api.Publication{}, fault.New(
 			fault.Forbidden,
 			op,
-			"Your roles do not allow you to publish configuration. Your draft is kept; ask an administrator to publish it.",
+			i18n.T("configsync.publishForbidden", "Your roles do not allow you to publish configuration. Your draft is kept; ask an administrator to publish it."),
 		)
 	}
 	return se.publishDraft(ctx, message)
@@ -77,7 +78,7 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publ
 		}
 	}
 	return api.Publication{}, fault.New(
-		fault.Conflict, op, "Others kept publishing at the same moment. Your draft is kept; publish it again.",
+		fault.Conflict, op, i18n.T("configsync.publishConflict", "Other users published at the same time. Your draft is kept; publish it again."),
 	)
 }
 
@@ -280,7 +281,7 @@ func (se *Service) resubmitOvertaken(ctx context.Context) error {
 	}
 	dismissed, err := se.dismissOvertaken(ctx)
 	if err == nil && dismissed > 0 {
-		_, _, err = se.submit(ctx, "Merge with what was published meanwhile")
+		_, _, err = se.submit(ctx, "Merge with the latest published version")
 	}
 	return err
 }

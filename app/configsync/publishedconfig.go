@@ -120,9 +120,9 @@ func (c publishedConfig) Agreements(isTeam func(file, name string) bool) []api.A
 				if !isTeam(agreement.File, agreement.Party) {
 					continue
 				}
-				target := api.AgreementTarget{Level: level.Label, Within: agreement.Target.String(), Calendar: agreement.Calendar.Label()}
+				target := api.AgreementTarget{Level: level.Label, Within: agreement.Target.Text(), Calendar: agreement.Calendar.Label()}
 				at := slices.IndexFunc(targets, func(a api.AgreementTarget) bool {
-					return a.Level == target.Level && a.Within == target.Within && a.Calendar == target.Calendar
+					return a.Level == target.Level && a.Within.String() == target.Within.String() && a.Calendar == target.Calendar
 				})
 				if at < 0 {
 					targets = append(targets, target)

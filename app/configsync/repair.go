@@ -171,7 +171,7 @@ func (se *Service) salvageDraft(ctx context.Context, newest, published config.Ha
 		return "", err
 	}
 	return se.repository.Commit(
-		ctx, []config.Hash{published}, EditsBetween(before, found), se.commitInfo("Bring back what was left of the draft"),
+		ctx, []config.Hash{published}, EditsBetween(before, found), se.commitInfo("Recover the draft"),
 	)
 }
 
@@ -201,7 +201,7 @@ func isDamage(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(
 func (se *Service) saveRepairNote(ctx context.Context, note repairNote) error {
 	raw, err := json.Marshal(note)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "program.noteMended", "What was mended could not be written down.")
+		return fault.Wrap(err, fault.Internal, "program.noteMended", i18n.T("configsync.repairNoteFailed", "The repair report could not be saved."))
 	}
 	return se.env.Store.SetMeta(ctx, repairNoteKey, raw)
 }
@@ -213,7 +213,7 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	}
 	checks, err := se.Checks()
 	if len(checks) == 0 {
-		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: i18n.Verbatim("The configuration and the draft were read and are whole.")}}
+		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: i18n.T("configsync.intact", "The configuration and the draft were checked and are intact.")}}
 	}
 	return checks, err
 }
@@ -221,8 +221,8 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 // Checks returns warnings about a refused version or a recent repair.
 func (se *Service) Checks() ([]api.Check, error) {
 	var checks []api.Check
-	if refused := se.refused.Load(); refused != nil && *refused != "" {
-		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: i18n.Verbatim(*refused)})
+	if refused := se.refused.Load(); refused != nil && !refused.IsZero() {
+		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: *refused})
 	}
 	raw, err := se.env.Store.Meta(repairNoteKey)
 	if err != nil || len(raw) == 0 {
@@ -233,14 +233,13 @@ func (se *Service) Checks() ([]api.Check, error) {
 		return checks, nil
 	}
 	check := api.Check{
-		Name: checkConfiguration,
-		Sentence: i18n.Verbatim("Files of the configuration were damaged, as by a power cut, and are whole again. Nothing is missing. " +
-			"You are told for a day; should it come back, have the disk checked."),
+		Name:     checkConfiguration,
+		Sentence: i18n.T("configsync.repaired", "Configuration files were damaged, for example by a power cut, and have been repaired. Nothing is missing. This notice is shown for one day. If it happens again, have the disk checked."),
 	}
 	if note.DraftLost {
 		check = api.Check{
 			Name:     checkConfigurationLost,
-			Sentence: i18n.Verbatim("Files of the configuration were damaged, as by a power cut. What is published is whole again; of the draft, the last changes may be missing. Look it through."),
+			Sentence: i18n.T("configsync.repairedWithLoss", "Configuration files were damaged, for example by a power cut. The published version has been repaired, but the latest edits to the draft may be missing. Review the draft."),
 		}
 	}
 	return append(checks, check), nil

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
 )
 
@@ -28,8 +29,8 @@ func applyCorrections(mapping exchange.TableMapping, corrections *api.ImportCorr
 	}
 	for about, answer := range corrections.Answers {
 		if about != exchange.QuestionKind && !mapping.SetAnswer(about, answer) {
-			return mapping, fault.Newf(
-				fault.Invalid, "imports.corrected", "There is no question about %s. Those that there are stand in the plan.", about,
+			return mapping, fault.New(
+				fault.Invalid, "imports.corrected", i18n.T("imports.unknownQuestion", "There is no question about {{.about}}. The import preview lists the open questions.", "about", about),
 			)
 		}
 	}

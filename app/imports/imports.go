@@ -10,8 +10,10 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -58,8 +60,8 @@ type Config struct {
 	RequiredFields func(kind string) []string
 	// Choices returns the options of a choice field.
 	Choices func(kind, field string) []api.Choice
-	// Validate returns why the Raft cluster would reject an import's edit, or "" if it would accept it.
-	Validate func(record.Draft) (string, error)
+	// Validate returns why the Raft cluster would reject an import's edit, or the zero Text if it would accept it.
+	Validate func(record.Draft) (i18n.Text, error)
 	// Phase returns the phase of a workflow state.
 	Phase func(kind, state string) string
 	// MappingsPath is the file of saved mappings. If it is empty, they last only until the program exits.
@@ -93,10 +95,10 @@ type job struct {
 	cancel    context.CancelFunc
 	createdAt time.Time
 	started   time.Time
-	format    string               // the detected file format
-	survey    *exchange.Survey     // from the plan of a table with the current mapping
-	refused   map[record.ID]string // records that failed validation in the plan, with the reason
-	imported  []record.ID          // records that the run imported or found to exist; guarded by Imports.mu
+	format    string                  // the detected file format
+	survey    *exchange.Survey        // from the plan of a table with the current mapping
+	refused   map[record.ID]i18n.Text // records that failed validation in the plan, with the reason
+	imported  []record.ID             // records that the run imported or found to exist; guarded by Imports.mu
 }
 
 // keyBytes is the length of the key that encrypts uploads.
@@ -108,7 +110,7 @@ func New(c Config) (*Imports, error) {
 	const op = "imports.New"
 	if err := errors.Join(os.RemoveAll(c.Dir), os.MkdirAll(c.Dir, 0o700)); err != nil {
 		return nil, fault.Wrap(
-			err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions and start Holdfast again.",
+			err, fault.ReadOnly, op, i18n.T("imports.folderNotWritable", "The data folder cannot be written. Check its permissions and start Holdfast again."),
 		)
 	}
 	key := make([]byte, keyBytes)
@@ -121,7 +123,7 @@ func New(c Config) (*Imports, error) {
 			err,
 			fault.ReadOnly,
 			op,
-			"The mappings of earlier imports cannot be read. Check the permissions of the data folder and start Holdfast again.",
+			i18n.T("imports.mappingsUnreadable", "The mappings of earlier imports cannot be read. Check the permissions of the data folder and start Holdfast again."),
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
@@ -146,7 +148,7 @@ func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impo
 	const op = "imports.Begin"
 	if allowed, err := im.config.May("ticket.import"); err != nil || !allowed {
 		return api.Import{}, errors.Join(
-			err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."),
+			err, fault.New(fault.Forbidden, op, i18n.T("imports.forbidden", "Your roles do not allow you to import. Ask an administrator of your site.")),
 		)
 	}
 	id, err := uuid.NewRandom()
@@ -162,7 +164,7 @@ func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impo
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	if len(im.jobs) >= jobsMax && !im.evictOldest() {
-		return api.Import{}, fault.New(fault.Unavailable, op, "Too many imports run at once. Wait for one of them, or cancel it.")
+		return api.Import{}, fault.New(fault.Unavailable, op, i18n.T("imports.tooMany", "Too many imports are running. Wait for one to finish, or cancel one."))
 	}
 	im.jobs[j.view.ID] = j
 	return j.view, nil
@@ -193,7 +195,7 @@ func (im *Imports) find(id string) (*job, error) {
 	if j, ok := im.jobs[id]; ok {
 		return j, nil
 	}
-	return nil, fault.New(fault.NotFound, "imports.find", "This import is over or was never begun. Choose the file again.")
+	return nil, fault.New(fault.NotFound, "imports.find", i18n.T("imports.notFound", "This import has ended or does not exist. Choose the file again."))
 }
 
 // Chunk appends the next chunk of the file. A repeated chunk is ignored.
@@ -209,12 +211,12 @@ func (im *Imports) Chunk(_ context.Context, id string, number int, chunk []byte)
 	case number < j.chunks:
 		return nil
 	case number > j.chunks || j.view.State != "receiving":
-		return fault.New(fault.Conflict, op, "The pieces of the file came in the wrong order. Choose the file again.")
+		return fault.New(fault.Conflict, op, i18n.T("imports.chunkOrder", "The parts of the file were uploaded in the wrong order. Choose the file again."))
 	case j.bytes+int64(len(chunk)) > j.request.Size:
-		return fault.New(fault.Invalid, op, "The file is larger than it said at first. Choose it again.")
+		return fault.New(fault.Invalid, op, i18n.T("imports.largerThanDeclared", "The file is larger than its declared size. Choose the file again."))
 	}
 	if err := im.appendChunk(j.path, chunk); err != nil {
-		return fault.Wrap(err, fault.DiskFull, op, "The file cannot be kept while it is read in. Free some space and choose it again.")
+		return fault.Wrap(err, fault.DiskFull, op, i18n.T("imports.diskFull", "The file cannot be stored for the import. Free some disk space and choose the file again."))
 	}
 	j.chunks++
 	j.bytes += int64(len(chunk))
@@ -301,10 +303,10 @@ func (im *Imports) Plan(_ context.Context, id, mapping string, corrections api.I
 // withValidation wraps source so that it rejects the items that the Raft leader would reject. It saves their reasons in j.refused, so
 // that Run leaves them out.
 func (im *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
-	j.refused = map[record.ID]string{}
-	return exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
+	j.refused = map[record.ID]i18n.Text{}
+	return exchange.WithValidation(source, func(item *exchange.Item) (i18n.Text, error) {
 		reason, err := im.config.Validate(item.Draft(im.space(), im.config.Actor.Person))
-		if reason != "" {
+		if !reason.IsZero() {
 			j.refused[item.Record] = reason
 		}
 		return reason, err
@@ -323,7 +325,7 @@ func (im *Imports) Run(_ context.Context, id string) error {
 		if source.hasOpenQuestions {
 			return fault.New(
 				fault.Invalid, "imports.Run",
-				"The file can be read in two ways. Answer the questions in the plan, and have it checked again.",
+				i18n.T("imports.ambiguous", "The file's format is ambiguous. Answer the questions in the import preview and check the file again."),
 			)
 		}
 		if err := im.saveMapping(source); err != nil {
@@ -332,7 +334,7 @@ func (im *Imports) Run(_ context.Context, id string) error {
 		space := record.SiteSpace(im.config.Actor.Site)
 		known := exchange.WithValidation(
 			exchange.WithAttachments(ctx, source, im.config.Files, false),
-			func(item *exchange.Item) (string, error) { return j.refused[item.Record], nil },
+			func(item *exchange.Item) (i18n.Text, error) { return j.refused[item.Record], nil },
 		)
 		if source.directory != nil {
 			known = exchange.WithFormerNumbers(known, im.config.Kinds(), space, source.directory)
@@ -357,7 +359,7 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	if !contains(from, j.view.State) {
-		return fault.New(fault.Conflict, "imports.start", "The import is "+j.view.State+" at the moment. Wait for it, or begin another.")
+		return fault.New(fault.Conflict, "imports.start", i18n.T("imports.wrongState", "The import cannot do this at its current stage. Wait for it to finish, or start a new import."))
 	}
 	ctx, cancel := context.WithCancel(im.ctx)
 	j.cancel, j.started = cancel, im.config.Wall()
@@ -381,9 +383,7 @@ func applyOutcome(view *api.Import, err error) {
 		view.State = "cancelled"
 	default:
 		view.State = "failed"
-		view.Problem = &api.Failure{
-			Type: "about:blank", Title: "Import failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "imports",
-		}
+		view.Problem = api.FailureFrom(err)
 	}
 }
 
@@ -426,12 +426,24 @@ func (im *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	return out.Flush()
 }
 
+// labelsOf returns the translatable text for each key by which a summary counts reasons and fields.
+func (im *Imports) labelsOf(s *exchange.Summary) map[string]i18n.Text {
+	labels := map[string]i18n.Text{}
+	maps.Copy(labels, s.ReasonTexts)
+	for _, counts := range append(slices.Collect(maps.Values(s.LeftOut)), s.MissingFields, s.Kept) {
+		for entry := range counts {
+			labels[entry] = exchange.EntryLabel(im.config.Kinds(), entry)
+		}
+	}
+	return labels
+}
+
 // planOf converts the summary of a dry run or an import to its API form.
 func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
-		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount,
+		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount, Labels: im.labelsOf(s),
 	}
 	for _, warning := range s.Warnings {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))
@@ -442,7 +454,7 @@ func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 		})
 	}
 	for _, problem := range s.Problems {
-		plan.Errors = append(plan.Errors, api.ImportError{Line: problem.Line, Reason: i18n.Verbatim(problem.Reason)})
+		plan.Errors = append(plan.Errors, api.ImportError{Line: problem.Line, Reason: problem.Reason})
 	}
 	return plan
 }

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
@@ -46,7 +47,7 @@ func refuseInventory(file io.ReadSeeker) error {
 		return err
 	}
 	return fault.New(fault.Invalid, "imports.source",
-		"The file is what GLPI's agent tells of one device. Have Holdfast find out itself what the file is, and the device comes in as an asset.")
+		i18n.T("imports.isInventory", "The file is a GLPI Agent inventory of one device. Let Holdfast detect the format automatically to import the device as an asset."))
 }
 
 // readInventory rewinds the file and parses it as an inventory.
@@ -65,12 +66,12 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	}
 	if len(raw) > inventory.BytesMax {
 		return nil, fault.New(
-			fault.Invalid, "imports.inventory", "The inventory is larger than 16 MB. Let the agent leave out what nobody needs.",
+			fault.Invalid, "imports.inventory", i18n.T("imports.inventoryTooLarge", "The inventory is larger than 16 MB. Configure the agent to leave out categories that you do not need."),
 		)
 	}
 	report, err := inventory.Read(raw)
 	return report, fault.Wrap(
-		err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.",
+		err, fault.Invalid, "imports.inventory", i18n.T("imports.notInventory", "The file is not a GLPI Agent inventory in JSON. Run the agent with --json."),
 	)
 }
 
@@ -103,7 +104,7 @@ func (im *Imports) openDevice(ctx context.Context, s *source, report *inventory.
 	rows, err := report.Resolve(func(field, value string) (string, error) { return s.directory.TitleOf(kind, field, value) })
 	if errors.Is(err, inventory.ErrUnidentified) {
 		return fault.Wrap(err, fault.Invalid, "imports.inventory",
-			"The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device.")
+			i18n.T("imports.inventoryUnidentified", "The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device."))
 	}
 	if err != nil {
 		return err

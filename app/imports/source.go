@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
@@ -45,7 +46,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	const op = "imports.source"
 	file, err := im.box.Open(j.path)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, "The file is empty. Choose another one.")
+		return nil, fault.Wrap(err, fault.Invalid, op, i18n.T("imports.emptyFile", "The file is empty. Choose another one."))
 	}
 	s := &source{file: file, content: file, mapping: mapping, survey: j.survey, onScanned: im.progress(j)}
 	if s.survey != nil {
@@ -205,7 +206,7 @@ func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err 
 	const op = "imports.mapping"
 	if s.mapping != "" {
 		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
-			return mapping, false, fault.Wrap(err, fault.Invalid, op, "The mapping cannot be read: "+yaml.FormatError(err, false, false))
+			return mapping, false, fault.Wrap(err, fault.Invalid, op, i18n.T("imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false)))
 		}
 	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {
 		mapping = im.mappings.find(table.Headings)

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
@@ -91,7 +92,7 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 		slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {
 		return item, err
 	}
-	item.Skip, item.Space = "", existing.Space
+	item.Skip, item.Space = i18n.Text{}, existing.Space
 	item.Mutations = append(item.Mutations, record.Mutation{
 		Op: record.OpAppend, Record: item.Record, Field: trait.FieldNotes, Item: note,
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(words)}),

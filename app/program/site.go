@@ -302,9 +302,9 @@ func (s *site) startImports(context.Context) error {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
 			return may[permission], err
 		},
-		Validate: func(draft record.Draft) (string, error) {
+		Validate: func(draft record.Draft) (i18n.Text, error) {
 			refusal, err := s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
-			return refusal.String(), err
+			return refusal, err
 		},
 		Zone:       s.zone,
 		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase,

@@ -261,7 +261,7 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 	}
 	for _, permission := range needed {
 		if decision := d.Rulebook().Policy.May(roles, permission); !decision.Allowed {
-			return record.NewReason("forbidden", i18n.Verbatim(decision.Reason), nil), nil
+			return record.NewReason("forbidden", decision.Reason, nil), nil
 		}
 	}
 	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
@@ -106,17 +107,17 @@ func parseFileLine(number int, raw []byte) Item {
 	item := Item{Line: number, Kind: kindFile}
 	var read fileLine
 	if err := json.Unmarshal(raw, &read); err != nil {
-		return Item{Line: number, Problem: "The line is no part of an attached file."}
+		return Item{Line: number, Problem: i18n.T("exchange.invalidChunk", "The line is not a valid part of an attachment.")}
 	}
 	blob, err := hex.DecodeString(read.Blob)
 	if err != nil || len(blob) != len(record.Hash{}) || read.Size < 0 || read.Size > limit.BlobBytesMax || read.At < 0 ||
 		read.At+int64(len(read.Data)) > read.Size ||
 		len(read.Data) > limit.BlobChunkBytes {
-		return Item{Line: number, Problem: "The line is no part of an attached file."}
+		return Item{Line: number, Problem: i18n.T("exchange.invalidChunk", "The line is not a valid part of an attachment.")}
 	}
 	item.Record = read.ID
 	if read.Absent {
-		item.Skip = "The device that wrote the export did not hold the attached file."
+		item.Skip = i18n.T("exchange.attachmentNotExported", "The attachment was not stored on the device that created the export.")
 		return item
 	}
 	item.Chunk, item.IsNew = &FileChunk{Blob: record.Hash(blob), Size: read.Size, At: read.At, Data: read.Data}, true
@@ -155,9 +156,9 @@ func (s *attachmentSource) Next() (Item, error) {
 		return item, err
 	}
 	if s.into.Has(chunk.Blob) && chunk.IsLast() {
-		item.Skip, item.Chunk = "The attached file is here already.", nil
+		item.Skip, item.Chunk = i18n.T("exchange.attachmentExists", "The attachment already exists."), nil
 	}
-	if s.dryRun || item.Skip != "" || s.into.Has(chunk.Blob) {
+	if s.dryRun || !item.Skip.IsZero() || s.into.Has(chunk.Blob) {
 		return item, nil
 	}
 	if uploaded := s.into.UploadedBytes(item.Record); chunk.At == 0 && uploaded > 0 { // left over from an interrupted import
@@ -166,11 +167,11 @@ func (s *attachmentSource) Next() (Item, error) {
 		}
 	}
 	if _, err = s.into.AppendUpload(s.ctx, item.Record, chunk.At, chunk.Data); fault.Is(err, fault.Conflict) {
-		return Item{Line: item.Line, Problem: "A part of the attached file is missing before this one."}, nil
+		return Item{Line: item.Line, Problem: i18n.T("exchange.chunkMissing", "An earlier part of the attachment is missing.")}, nil
 	}
 	if err == nil && chunk.IsLast() {
 		if _, err = s.into.FinishUpload(s.ctx, item.Record, chunk.Size, chunk.Blob); fault.Is(err, fault.Corrupt) {
-			return Item{Line: item.Line, Problem: "The attached file is damaged in the export."}, nil
+			return Item{Line: item.Line, Problem: i18n.T("exchange.attachmentDamaged", "The attachment is damaged in the export.")}, nil
 		}
 	}
 	return item, err

@@ -53,7 +53,7 @@ func (i *Item) describeUpdates(kind *record.Kind, existing *record.State) {
 // countDifferences adds an item's differences to the summary, which counts all and lists at most differencesMax. It also notes the
 // title of a new referenced record. Rejected items are ignored.
 func (s *Summary) countDifferences(item *Item) {
-	if item.Problem != "" {
+	if !item.Problem.IsZero() {
 		return
 	}
 	room := differencesMax - len(s.Differences)

@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/integration/connection"
@@ -106,7 +107,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		if err := out.Encode(newExportLine(state)); err != nil {
 			return fault.Wrap(
 				err, fault.DiskFull, "exchange.Write",
-				"The export could not be written. Check that there is room where it goes, and try again.",
+				i18n.T("exchange.exportFailed", "The export could not be written. Check that the destination has enough free space and try again."),
 			)
 		}
 	}
@@ -221,7 +222,7 @@ func valueFromJSON(decoded any) (record.Value, error) {
 	case map[string]any:
 		return objectFromJSON(decoded)
 	}
-	return nil, errors.New("a value has no known form")
+	return nil, errors.New("unknown value type")
 }
 
 // objectFromJSON decodes the object forms that valueToJSON writes: a reference, raw CBOR or named parts.
@@ -236,7 +237,7 @@ func objectFromJSON(object map[string]any) (record.Value, error) {
 	}
 	parts, ok := object["named"].(map[string]any)
 	if !ok {
-		return nil, errors.New("a value has no known form")
+		return nil, errors.New("unknown value type")
 	}
 	named := make(map[string]record.Value, len(parts))
 	for name, part := range parts {

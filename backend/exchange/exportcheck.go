@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"io"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -23,7 +24,7 @@ func RequireExport(from io.ReadSeeker) error {
 		}
 	}
 	return invalidFileError(
-		"This file is JSON, but no export of Holdfast. Have the other program save its list as CSV or XLSX, and import that.",
+		i18n.T("exchange.notAnExport", "This JSON file is not a Holdfast export. Export the list from the other program as CSV or XLSX, and import that file."),
 		scanner.Err(),
 	)
 }

@@ -62,7 +62,7 @@ func (r *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *ex
 		}
 	}
 	if len(item.Mutations) == 0 {
-		item.Skip = "The " + line.Kind + " is here already."
+		item.Skip = recordExists()
 	}
 	return nil
 }

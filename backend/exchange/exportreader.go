@@ -10,6 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 )
@@ -93,11 +94,11 @@ func (r *ExportReader) Next() (Item, error) {
 // skipDuplicate skips the second occurrence of a record in the file. The store cannot detect it, because the first may not be stored
 // yet.
 func (r *ExportReader) skipDuplicate(item Item) Item {
-	if item.Problem != "" || item.Skip != "" || !item.IsNew || item.Chunk != nil {
+	if !item.Problem.IsZero() || !item.Skip.IsZero() || !item.IsNew || item.Chunk != nil {
 		return item
 	}
 	if r.seen[item.Record] {
-		item.Skip = "The record stands further up in the file."
+		item.Skip = i18n.T("exchange.duplicateRecord", "The record appears earlier in the file.")
 	}
 	r.seen[item.Record] = true
 	return item
@@ -109,7 +110,7 @@ func (r *ExportReader) fillBuffer() {
 	for size := 0; len(r.ahead) < aheadLines && size < aheadBytes; {
 		if !r.scanner.Scan() {
 			if r.endErr = io.EOF; r.scanner.Err() != nil {
-				r.endErr = invalidFileError("The file has a line that is too long to be a record of an export.", r.scanner.Err())
+				r.endErr = invalidFileError(i18n.T("exchange.lineTooLong", "The file contains a line that is too long to be an exported record."), r.scanner.Err())
 			}
 			return
 		}
@@ -160,23 +161,23 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 	item := Item{Line: number}
 	read, err := parseLine(parser, raw)
 	if err != nil {
-		item.Problem = "The line is no record of an export of Holdfast."
+		item.Problem = i18n.T("exchange.invalidLine", "The line is not a record from a Holdfast export.")
 		return item, nil
 	}
 	if read.Format > lineFormat {
-		item.Problem = "The line was written by a newer Holdfast. Update this one first."
+		item.Problem = i18n.T("exchange.newerLine", "The line was written by a newer version of Holdfast. Update Holdfast first.")
 		return item, nil
 	}
 	if read.Kind == kindFile {
 		return parseFileLine(number, raw), nil
 	}
 	if slices.Contains(clusterKinds, read.Kind) {
-		item.Skip = "The record belongs to the cluster that it comes from."
+		item.Skip = i18n.T("exchange.clusterRecord", "The record only applies to the cluster that it was exported from.")
 		return item, nil
 	}
 	kind, known := r.kinds.Kind(read.Kind)
 	if !known || read.ID == (record.ID{}) {
-		item.Problem = "The line is of a kind that this Holdfast does not know: " + read.Kind + "."
+		item.Problem = i18n.T("exchange.unknownLineKind", "The line has a record type that this version of Holdfast does not support: {{.kind}}.", "kind", read.Kind)
 		return item, nil
 	}
 	item.Kind, item.Record, item.Steps, item.IsNew = read.Kind, read.ID, 1, true
@@ -188,14 +189,14 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		return item, err
 	}
 	if existing != nil {
-		item.Skip = "The record is here already."
+		item.Skip = recordExists()
 		return item, nil
 	}
 	if equivalent, mapped := r.idMap[read.ID]; mapped {
 		return item, r.fillMissingFields(&item, kind, &read, equivalent)
 	}
 	if item.Mutations, err = read.mutations(kind); err != nil {
-		return Item{Line: number, Problem: "The line has a value that cannot be read: " + err.Error() + "."}, nil
+		return Item{Line: number, Problem: i18n.T("exchange.unreadableValue", "The line has a value that cannot be read: {{.detail}}.", "detail", err.Error())}, nil
 	}
 	r.idMap.translate(item.Mutations)
 	for _, value := range read.Values {
@@ -207,7 +208,7 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		}
 	}
 	if len(item.Mutations) > limit.MutationsMax {
-		item.Problem = "The record has more entries than one import takes."
+		item.Problem = i18n.T("exchange.tooManyEntries", "The record has too many entries to be imported.")
 	}
 	return item, nil
 }

@@ -48,7 +48,7 @@ func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space
 func (s *formerNumberSource) Next() (Item, error) {
 	item, err := s.Source.Next()
 	kind, known := s.kinds.Kind(item.Kind)
-	if err != nil || !known || kind.Prefix == "" || !item.IsNew || item.Skip != "" || item.Problem != "" {
+	if err != nil || !known || kind.Prefix == "" || !item.IsNew || !item.Skip.IsZero() || !item.Problem.IsZero() {
 		return item, err
 	}
 	series := numberSeries{s.space, item.Kind}

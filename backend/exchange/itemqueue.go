@@ -3,6 +3,7 @@ package exchange
 import (
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -20,7 +21,7 @@ func newItemQueue(space record.Space, views Views) itemQueue {
 }
 
 // reject queues a line that cannot be imported.
-func (q *itemQueue) reject(line int, reason string) {
+func (q *itemQueue) reject(line int, reason i18n.Text) {
 	q.queue = append(q.queue, Item{Line: line, Problem: reason})
 }
 
@@ -61,7 +62,7 @@ func (q *itemQueue) ensureRecordWithKey(kind, key, name, address string, line in
 		})
 	}
 	if existing != nil {
-		item.Skip, item.IsNew = "The "+kind+" is here already.", false
+		item.Skip, item.IsNew = recordExists(), false
 	}
 	q.queue = append(q.queue, item)
 	return id, nil

@@ -29,7 +29,7 @@ func (d kindDetector) detect(from io.ReadSeeker) error {
 		if err != nil {
 			break // the end of the file, or an error that the full read reports again
 		}
-		if row.Problem == "" {
+		if row.Problem.IsZero() {
 			rows = append(rows, row)
 		}
 	}

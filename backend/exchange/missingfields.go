@@ -24,7 +24,7 @@ func WithMissingFields(source Source, kinds record.Catalogue, requiredFields fun
 func (s *missingFieldSource) Next() (Item, error) {
 	item, err := s.Source.Next()
 	kind, known := s.kinds.Kind(item.Kind)
-	if err != nil || !known || !item.IsNew || item.Skip != "" || item.Problem != "" {
+	if err != nil || !known || !item.IsNew || !item.Skip.IsZero() || !item.Problem.IsZero() {
 		return item, err
 	}
 	for _, name := range s.requiredFields(item.Kind) {

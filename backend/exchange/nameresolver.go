@@ -2,12 +2,12 @@ package exchange
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
@@ -20,23 +20,17 @@ type nameResolver struct{ *Table }
 func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
 
 // ambiguityMessage returns the error text for a cell that matches several records.
-func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
-	return fmt.Sprintf(
-		"The column %s says %q, which %d records of kind %s are called. Write a login, an e-mail address or a code that only one has.",
-		column,
-		cell,
-		count,
-		kind,
-	)
+func (t *Table) ambiguityMessage(column, cell, kind string, count int) i18n.Text {
+	return i18n.T("exchange.ambiguousName", "The value “{{.value}}” in the column {{.column}} matches {{.matches}} records of the type {{.kind}}. Use a unique login, email address or code.", "column", column, "value", cell, "matches", count, "kind", kind)
 }
 
 // resolve returns the id of the record that a cell names, or the zero id for a cell that means nobody. It queues a new record if none
 // exists, and an update if the table adds details to an existing person. problem is set if the name is ambiguous, or if it is unknown
 // and its kind is not created from a name alone.
-func (r nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
+func (r nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem i18n.Text, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {
-		return record.ID{}, "", nil
+		return record.ID{}, i18n.Text{}, nil
 	}
 	if field.Target != identity.Person {
 		ref = personRef{name: cell}
@@ -44,7 +38,7 @@ func (r nameResolver) resolve(item *Item, field record.Definition, cell string) 
 	target, known := r.kinds.Kind(field.Target)
 	if known && nameFields[field.Target] == nil {
 		if err := r.options.Directory.IndexKind(target); err != nil {
-			return record.ID{}, "", err
+			return record.ID{}, i18n.Text{}, err
 		}
 	}
 	found := r.options.Directory.Match(field.Target, cell)
@@ -54,27 +48,22 @@ func (r nameResolver) resolve(item *Item, field record.Definition, cell string) 
 	if len(found) == 0 && field.Target == identity.Person && r.rowIDs[normaliseName(cell)] == (record.ID{}) {
 		if archived := r.options.Directory.archived.Person(ref.name, ref.address, r.people.logins[ref]); len(archived) == 1 {
 			r.reportMatch(item, field.Target, cell, archived[0])
-			return archived[0].ID, "", nil // lists still name people who have left
+			return archived[0].ID, i18n.Text{}, nil // lists still name people who have left
 		}
 	}
 	switch len(found) {
 	case 0:
 		if row := r.rowIDs[normaliseName(cell)]; field.Target == r.kind.Name && row != (record.ID{}) {
-			return row, "", nil
+			return row, i18n.Text{}, nil
 		}
 		if known && !isKnownByName(target) {
-			return id, fmt.Sprintf(
-				"The column %s says %q, which is no %s here. Import those first, or write its number.",
-				r.headingOf(field.Name),
-				cell,
-				strings.ToLower(target.Label),
-			), nil
+			return id, i18n.T("exchange.unknownReference", "The value “{{.value}}” in the column {{.column}} matches no record of the type “{{.kind}}”. Import those records first, or use the record's number.", "column", r.headingOf(field.Name), "value", cell, "kind", i18n.Term(target.Label)), nil
 		}
 		id, err = r.queueNewRecord(item, field.Target, ref, cell)
-		return id, "", err
+		return id, i18n.Text{}, err
 	case 1:
 		r.reportMatch(item, field.Target, cell, found[0])
-		return found[0].ID, "", r.updatePerson(found[0], ref, item.Line)
+		return found[0].ID, i18n.Text{}, r.updatePerson(found[0], ref, item.Line)
 	}
 	return id, r.ambiguityMessage(r.headingOf(field.Name), cell, field.Target, len(found)), nil
 }
@@ -254,7 +243,7 @@ var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
 func (r nameResolver) reportMissingName(id record.ID, name string) {
 	for i := range r.queue {
 		if item := &r.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
-			item.MissingFields = append(item.MissingFields, "a name, as the table tells no more than the account "+name)
+			item.MissingFields = append(item.MissingFields, accountWithoutNamePrefix+name)
 		}
 	}
 }

@@ -31,8 +31,8 @@ type Item struct {
 	Referenced    bool       // the record has no line of its own; another record's line refers to it
 	Continuation  bool       // the overflow of the previous item, which did not fit one edit; counted and validated with it
 	Number        string     // the number that a new record had in the exporting site
-	Skip          string     // why there is nothing to do; empty if there is
-	Problem       string     // why the line cannot be imported; the other fields are then empty
+	Skip          i18n.Text  // why there is nothing to do; empty if there is
+	Problem       i18n.Text  // why the line cannot be imported; the other fields are then empty
 	Chunk         *FileChunk // a chunk of an attachment; the item then has no mutations
 	Matches       []Match
 	MissingFields []string // labels of the required fields that a new record lacks
@@ -61,11 +61,11 @@ func (i *Item) checkSize() {
 		bytes += len(i.Mutations[n].Value)
 	}
 	switch {
-	case i.Problem != "" || i.Skip != "":
+	case !i.Problem.IsZero() || !i.Skip.IsZero():
 	case len(i.Mutations) > limit.MutationsMax:
-		i.Problem = "The record has more steps than one import takes."
+		i.Problem = i18n.T("exchange.tooManySteps", "The record has too many history entries to be imported.")
 	case bytes > recordBytesMax:
-		i.Problem = "The record is larger than an import takes. Shorten its texts, and attach what is long."
+		i.Problem = i18n.T("exchange.recordTooLarge", "The record is too large to be imported. Shorten its texts, and add long content as attachments.")
 	}
 }
 
@@ -85,7 +85,7 @@ type Source interface {
 // LineProblem is a line that could not be read.
 type LineProblem struct {
 	Line   int
-	Reason string
+	Reason i18n.Text
 }
 
 // problemsMax bounds how many problems a summary lists; all are counted.
@@ -99,8 +99,9 @@ type Summary struct {
 	Create        map[string]int // new records by kind
 	Change, Skip  int
 	Steps         int
-	Reasons       map[string]int // skipped records by reason
-	Problems      []LineProblem  // the first ones
+	Reasons       map[string]int       // skipped records by reason, in English
+	ReasonTexts   map[string]i18n.Text // the translatable form of each key of Reasons
+	Problems      []LineProblem        // the first ones
 	ProblemCount  int
 	Samples       []string
 	Matches       []Match                   // the first ones, each name once
@@ -123,33 +124,35 @@ func NewSummary() Summary {
 	return Summary{
 		Create: map[string]int{}, Reasons: map[string]int{}, MissingFields: map[string]int{}, Kept: map[string]int{},
 		LeftOut:   map[string]map[string]int{},
-		NewTitles: map[record.ID]string{},
+		NewTitles: map[record.ID]string{}, ReasonTexts: map[string]i18n.Text{},
 	}
 }
 
 // count adds an item to the summary as rejected, skipped, created or updated, with its warnings, differences and matches. An attachment
 // counts once, at its last chunk, and a valid continuation item does not count.
 func (s *Summary) count(item *Item) {
-	if item.Chunk != nil && !item.Chunk.IsLast() || item.Continuation && item.Problem == "" {
+	if item.Chunk != nil && !item.Chunk.IsLast() || item.Continuation && item.Problem.IsZero() {
 		return
 	}
 	s.countDifferences(item)
 	for _, kept := range item.Kept {
 		s.Kept[kept]++
 	}
-	if item.Problem == "" {
+	if item.Problem.IsZero() {
 		s.countWarnings(item)
 	}
 	switch {
-	case item.Problem != "":
+	case !item.Problem.IsZero():
 		s.ProblemCount++
 		if len(s.Problems) < problemsMax {
 			s.Problems = append(s.Problems, LineProblem{item.Line, item.Problem})
 		}
 		return
-	case item.Skip != "":
+	case !item.Skip.IsZero():
 		s.Skip++
-		s.Reasons[item.Skip]++
+		reason := item.Skip.String()
+		s.Reasons[reason]++
+		s.ReasonTexts[reason] = item.Skip
 		return
 	case item.IsNew:
 		s.Create[item.Kind]++
@@ -263,7 +266,7 @@ func (r *runner) count(items ...Item) {
 		if !items[i].Referenced {
 			r.done++
 		}
-		if items[i].Problem == "" && items[i].Record != (record.ID{}) && items[i].Kind != kindFile {
+		if items[i].Problem.IsZero() && items[i].Record != (record.ID{}) && items[i].Kind != kindFile {
 			r.summary.Records = append(r.summary.Records, items[i].Record)
 		}
 	}
@@ -272,12 +275,12 @@ func (r *runner) count(items ...Item) {
 
 // add puts an item's edit into the pending batch and flushes the batch when it is full. Items with nothing to store are only counted.
 func (r *runner) add(ctx context.Context, item *Item) error {
-	if item.Problem != "" || item.Skip != "" && !item.FactsOnly || item.Chunk != nil {
+	if !item.Problem.IsZero() || !item.Skip.IsZero() && !item.FactsOnly || item.Chunk != nil {
 		r.count(*item)
 		return nil
 	}
 	if r.space == "" {
-		return fault.New(fault.Invalid, "exchange.Run", "The import needs a site to put the records into.")
+		return fault.New(fault.Invalid, "exchange.Run", i18n.T("exchange.siteMissing", "The import needs a site to store the records in."))
 	}
 	r.drafts = append(r.drafts, item.Draft(r.space, r.author))
 	r.pending = append(r.pending, *item)
@@ -321,6 +324,6 @@ func (r *runner) awaitBatch() error {
 
 // invalidFileError returns the fault.Invalid error for a file that cannot be imported. message is shown to the user, and the cause err
 // may be nil.
-func invalidFileError(message string, err error) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Message: i18n.Verbatim(message), Err: err}
+func invalidFileError(message i18n.Text, err error) error {
+	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Message: message, Err: err}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -134,18 +135,18 @@ func shareWord(a, b string) bool {
 
 // findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
 // ambiguous. A person with a different login or e-mail address does not match a namesake.
-func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem string, err error) {
+func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	cells := row.Cells
 	if len(m.identifying) > 0 {
 		return m.findByIdentifier(row)
 	}
 	if holder, err := m.findByUniqueValue(cells); err != nil || holder != (record.ID{}) {
 		existing, err = m.views.View(holder)
-		return existing, "", err
+		return existing, i18n.Text{}, err
 	}
 	if nameFields[m.kind.Name] == nil && isKnownByName(m.kind) {
 		if err := m.options.Directory.IndexKind(m.kind); err != nil {
-			return nil, "", err
+			return nil, i18n.Text{}, err
 		}
 	}
 	if m.kind.Name == supply.Supply {
@@ -153,15 +154,15 @@ func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, pr
 	}
 	if date := seriesDateField(m.kind.Name); date != "" && m.cellOf(cells, date) != "" {
 		existing, err = m.findByNameAndDate(cells)
-		return existing, "", err
+		return existing, i18n.Text{}, err
 	}
 	found, column, cell := m.nameMatches(cells)
 	switch len(found) {
 	case 0:
-		return nil, "", nil
+		return nil, i18n.Text{}, nil
 	case 1:
 		existing, err = m.views.View(found[0].ID)
-		return existing, "", err
+		return existing, i18n.Text{}, err
 	}
 	return nil, m.ambiguityMessage(column, cell, m.kind.Name, len(found)), nil
 }
@@ -234,7 +235,7 @@ func (m recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, colu
 
 // fillMissingFields adds the row's values for the fields that the existing record lacks. Existing values stay, except that a person is
 // deactivated if the user chose that for inactive people.
-func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.State) (problem string, err error) {
+func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.State) (problem i18n.Text, err error) {
 	deactivates := func(field string) bool { return field == identity.FieldActive && t.Mapping.Inactive == "leave" }
 	missing := slices.Clone(cells)
 	for i, target := range t.targets {
@@ -243,7 +244,7 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 		}
 	}
 	imported := Item{Line: item.Line, Record: existing.ID}
-	if problem, err := t.buildMutations(&imported, missing, nil); problem != "" || err != nil {
+	if problem, err := t.buildMutations(&imported, missing, nil); !problem.IsZero() || err != nil {
 		return problem, err
 	}
 	item.Record, item.Space, item.IsNew = existing.ID, existing.Space, false
@@ -263,7 +264,7 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 		}
 	}
 	if len(item.Mutations) == 0 {
-		item.Skip = "The " + t.kind.Name + " is here already."
+		item.Skip = recordExists()
 	}
-	return "", nil
+	return i18n.Text{}, nil
 }

@@ -2,13 +2,13 @@ package exchange
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -48,11 +48,11 @@ func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, vie
 		return nil, err
 	}
 	if rows.Question != nil {
-		return nil, invalidFileError("The "+rows.Question.About+" of the file cannot be told for certain. Save it as CSV in UTF-8.", nil)
+		return nil, invalidFileError(i18n.T("exchange.ambiguousFormat", "The file's encoding or separator cannot be detected reliably. Save the file as CSV in UTF-8."), nil)
 	}
 	header := canonicalHeadings(&mapping, rows.Headings)
 	if missing := missingColumn(&mapping, header); missing != "" {
-		return nil, invalidFileError("The file has no column "+missing+". Choose another mapping, or another file.", nil)
+		return nil, invalidFileError(i18n.T("exchange.columnMissing", "The file has no column {{.column}}. Choose another mapping, or another file.", "column", missing), nil)
 	}
 	at := map[string]int{}
 	for {
@@ -63,7 +63,7 @@ func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, vie
 		if err != nil {
 			return nil, err
 		}
-		if row.Problem != "" {
+		if !row.Problem.IsZero() {
 			l.reject(row.Line, row.Problem)
 			continue
 		}
@@ -126,22 +126,22 @@ func (l *Log) addRow(header, cells []string, line int, at map[string]int) {
 	}
 	number := row.cells[l.mapping.Number]
 	if number == "" {
-		l.reject(line, "The line names no incident.")
+		l.reject(line, i18n.T("exchange.numberMissing", "The line has no incident number."))
 		return
 	}
 	count, isWhole := parseInteger(row.cells[l.mapping.Step])
 	if !isWhole {
-		l.reject(line, fmt.Sprintf("%q is not a modification count.", row.cells[l.mapping.Step]))
+		l.reject(line, i18n.T("exchange.invalidModificationCount", "“{{.value}}” is not a modification count.", "value", row.cells[l.mapping.Step]))
 		return
 	}
 	row.count = int(count)
 	var err error
 	if row.at, err = l.parseTime(row.cells[l.mapping.StepAt]); err != nil {
-		l.reject(line, fmt.Sprintf("%q is not a date such as %s.", row.cells[l.mapping.StepAt], l.mapping.DateLayout))
+		l.reject(line, i18n.T("exchange.invalidLogDate", "“{{.value}}” is not a date such as {{.example}}.", "value", row.cells[l.mapping.StepAt], "example", l.mapping.DateLayout))
 		return
 	}
 	if _, ok := l.mapping.States[row.cells[l.mapping.StateField]]; !ok {
-		l.reject(line, fmt.Sprintf("The mapping knows no state %q.", row.cells[l.mapping.StateField]))
+		l.reject(line, i18n.T("exchange.unmappedState", "The mapping has no entry for the status “{{.value}}”.", "value", row.cells[l.mapping.StateField]))
 		return
 	}
 	place, seen := at[number]
@@ -200,7 +200,7 @@ func (l *Log) queueIncident(group []logRow) error {
 		}
 	}
 	if item.Steps == 0 {
-		item.Skip = "The incident is here already, with all its steps."
+		item.Skip = i18n.T("exchange.incidentExists", "The incident already exists with its full history.")
 	} else {
 		b.addSourceFacts(&group[len(group)-1])
 	}

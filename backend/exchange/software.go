@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
 )
@@ -41,7 +42,7 @@ func (s *softwareSource) Next() (Item, error) {
 	}
 	programs := s.programs
 	s.programs = nil
-	if item.Problem != "" {
+	if !item.Problem.IsZero() {
 		return item, nil
 	}
 	mutations, err := s.softwareMutations(&item, programs)
@@ -49,7 +50,7 @@ func (s *softwareSource) Next() (Item, error) {
 		return item, err
 	}
 	first := min(len(mutations), programsPerEdit)
-	item.Skip = ""
+	item.Skip = i18n.Text{}
 	item.Mutations = append(item.Mutations, mutations[:first]...)
 	for part := range slices.Chunk(mutations[first:], programsPerEdit) {
 		s.rest = append(s.rest, Item{
@@ -94,7 +95,7 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 		switch {
 		case listed[program]:
 		case editedManually[program]:
-			item.addKept("installed software")
+			item.addKept(installedSoftwareKey)
 			item.addDifference(asset.FieldSoftware, nil, record.Text(program), true)
 		default:
 			if existing != nil {

@@ -3,12 +3,12 @@ package exchange
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
@@ -158,10 +158,10 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
 	kind, known := kinds.Kind(t.Mapping.Kind)
 	if !known {
-		return invalidFileError(fmt.Sprintf("There is no kind of record called %q.", t.Mapping.Kind), nil)
+		return invalidFileError(i18n.T("exchange.unknownKind", "There is no record type “{{.kind}}”.", "kind", t.Mapping.Kind), nil)
 	}
 	if !IsImportable(kind) {
-		return invalidFileError("Records of kind "+kind.Label+" are made by Holdfast itself. Choose another kind.", nil)
+		return invalidFileError(i18n.T("exchange.systemKind", "Records of the type “{{.kind}}” are created by Holdfast and cannot be imported. Choose another record type.", "kind", i18n.Term(kind.Label)), nil)
 	}
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
 	if t.Mapping.Fields == nil {
@@ -177,7 +177,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	}
 	for column, field := range t.Mapping.Fields {
 		if !canImportField(kind, field) {
-			return invalidFileError(fmt.Sprintf("The column %s is mapped to %s, which %s does not have.", column, field, kind.Label), nil)
+			return invalidFileError(i18n.T("exchange.unknownField", "The column {{.column}} is mapped to the field {{.field}}, which the record type “{{.kind}}” does not have.", "column", column, "field", field, "kind", i18n.Term(kind.Label)), nil)
 		}
 	}
 	t.keyColumn, t.order = -1, nil
@@ -194,7 +194,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
 	if !t.canIdentifyRecords() {
 		return invalidFileError(
-			fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil,
+			i18n.T("exchange.titleUnmapped", "No column is mapped to the field “{{.field}}”. Map one of these columns to it: {{.columns}}.", "field", titleLabel(kind), "columns", strings.Join(t.Headings, ", ")), nil,
 		)
 	}
 	return nil
@@ -210,7 +210,7 @@ func (t *Table) Next() (Item, error) {
 		if err != nil {
 			return Item{}, err
 		}
-		if row.Problem != "" {
+		if !row.Problem.IsZero() {
 			t.reject(row.Line, row.Problem)
 			continue
 		}
@@ -255,14 +255,13 @@ func (t *Table) headingOf(field string) string {
 // queueRow turns one row into an item that creates, updates, skips or rejects a record.
 func (t *Table) queueRow(row tabular.Row) error {
 	if t.isAnnotationRow(row.Cells) {
-		t.queue = append(t.queue, Item{Line: row.Line, Skip: "The line says something about the table, and is no row of it."})
+		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")})
 		return nil
 	}
 	if number := t.sourceNumber(row.Cells); isRounded(number) {
 		t.reject(
 			row.Line,
-			fmt.Sprintf("The column %s says %q: the spreadsheet left out digits. Format the column as text or as a whole number, and save the file again.",
-				t.Headings[t.keyColumn], number),
+			i18n.T("exchange.digitsLost", "The value “{{.value}}” in the column {{.column}} was shortened by the spreadsheet program. Format the column as text or as a whole number, and save the file again.", "column", t.Headings[t.keyColumn], "value", number),
 		)
 		return nil
 	}
@@ -286,19 +285,19 @@ func (t *Table) queueRow(row tabular.Row) error {
 	}
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind = t.kind.Name
-	skip := ""
+	var skip i18n.Text
 	if t.recordMatcher().markSeen(&item, row.Cells) {
-		skip = "A line further up is of the same record."
+		skip = i18n.T("exchange.duplicateRecord", "The record appears earlier in the file.")
 	} else if existing != nil {
 		skip = t.skipReason(existing)
 	}
-	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && skip != "" {
-		problem = "" // an ambiguous name does not matter, because this row has been imported before
+	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && !skip.IsZero() {
+		problem = i18n.Text{} // an ambiguous name does not matter, because this row has been imported before
 	}
 	switch {
-	case skip != "":
+	case !skip.IsZero():
 		item.Skip, item.IsNew = skip, false
-	case problem != "":
+	case !problem.IsZero():
 	case title == "" && match == nil:
 		problem = t.missingTitleMessage(row.Cells)
 	case existing != nil && isKnownByName(t.kind):
@@ -309,7 +308,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	if err != nil {
 		return err
 	}
-	if problem != "" {
+	if !problem.IsZero() {
 		t.discardRow(&item)
 		t.reject(row.Line, problem)
 		return nil
@@ -344,28 +343,28 @@ func (t *Table) discardRow(rejected *Item) {
 }
 
 // skipReason returns why an existing record must not be updated, or "" if it may be.
-func (t *Table) skipReason(existing *record.State) string {
+func (t *Table) skipReason(existing *record.State) i18n.Text {
 	switch {
 	case existing.Archived:
-		return "The record is here already, and is archived."
+		return i18n.T("exchange.recordArchived", "The record already exists and is archived.")
 	case t.kind.Has(trait.Movable) && sitemove.MovedTo(existing) != "":
-		return "The ticket is here already, and was moved to another site."
+		return i18n.T("exchange.ticketMoved", "The ticket already exists and was moved to another site.")
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // buildMutations adds the mutations that create the record or update the existing one.
-func (t *Table) buildMutations(item *Item, cells []string, existing *record.State) (problem string, err error) {
+func (t *Table) buildMutations(item *Item, cells []string, existing *record.State) (problem i18n.Text, err error) {
 	b := &rowBuilder{table: t, item: item, cells: cells}
-	if b.rowTimes, problem = t.parseRowTimes(cells); problem != "" {
+	if b.rowTimes, problem = t.parseRowTimes(cells); !problem.IsZero() {
 		return problem, nil
 	}
 	if existing != nil {
 		b.update = t.newUpdate(existing, &b.rowTimes)
 	}
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
-	for _, step := range []func() (string, error){b.addFields, b.addState, b.addComments} {
-		if problem, err := step(); problem != "" || err != nil {
+	for _, step := range []func() (i18n.Text, error){b.addFields, b.addState, b.addComments} {
+		if problem, err := step(); !problem.IsZero() || err != nil {
 			return problem, err
 		}
 	}
@@ -373,7 +372,7 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 	if b.update != nil {
 		b.update.apply(item, cells, b.alignStatusAndUser)
 	}
-	return "", nil
+	return i18n.Text{}, nil
 }
 
 // stateField returns the name of the current kind's workflow state field, or "" if it has none.

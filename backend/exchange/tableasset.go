@@ -2,10 +2,10 @@ package exchange
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
@@ -66,14 +66,14 @@ func (m recordMatcher) noteIdentifiers(row tabular.Row) {
 
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
 // value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
-func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
+func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	if err := m.options.Directory.IndexKind(m.kind); err != nil {
-		return nil, "", err
+		return nil, i18n.Text{}, err
 	}
 	if number := m.sourceNumber(row.Cells); isHoldfastNumber(m.kind, number) {
 		if id, err := m.ownerOf(record.FieldNumber, number); err != nil || id != (record.ID{}) {
 			existing, err = m.views.View(id)
-			return existing, "", err
+			return existing, i18n.Text{}, err
 		}
 	}
 	for _, field := range m.identifying {
@@ -83,23 +83,19 @@ func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 		}
 		id, err := m.ownerOf(field.Name, value)
 		if err != nil {
-			return nil, "", err
+			return nil, i18n.Text{}, err
 		}
 		if id != (record.ID{}) {
 			existing, err = m.views.View(id)
 			if err == nil && existing != nil && m.hasOtherIdentifier(existing, row.Cells) &&
 				normaliseName(existing.Shown(m.kind.Title).AsText()) != normaliseName(m.cellOf(row.Cells, m.kind.Title)) {
-				return nil, fmt.Sprintf("The column %s says %q, which is that of %s here. Correct the line, or that record.",
-					m.headingOf(field.Name), value, existing.Shown(m.kind.Title).AsText()), nil
+				return nil, i18n.T("exchange.identifierInUse", "The value “{{.value}}” in the column {{.column}} already belongs to {{.record}}. Correct the line or that record.", "column", m.headingOf(field.Name), "value", value, "record", existing.Shown(m.kind.Title).AsText()), nil
 			}
-			return existing, "", err
+			return existing, i18n.Text{}, err
 		}
 		if line := m.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
 			m.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
-			return nil, fmt.Sprintf(
-				"The column %s says %q, as line %d does. Only one can have it: correct one of the two.", m.headingOf(field.Name), value,
-				line,
-			), nil
+			return nil, i18n.T("exchange.identifierRepeated", "The value “{{.value}}” in the column {{.column}} also appears in line {{.line}}, but must be unique. Correct one of the two lines.", "column", m.headingOf(field.Name), "value", value, "line", line), nil
 		}
 	}
 	return m.findByName(row)
@@ -107,9 +103,9 @@ func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 
 // findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row. It returns nil
 // if the row was imported before. Several matches are a problem, unless the row has a tag or serial number and so is a new record.
-func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
+func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	if known, err := m.assignID(&Item{}, row.Cells); known != nil || err != nil {
-		return nil, "", err
+		return nil, i18n.Text{}, err
 	}
 	var found *record.State
 	matches := 0
@@ -117,7 +113,7 @@ func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
 		state, err := m.views.View(known.ID)
 		if err != nil {
-			return nil, "", err
+			return nil, i18n.Text{}, err
 		}
 		if state != nil && !m.hasOtherIdentifier(state, row.Cells) {
 			found = state
@@ -126,9 +122,9 @@ func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 	}
 	switch {
 	case matches <= 1:
-		return found, "", nil
+		return found, i18n.Text{}, nil
 	case m.identityKey(row.Cells) != "":
-		return nil, "", nil
+		return nil, i18n.Text{}, nil
 	}
 	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, matches), nil
 }

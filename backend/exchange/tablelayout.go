@@ -107,7 +107,7 @@ func (t *Table) scanRows() error {
 		if err != nil {
 			return err
 		}
-		if row.Problem == "" {
+		if row.Problem.IsZero() {
 			s.inspectRow(row.Cells)
 		}
 		if t.Rows++; t.options.OnScanned != nil {

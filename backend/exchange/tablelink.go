@@ -11,9 +11,6 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// unresolvedLinksLabel is the entry in Item.LeftOut for links to unknown records.
-const unresolvedLinksLabel = "links to what is not here"
-
 // linkTarget is the record that a number refers to.
 type linkTarget struct {
 	id   record.ID
@@ -38,7 +35,7 @@ func (b *rowBuilder) addLinks(column int, cell string) error {
 		}
 		if other.id == (record.ID{}) || !t.kinds.Has(other.kind, trait.Linked) {
 			if !isBlank(number) {
-				b.item.addLeftOut(unresolvedLinksLabel)
+				b.item.addLeftOut(unresolvedLinksKey)
 			}
 			continue
 		}

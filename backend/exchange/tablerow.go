@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -39,7 +40,7 @@ func (b *rowBuilder) add(m record.Mutation) {
 
 // addFields adds the mutations for each mapped cell with a value, except the state, comments and creation or completion times, which
 // other steps add. It stops at the first cell with a problem.
-func (b *rowBuilder) addFields() (problem string, err error) {
+func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 	b.filled = map[string]bool{}
 	for _, i := range b.table.order {
 		target := b.table.targets[i]
@@ -51,7 +52,7 @@ func (b *rowBuilder) addFields() (problem string, err error) {
 		}
 		if field.Type == record.TypeLink {
 			if err := b.addLinks(i, cell); err != nil {
-				return "", err
+				return i18n.Text{}, err
 			}
 			continue
 		}
@@ -66,7 +67,7 @@ func (b *rowBuilder) addFields() (problem string, err error) {
 			cell = b.table.warrantyEnd(b.cells, i, cell)
 		}
 		problem, err := b.addField(field, i, cell)
-		if problem != "" || err != nil {
+		if !problem.IsZero() || err != nil {
 			return problem, err
 		}
 		b.filled[target] = field.Rule != record.RuleSet
@@ -77,7 +78,7 @@ func (b *rowBuilder) addFields() (problem string, err error) {
 		b.table.hasField(ticket.FieldSubcategory) {
 		b.add(record.Mutation{Op: record.OpSet, Field: ticket.FieldSubcategory, Value: record.Text(below)})
 	}
-	return "", nil
+	return i18n.Text{}, nil
 }
 
 // omits reports whether a cell is not imported, because it is a placeholder or another column has filled its field, and warns where
@@ -97,7 +98,7 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 }
 
 // addField adds the mutations for one cell. Additional assignees become watchers.
-func (b *rowBuilder) addField(field record.Definition, column int, cell string) (problem string, err error) {
+func (b *rowBuilder) addField(field record.Definition, column int, cell string) (problem i18n.Text, err error) {
 	op := record.OpAdd
 	if field.Rule != record.RuleSet {
 		op = opForRule[field.Rule]
@@ -111,7 +112,7 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 	}
 	for n, word := range words {
 		value, problem, err := b.parseValue(field, column, strings.TrimSpace(word))
-		if problem != "" || err != nil {
+		if !problem.IsZero() || err != nil {
 			return problem, err
 		}
 		if len(value) == 0 {
@@ -131,22 +132,22 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 		}
 		b.add(record.Mutation{Op: as, Field: into, Value: value})
 	}
-	return "", nil
+	return i18n.Text{}, nil
 }
 
 // parseValue converts a word into a value of the field's type, queueing any person, category or other record that it names and that
 // does not exist yet. It returns nil for a word that means no value.
-func (b *rowBuilder) parseValue(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
+func (b *rowBuilder) parseValue(field record.Definition, column int, word string) (value record.Value, problem i18n.Text, err error) {
 	t := b.table
 	switch field.Type {
 	case record.TypeRef:
 		if field.Target == "" { // a record of any kind, identified by its number
 			other, err := t.findByNumber(word)
 			if other.id == (record.ID{}) {
-				b.item.addLeftOut(unresolvedLinksLabel)
-				return nil, "", err
+				b.item.addLeftOut(unresolvedLinksKey)
+				return nil, i18n.Text{}, err
 			}
-			return record.Ref(other.id), "", err
+			return record.Ref(other.id), i18n.Text{}, err
 		}
 		id, problem, err := t.nameResolver().resolve(b.item, field, word)
 		if id == (record.ID{}) {
@@ -159,27 +160,27 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 			t.warn(WarnUnreadable, column, word)
 		}
 		if known || !AcceptsUnknownWords(field.Name) {
-			return textOrNil(key), "", nil
+			return textOrNil(key), i18n.Text{}, nil
 		}
 		return t.nameResolver().resolveCustomCategory(b.item, word)
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
 		return t.parseScalar(field, column, word)
 	case record.TypeMarkdown:
-		return record.Text(t.toMarkdown(word)), "", nil
+		return record.Text(t.toMarkdown(word)), i18n.Text{}, nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
 		if _, _, err := t.nameResolver().resolve(b.item, field, joinLines(word)); err != nil {
-			return nil, "", err
+			return nil, i18n.Text{}, err
 		}
 	}
 	if field.Name != identity.FieldSite {
-		return record.Text(joinLines(word)), "", nil
+		return record.Text(joinLines(word)), i18n.Text{}, nil
 	}
 	switch found := t.options.Directory.Match(identity.Site, word); len(found) {
 	case 0:
-		return record.Text(word), "", nil
+		return record.Text(word), i18n.Text{}, nil
 	case 1:
-		return record.Text(found[0].Code), "", nil
+		return record.Text(found[0].Code), i18n.Text{}, nil
 	default:
 		return nil, t.ambiguityMessage(t.headingOf(field.Name), word, identity.Site, len(found)), nil
 	}
@@ -225,11 +226,11 @@ func (t *Table) toMarkdown(text string) string {
 }
 
 // addState moves the record into its state through the phases that the row implies, so that SLA times match the source.
-func (b *rowBuilder) addState() (problem string, err error) {
+func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 	t := b.table
 	name := t.stateField()
 	if name == "" {
-		return "", nil
+		return i18n.Text{}, nil
 	}
 	key := t.Mapping.State
 	if t.kind.Name != t.Mapping.Kind && t.options.Initial != nil {
@@ -238,19 +239,19 @@ func (b *rowBuilder) addState() (problem string, err error) {
 	if word := t.cellOf(b.cells, name); word != "" {
 		known := false
 		if key, known = t.choiceKey(name, word); !known || key == "" {
-			return fmt.Sprintf("The column %s says %q, which is no state here. Say which one it stands for.", t.headingOf(name), word), nil
+			return i18n.T("exchange.unknownState", "The value “{{.value}}” in the column {{.column}} is not a known status. Map it to a status.", "column", t.headingOf(name), "value", word), nil
 		}
 		b.status = key
 	} else if b.update != nil {
-		return "", nil
+		return i18n.Text{}, nil
 	} else if b.impliesCheckout(key) {
 		key = asset.InUse
 	}
 	if key == "" {
-		return "", nil
+		return i18n.Text{}, nil
 	}
 	b.addTransition(name, key, b.phaseOf(key))
-	return "", nil
+	return i18n.Text{}, nil
 }
 
 // phaseOf returns the workflow phase of a state (open, paused, resolved or closed), or "" for a kind without a workflow.
@@ -332,7 +333,7 @@ func (b *rowBuilder) setTime(field string, at time.Time) {
 }
 
 // addComments adds the row's replies and notes, each with its time and author if the cell has them.
-func (b *rowBuilder) addComments() (problem string, err error) {
+func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
 	t := b.table
 	for i, target := range t.targets {
 		cell := strings.TrimSpace(b.cells[i])
@@ -349,14 +350,14 @@ func (b *rowBuilder) addComments() (problem string, err error) {
 		}
 		if person := parsePerson(t.nameOfAccount(b.cells, parsed.account)); person != (personRef{}) {
 			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.nameResolver().resolve(b.item, author, person.cellText()); problem != "" || err != nil {
+			if m.By, problem, err = t.nameResolver().resolve(b.item, author, person.cellText()); !problem.IsZero() || err != nil {
 				return problem, err
 			}
 			t.nameResolver().reportMissingName(m.By, person.name)
 		}
 		b.add(m)
 	}
-	return "", nil
+	return i18n.Text{}, nil
 }
 
 // addSource adds the mutations that store the source tool's name and the row's number there, dated to its last change there. An update

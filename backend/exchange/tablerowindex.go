@@ -30,7 +30,7 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 		if err != nil {
 			return err
 		}
-		if row.Problem != "" || t.isAnnotationRow(row.Cells) {
+		if !row.Problem.IsZero() || t.isAnnotationRow(row.Cells) {
 			continue
 		}
 		if err := t.dropSharedTag(row.Cells); err != nil {

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 )
@@ -15,15 +16,15 @@ func (r nameResolver) firstSpelling(kind, name string) string {
 }
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
-func (r nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
+func (r nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem i18n.Text, err error) {
 	switch found := r.options.Directory.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
 		r.reportMatch(item, ticket.Category, word, found[0])
-		return record.Text(found[0].Title), "", nil
+		return record.Text(found[0].Title), i18n.Text{}, nil
 	case len(found) > 0:
-		return record.Text(word), "", nil
+		return record.Text(word), i18n.Text{}, nil
 	}
 	word = r.firstSpelling(ticket.Category, word)
 	_, err = r.ensureRecord(ticket.Category, word, item.Line)
-	return record.Text(word), "", err
+	return record.Text(word), i18n.Text{}, err
 }

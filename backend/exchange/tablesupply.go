@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/supply"
 )
@@ -11,16 +12,16 @@ func isStock(kind *record.Kind, field string) bool {
 }
 
 // findSupply returns the existing supply for a row. The same item in another location is another supply, with its own stock.
-func (m recordMatcher) findSupply(cells []string) (existing *record.State, problem string, err error) {
+func (m recordMatcher) findSupply(cells []string) (existing *record.State, problem i18n.Text, err error) {
 	if existing, err = m.assignID(&Item{}, cells); existing != nil || err != nil {
-		return existing, "", err
+		return existing, i18n.Text{}, err
 	}
 	name, location := m.cellOf(cells, m.kind.Title), m.cellOf(cells, supply.FieldLocation)
 	var found []*record.State
 	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
 		state, err := m.views.View(known.ID)
 		if err != nil {
-			return nil, "", err
+			return nil, i18n.Text{}, err
 		}
 		if state == nil {
 			continue
@@ -31,9 +32,9 @@ func (m recordMatcher) findSupply(cells []string) (existing *record.State, probl
 	}
 	switch len(found) {
 	case 0:
-		return nil, "", nil
+		return nil, i18n.Text{}, nil
 	case 1:
-		return found[0], "", nil
+		return found[0], i18n.Text{}, nil
 	}
 	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, len(found)), nil
 }

@@ -1,12 +1,12 @@
 package exchange
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/vocabulary"
@@ -29,7 +29,7 @@ func (t *Table) parseAnyDate(cell string) (time.Time, bool) {
 }
 
 // parseRowTimes parses the times of a row, each in the date order of its column.
-func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem string) {
+func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 	places := map[string]*time.Time{
 		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved,
 		trait.FieldClosedAt: &m.closed,
@@ -49,7 +49,7 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem string) {
 		m.created = m.earliest()
 	}
 	m.lastComment = t.lastCommentTime(cells)
-	return m, ""
+	return m, i18n.Text{}
 }
 
 // lastCommentTime returns the time of the row's latest dated comment, or zero.
@@ -65,8 +65,8 @@ func (t *Table) lastCommentTime(cells []string) (last time.Time) {
 	return last
 }
 
-func invalidDateMessage(heading, cell string) string {
-	return fmt.Sprintf("The column %s says %q, which is no date. Write it as 2026-04-03 14:05.", heading, truncateSample(cell))
+func invalidDateMessage(heading, cell string) i18n.Text {
+	return i18n.T("exchange.invalidDate", "The value “{{.value}}” in the column {{.column}} is not a date. Use a format such as 2026-04-03 14:05.", "column", heading, "value", truncateSample(cell))
 }
 
 // earliest returns the earliest known time, by which the ticket must have existed.

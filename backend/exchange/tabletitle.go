@@ -2,10 +2,10 @@ package exchange
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
@@ -94,10 +94,9 @@ func (t *Table) isUpdateList() bool {
 }
 
 // missingTitleMessage explains why a row without a title cannot become a new record.
-func (t *Table) missingTitleMessage(cells []string) string {
+func (t *Table) missingTitleMessage(cells []string) i18n.Text {
 	if field, value := t.identifyingCell(cells); value != "" && t.isUpdateList() {
-		return fmt.Sprintf("The column %s says %q, which no asset here has. Correct it, or add a column Name to create the asset.",
-			t.headingOf(field), value)
+		return i18n.T("exchange.unknownAsset", "The value “{{.value}}” in the column {{.column}} matches no asset. Correct it, or add a column Name to create the asset.", "column", t.headingOf(field), "value", value)
 	}
-	return "The line has no " + t.kind.Title + "."
+	return i18n.T("exchange.titleMissing", "The line has no value for “{{.field}}”.", "field", titleLabel(t.kind))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/engine/trait"
@@ -71,11 +72,11 @@ func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 		item.Mutations = append(item.Mutations, r.withUpdateTime(facts))
 	case len(item.Mutations) > 0:
 	case len(item.Kept) > 0:
-		item.Skip = "The record is here already. What differs was changed here, and stays."
+		item.Skip = i18n.T("exchange.recordExistsEdited", "The record already exists. The values that differ were edited in Holdfast and are kept.")
 	default:
-		item.Skip = "The record is here already."
+		item.Skip = recordExists()
 	}
-	if item.Skip != "" && r.hasSeveralSources() && !facts.Value.Equal(r.existing.Shown(trait.FieldSource)) {
+	if !item.Skip.IsZero() && r.hasSeveralSources() && !facts.Value.Equal(r.existing.Shown(trait.FieldSource)) {
 		item.Mutations, item.FactsOnly = []record.Mutation{r.withUpdateTime(facts)}, true
 	}
 }

@@ -1,11 +1,11 @@
 package exchange
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
@@ -56,9 +56,9 @@ func (r personRef) cellText() string {
 }
 
 // parseScalar parses a date, an integer, an amount or a yes or no, according to the field's type.
-func (t *Table) parseScalar(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
+func (t *Table) parseScalar(field record.Definition, column int, word string) (value record.Value, problem i18n.Text, err error) {
 	if isBlank(word) {
-		return nil, "", nil
+		return nil, i18n.Text{}, nil
 	}
 	switch field.Type {
 	case record.TypeInstant:
@@ -66,23 +66,21 @@ func (t *Table) parseScalar(field record.Definition, column int, word string) (v
 			if field.Day {
 				at = t.storedDate(at)
 			}
-			return record.Instant(stamp(at)), "", nil
+			return record.Instant(stamp(at)), i18n.Text{}, nil
 		}
 		return nil, invalidDateMessage(t.Headings[column], word), nil
 	case record.TypeInteger:
 		if n, ok := parseInteger(word); ok {
-			return record.Integer(n), "", nil
+			return record.Integer(n), i18n.Text{}, nil
 		}
 	case record.TypeMoney:
 		if cents, ok := parseCents(word); ok {
-			return record.Integer(cents), "", nil
+			return record.Integer(cents), i18n.Text{}, nil
 		}
 	case record.TypeFlag:
 		if yes, known := vocabulary.ParseBool(word); known {
-			return record.Flag(yes), "", nil
+			return record.Flag(yes), i18n.Text{}, nil
 		}
 	}
-	return nil, fmt.Sprintf(
-		"The column %s says %q, which cannot be %s.", t.Headings[column], truncateSample(word), strings.ToLower(field.Label),
-	), nil
+	return nil, i18n.T("exchange.invalidValue", "The value “{{.value}}” in the column {{.column}} is not valid for the field “{{.field}}”.", "column", t.Headings[column], "value", truncateSample(word), "field", i18n.Term(field.Label)), nil
 }

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 )
@@ -8,13 +9,13 @@ import (
 // validatingSource turns items that fail validation into problems.
 type validatingSource struct {
 	Source
-	validate func(*Item) (string, error)
+	validate func(*Item) (i18n.Text, error)
 	rejected bool // whether the previous item was rejected
 }
 
 // WithValidation wraps a source so that an item becomes a problem if reason returns a message for it. Its continuation items are
 // dropped.
-func WithValidation(source Source, reason func(*Item) (string, error)) Source {
+func WithValidation(source Source, reason func(*Item) (i18n.Text, error)) Source {
 	return &validatingSource{Source: source, validate: reason}
 }
 
@@ -25,11 +26,11 @@ func (s *validatingSource) Next() (Item, error) {
 	for err == nil && item.Continuation && s.rejected {
 		item, err = s.Source.Next()
 	}
-	if err != nil || item.Continuation || item.Skip != "" || item.Problem != "" || item.Chunk != nil {
+	if err != nil || item.Continuation || !item.Skip.IsZero() || !item.Problem.IsZero() || item.Chunk != nil {
 		return item, err
 	}
 	reason, err := s.validate(&item)
-	s.rejected = reason != ""
+	s.rejected = !reason.IsZero()
 	if err == nil && s.rejected {
 		return Item{Line: item.Line, Record: item.Record, Problem: reason}, nil
 	}

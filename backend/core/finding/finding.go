@@ -26,9 +26,9 @@ func Errors(findings []Finding) []Finding {
 	return slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return f.Notice })
 }
 
-// Error combines all findings except warnings into one fault, or returns nil if there are none. subject names the definition at the
-// start of the message.
-func Error(findings []Finding, op string, subject i18n.Text) error {
+// Error combines all findings except warnings into one fault, or returns nil if there are none. summary is the first sentence of the
+// message and names the definition.
+func Error(findings []Finding, op string, summary i18n.Text) error {
 	findings = Errors(findings)
 	if len(findings) == 0 {
 		return nil
@@ -37,7 +37,5 @@ func Error(findings []Finding, op string, subject i18n.Text) error {
 	for i, f := range findings {
 		sentences[i] = f.What
 	}
-	return fault.New(fault.Invalid, op, i18n.T(
-		"finding.invalid", "{{.subject}} is not valid: {{.problems}}", "subject", subject, "problems", i18n.Join(" ", sentences...),
-	))
+	return fault.New(fault.Invalid, op, i18n.Join(" ", summary, i18n.Join(" ", sentences...)))
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record/textmerge"
 )
 
@@ -68,10 +69,10 @@ func (r *Repository) applyEdits(ctx context.Context, s *filesystem.Storage, befo
 			continue
 		}
 		if !utf8.ValidString(c.Content) || strings.ContainsRune(c.Content, 0) {
-			return nil, fault.Newf(fault.Invalid, op, "The file %q is not text.", c.Path)
+			return nil, fault.New(fault.Invalid, op, i18n.T("config.notText", "The file “{{.file}}” is not a text file.", "file", c.Path))
 		}
 		if len(c.Content) > maxFileBytes {
-			return nil, fault.Newf(fault.Invalid, op, "The file %q is larger than %d KiB.", c.Path, maxFileBytes>>10)
+			return nil, fault.New(fault.Invalid, op, i18n.T("config.namedFileTooLarge", "The file “{{.file}}” is larger than {{.limit}} KiB.", "file", c.Path, "limit", maxFileBytes>>10))
 		}
 		after[c.Path] = plumbing.ZeroHash
 	}

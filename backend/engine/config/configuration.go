@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/record"
@@ -38,12 +39,12 @@ func (t Tree) Matching(pattern string) []string {
 
 // Problem is an error or a notice at one position in a file.
 type Problem struct {
-	File    string   `json:"file"`
-	Line    int      `json:"line"`   // from 1
-	Column  int      `json:"column"` // from 1
-	What    string   `json:"what"`   // a sentence for the user
-	Allowed []string `json:"allowed,omitempty"`
-	Meant   string   `json:"meant,omitempty"` // the allowed value most similar to what was written; empty if none is close
+	File    string    `json:"file"`
+	Line    int       `json:"line"`   // from 1
+	Column  int       `json:"column"` // from 1
+	What    i18n.Text `json:"what"`   // a sentence for the user
+	Allowed []string  `json:"allowed,omitempty"`
+	Meant   string    `json:"meant,omitempty"` // the allowed value most similar to what was written; empty if none is close
 }
 
 // Configuration is one valid version of the configuration. It must not be modified, and is therefore safe for concurrent use.

@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // These limits keep a hostile file from making the parser slow.
@@ -97,7 +98,7 @@ func parseFile(content string) (file *ast.File, err error) {
 
 // parse returns the root of the file's single YAML document. Otherwise it reports a problem and returns false.
 func (d *Document) parse() (ast.Node, bool) {
-	if what, at := checkParserLimits(d.text); what != "" {
+	if what, at := checkParserLimits(d.text); !what.IsZero() {
 		d.AddProblemAt(at, what, nil)
 		return nil, false
 	}
@@ -107,42 +108,42 @@ func (d *Document) parse() (ast.Node, bool) {
 		return nil, false
 	}
 	if len(file.Docs) != 1 || file.Docs[0].Body == nil {
-		d.AddProblemAt(Position{1, 1}, "The file must hold one YAML document that is not empty.", nil)
+		d.AddProblemAt(Position{1, 1}, i18n.T("config.oneDocument", "The file must contain exactly one YAML document, which must not be empty."), nil)
 		return nil, false
 	}
 	return file.Docs[0].Body, true
 }
 
 // checkParserLimits returns a message and its position if the text would be expensive to parse or is indented with tabs.
-func checkParserLimits(content string) (what string, at Position) {
+func checkParserLimits(content string) (what i18n.Text, at Position) {
 	if len(content) > maxDocumentBytes {
-		return fmt.Sprintf("The file is larger than %d KiB.", maxDocumentBytes>>10), Position{1, 1}
+		return i18n.T("config.fileTooLarge", "The file is larger than {{.limit}} KiB.", "limit", maxDocumentBytes>>10), Position{1, 1}
 	}
 	nested := 0
 	for i, line := range strings.Split(content, "\n") {
 		if len(line) > maxLineBytes {
-			return fmt.Sprintf("The line is longer than %d bytes.", maxLineBytes), Position{i + 1, 1}
+			return i18n.T("config.lineTooLong", "The line is longer than {{.limit}} bytes.", "limit", maxLineBytes), Position{i + 1, 1}
 		}
 		if strings.ContainsRune(line, '\t') && strings.TrimLeft(line, " \t") != strings.TrimLeft(line, " ") {
-			return "The line is indented with a tab; YAML wants spaces.", Position{i + 1, 1}
+			return i18n.T("config.tabIndent", "The line is indented with a tab. Use spaces in YAML."), Position{i + 1, 1}
 		}
 		nested += strings.Count(line, "[") + strings.Count(line, "{") - strings.Count(line, "]") - strings.Count(line, "}")
 		if nested > maxOpenBrackets || strings.Count(line, "- -") > maxDocumentDepth || strings.Count(line, "? ") > maxDocumentDepth {
-			return "The file nests too deeply.", Position{i + 1, 1}
+			return i18n.T("config.nestedTooDeeply", "The file is nested too deeply."), Position{i + 1, 1}
 		}
 	}
-	return "", Position{}
+	return i18n.Text{}, Position{}
 }
 
 // AddProblemAt reports a problem with a message at a position. allowed lists the values that would be valid there, if that is known.
-func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
+func (d *Document) AddProblemAt(at Position, what i18n.Text, allowed []string) {
 	d.problems = append(d.problems, Problem{
 		File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed,
 	})
 }
 
 // AddNoticeAt reports that something at a position is ignored. A notice does not make the configuration invalid.
-func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
+func (d *Document) AddNoticeAt(at Position, what i18n.Text, allowed []string) {
 	d.notices = append(d.notices, Problem{
 		File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed,
 	})
@@ -152,16 +153,16 @@ func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
 func (d *Document) addFindings(findings ...finding.Finding) {
 	for _, f := range findings {
 		if f.Notice {
-			d.AddNoticeAt(d.Locate(f.Path), f.What.String(), f.Allowed)
+			d.AddNoticeAt(d.Locate(f.Path), f.What, f.Allowed)
 			continue
 		}
-		d.AddProblem(f.Path, f.What.String(), f.Allowed)
+		d.AddProblem(f.Path, f.What, f.Allowed)
 	}
 }
 
 // AddProblem reports a problem at a path. It suppresses what may only follow from an earlier shape error: problems inside or around the
 // invalid value, and unknown names while a key could not be read.
-func (d *Document) AddProblem(path, what string, allowed []string) {
+func (d *Document) AddProblem(path string, what i18n.Text, allowed []string) {
 	for _, misread := range d.invalidPaths {
 		if isWithin(path, misread) || isWithin(misread, path) {
 			return
@@ -205,10 +206,10 @@ func (d *Document) Locate(path string) Position {
 func (d *Document) addYAMLError(err error) {
 	var detailed yaml.Error
 	if !errors.As(err, &detailed) {
-		d.AddProblemAt(Position{1, 1}, "The file cannot be read as YAML.", nil)
+		d.AddProblemAt(Position{1, 1}, i18n.T("config.invalidYAML", "The file cannot be read as YAML."), nil)
 		return
 	}
-	d.AddProblemAt(tokenPosition(detailed.GetToken()), "The file cannot be read as YAML: "+firstLineAsSentence(detailed.GetMessage()), nil)
+	d.AddProblemAt(tokenPosition(detailed.GetToken()), i18n.T("config.invalidYAMLDetail", "The file cannot be read as YAML: {{.detail}}", "detail", firstLineAsSentence(detailed.GetMessage())), nil)
 }
 
 // firstLineAsSentence returns the first line of a message, ending in a full stop.
@@ -228,7 +229,7 @@ func tokenPosition(t *token.Token) Position {
 // AddError reports an error as a problem at a path. It does nothing if err is nil.
 func (d *Document) AddError(path string, err error) {
 	if err != nil {
-		d.AddProblem(path, fault.SentenceOf(err), nil)
+		d.AddProblem(path, fault.MessageOf(err), nil)
 	}
 }
 
@@ -236,38 +237,38 @@ func (d *Document) AddError(path string, err error) {
 func (d *Document) CheckUniqueKeys(path string, keys []string) {
 	for i, key := range keys {
 		if slices.Contains(keys[:i], key) {
-			d.AddProblem(fmt.Sprintf("%s[%d].key", path, i), fmt.Sprintf("%q is given twice.", key), nil)
+			d.AddProblem(fmt.Sprintf("%s[%d].key", path, i), i18n.T("config.duplicate", "“{{.name}}” is defined twice.", "name", key), nil)
 		}
 	}
 }
 
 // CheckAllAllowed calls CheckAllowed for each entry of the list at path, and reports whether all are allowed.
-func (d *Document) CheckAllAllowed(path string, entries, allowed []string, what string) bool {
+func (d *Document) CheckAllAllowed(path string, entries, allowed []string, unknown UnknownMessage) bool {
 	all := true
 	for i, entry := range entries {
-		all = d.CheckAllowed(fmt.Sprintf("%s[%d]", path, i), entry, allowed, what) && all
+		all = d.CheckAllowed(fmt.Sprintf("%s[%d]", path, i), entry, allowed, unknown) && all
 	}
 	return all
 }
 
 // DropUnknown returns the known entries of the list at path, and adds a notice for each of the others.
-func (d *Document) DropUnknown(path string, entries, known []string, what string) []string {
+func (d *Document) DropUnknown(path string, entries, known []string, unknown UnknownMessage) []string {
 	var kept []string
 	for i, entry := range entries {
 		if slices.Contains(known, entry) {
 			kept = append(kept, entry)
 			continue
 		}
-		d.AddNoticeAt(d.Locate(fmt.Sprintf("%s[%d]", path, i)), fmt.Sprintf("There is no %s %q; it is passed over.", what, entry), known)
+		d.AddNoticeAt(d.Locate(fmt.Sprintf("%s[%d]", path, i)), i18n.T("config.ignored", "{{.problem}} It is ignored.", "problem", unknown(entry)), known)
 	}
 	return kept
 }
 
-// CheckAllowed reports whether a value is allowed, and adds a problem at path if not. what names the sort of value, such as "role".
-func (d *Document) CheckAllowed(path, entry string, allowed []string, what string) bool {
+// CheckAllowed reports whether a value is allowed, and adds a problem at path if not. unknown words the problem.
+func (d *Document) CheckAllowed(path, entry string, allowed []string, unknown UnknownMessage) bool {
 	if slices.Contains(allowed, entry) {
 		return true
 	}
-	d.AddProblem(path, fmt.Sprintf("There is no %s %q.", what, entry), allowed)
+	d.AddProblem(path, unknown(entry), allowed)
 	return false
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Export writes the files of a commit into a folder, which must be empty or not exist yet.
@@ -20,7 +21,7 @@ func (r *Repository) Export(ctx context.Context, commit Hash, dir string) error 
 		return err
 	}
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
-		return fault.Newf(fault.Invalid, op, "The folder %s is not empty. Choose an empty one, so that nothing is overwritten.", dir)
+		return fault.New(fault.Invalid, op, i18n.T("config.exportFolderNotEmpty", "The folder {{.folder}} is not empty. Choose an empty folder, so that nothing is overwritten.", "folder", dir))
 	}
 	for _, path := range sortedKeys(tree) {
 		if err := ctx.Err(); err != nil {
@@ -33,7 +34,7 @@ func (r *Repository) Export(ctx context.Context, commit Hash, dir string) error 
 		}
 		if err != nil {
 			return fault.Wrap(
-				err, diskfile.Code(err), op, "The file "+file+" could not be written. Check the disk and the rights on the folder.",
+				err, diskfile.Code(err), op, i18n.T("config.exportFailed", "The file {{.file}} could not be written. Check the disk and the folder's permissions.", "file", file),
 			)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
@@ -113,7 +114,7 @@ func (l *Loader) checkFileNames() {
 	for _, s := range l.schema.cachedFiles() {
 		known[path.Dir(s.Pattern)] = true
 		if _, exists := l.tree[s.Pattern]; s.Required && !exists {
-			l.problems = append(l.problems, fileProblem(s.Pattern, "The file is missing. "+s.Means))
+			l.problems = append(l.problems, fileProblem(s.Pattern, i18n.T("config.fileMissing", "The file is missing. {{.purpose}}", "purpose", s.Means)))
 		}
 	}
 	for _, file := range sortedKeys(l.tree) {
@@ -123,11 +124,11 @@ func (l *Loader) checkFileNames() {
 		if stored := l.schema.StoredPath(file); stored != file {
 			l.config.Notices = append(l.config.Notices, fileProblem(
 				file,
-				"Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at "+stored+".",
+				i18n.T("config.fileBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.", "path", stored),
 			))
 			continue
 		}
-		notice := fileProblem(file, "A file of this name has no meaning here. It is passed over.")
+		notice := fileProblem(file, i18n.T("config.unknownFile", "This file name is not recognised, so the file is ignored."))
 		notice.Allowed = l.schema.patternsIn(path.Dir(file))
 		notice.Meant = finding.Nearest(file, notice.Allowed)
 		l.config.Notices = append(l.config.Notices, notice)
@@ -135,7 +136,7 @@ func (l *Loader) checkFileNames() {
 }
 
 // fileProblem returns a problem that concerns a whole file.
-func fileProblem(file, what string) Problem {
+func fileProblem(file string, what i18n.Text) Problem {
 	return Problem{File: file, Line: 1, Column: 1, What: what}
 }
 
@@ -289,17 +290,17 @@ func (l *Loader) LoadWorkflow(kind, file string) {
 			l.stateKeys[kind] = append(l.stateKeys[kind], s.Key)
 		}
 		content.States[i].Required = d.DropUnknown(
-			fmt.Sprintf("states[%d].required", i), l.resolveFieldNames(kind, s.Required), l.fieldNames(kind), "field",
+			fmt.Sprintf("states[%d].required", i), l.resolveFieldNames(kind, s.Required), l.fieldNames(kind), UnknownField,
 		)
 	}
 	for i, t := range content.Transitions {
 		content.Transitions[i].Required = d.DropUnknown(
-			fmt.Sprintf("transitions[%d].required", i), l.resolveFieldNames(kind, t.Required), l.fieldNames(kind), "field",
+			fmt.Sprintf("transitions[%d].required", i), l.resolveFieldNames(kind, t.Required), l.fieldNames(kind), UnknownField,
 		)
 		l.checkRoles(d, fmt.Sprintf("transitions[%d].roles", i), t.Roles)
 		for entry, field := range map[string]string{"taken_on": t.TakenOn, "taken_after": t.TakenAfter} {
 			if field != "" {
-				d.CheckAllowed(fmt.Sprintf("transitions[%d].%s", i, entry), field, l.fieldNames(kind), "field")
+				d.CheckAllowed(fmt.Sprintf("transitions[%d].%s", i, entry), field, l.fieldNames(kind), UnknownField)
 			}
 		}
 	}
@@ -325,7 +326,7 @@ func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 // checkRole is checkRoles for one role.
 func (l *Loader) checkRole(d *Document, path, role string) {
 	if len(l.roleKeys) > 0 {
-		d.CheckAllowed(path, role, l.roleKeys, "role")
+		d.CheckAllowed(path, role, l.roleKeys, UnknownRole)
 	}
 }
 

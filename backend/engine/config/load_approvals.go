@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
 )
@@ -72,10 +73,10 @@ func (l *Loader) parseApproval(d *Document, prefix string, content *approvalFile
 		quorum, err := approval.ParseQuorum(g.Quorum)
 		d.AddError(path+".quorum", err)
 		if g.Role != "" && len(l.roleKeys) > 0 { // an unreadable roles file is reported on its own
-			d.CheckAllowed(path+".role", g.Role, l.roleKeys, "role")
+			d.CheckAllowed(path+".role", g.Role, l.roleKeys, UnknownRole)
 		}
 		if !g.Owner && !g.AssetOwner && !g.Colleagues && g.Role == "" && g.Team == "" && len(g.People) == 0 {
-			d.AddProblem(path, "This names nobody. Say owner, role, team or people.", nil)
+			d.AddProblem(path, i18n.T("config.noApprovers", "This group has no approvers. Set owner, role, team or people."), nil)
 		}
 		policy.Groups = append(policy.Groups, approval.GroupRule{
 			File:  d.path,
@@ -96,7 +97,7 @@ func (l *Loader) loadApprovals(file string) {
 	}
 	defer l.Collect(d)
 	if kinds := l.schema.approvableKinds(); !slices.Contains(kinds, KeyOf(file)) {
-		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("Nobody approves records called %q, so this file does nothing.", KeyOf(file)), kinds)
+		d.AddNoticeAt(Position{1, 1}, i18n.T("config.notApprovable", "Records of the type “{{.kind}}” do not support approvals, so this file has no effect.", "kind", KeyOf(file)), kinds)
 		return
 	}
 	if l.config.Approvals == nil {

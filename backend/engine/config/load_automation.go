@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
@@ -84,7 +85,7 @@ func (l *Loader) loadAutomationRule(file string) {
 	if len(rule.Kinds) == 0 {
 		rule.Kinds = l.schema.ticketKinds()
 	}
-	if !d.CheckAllAllowed("kinds", rule.Kinds, l.kindsWithWorkflow(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", rule.Kinds, l.kindsWithWorkflow(), UnknownWorkflowKind) {
 		return
 	}
 	for _, event := range content.When {
@@ -92,10 +93,10 @@ func (l *Loader) loadAutomationRule(file string) {
 	}
 	quiet := slices.Contains(rule.On, automation.Quiet)
 	if rule.After = d.parseTarget("after", content.After); quiet != (content.After != "") {
-		d.AddProblem("when", "Quiet and after belong together: after says for how long nobody has touched the record.", nil)
+		d.AddProblem("when", i18n.T("config.quietNeedsAfter", "Use “quiet” and “after” together: “after” sets how long the record must be inactive."), nil)
 	}
 	if slices.Contains(rule.On, automation.Changed) && len(content.If)+len(content.Unless) == 0 {
-		d.AddProblem("when", "Say in if which change is meant: without a condition, every one would be.", nil)
+		d.AddProblem("when", i18n.T("config.changedNeedsCondition", "Add a condition under “if”. Without one, the rule would run on every edit."), nil)
 	}
 	rule.If, rule.Unless = l.parseConditions(d, "if", &rule, content.If), l.parseConditions(d, "unless", &rule, content.Unless)
 	rule.Do = l.parseAction(d, rule.Kinds[0], &content.Then)
@@ -105,7 +106,7 @@ func (l *Loader) loadAutomationRule(file string) {
 // parseAction converts an action and validates it against the fields and states of a kind.
 func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automation.Action {
 	if states := l.stateKeys[kind]; then.Status != "" && len(states) > 0 {
-		d.CheckAllowed("then.status", then.Status, states, "state")
+		d.CheckAllowed("then.status", then.Status, states, UnknownState)
 	}
 	do := automation.Action{
 		File:   d.path,
@@ -113,7 +114,7 @@ func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automat
 		Fields: l.parseFieldValuesAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
 	}
 	if do.Status == "" && len(do.Fields)+len(do.Tags) == 0 && do.Reply == "" && do.Note == "" {
-		d.AddProblem("then", "It does nothing. Say status, fields, tags, reply or note.", nil)
+		d.AddProblem("then", i18n.T("config.noAction", "No action is defined. Set status, fields, tags, reply or note."), nil)
 	}
 	return do
 }
@@ -135,7 +136,7 @@ func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule
 	for _, fieldKey := range slices.Sorted(maps.Keys(written)) {
 		name := l.resolveFieldNames(rule.Kinds[0], []string{fieldKey})[0]
 		for _, kind := range rule.Kinds {
-			if !d.CheckAllowed(path+"."+fieldKey, name, l.fieldNames(kind), "field") {
+			if !d.CheckAllowed(path+"."+fieldKey, name, l.fieldNames(kind), UnknownField) {
 				return nil
 			}
 		}

@@ -34,7 +34,7 @@ func (l *Loader) loadDashboard(file string) {
 	}
 	defer l.Collect(d)
 	if err := dashboard.Validate(l.schema.Metrics); err != nil {
-		d.AddProblem("tiles", fault.SentenceOf(err), nil)
+		d.AddProblem("tiles", fault.MessageOf(err), nil)
 	}
 	l.config.Dashboards = append(l.config.Dashboards, dashboard)
 }

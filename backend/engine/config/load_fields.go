@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -92,9 +93,9 @@ func (l *Loader) loadCustomFields(file string) {
 	defer l.Collect(d)
 	names := l.schema.KindNames()
 	if len(content.Kinds) == 0 && len(d.invalidPaths) == 0 {
-		d.AddNoticeAt(d.Locate("kinds"), "No kind of record is named, so nothing has these fields.", names)
+		d.AddNoticeAt(d.Locate("kinds"), i18n.T("config.fieldsWithoutKind", "No record type is listed, so these fields are not used."), names)
 	}
-	kinds := d.DropUnknown("kinds", content.Kinds, names, "kind of record")
+	kinds := d.DropUnknown("kinds", content.Kinds, names, UnknownKind)
 	for i, custom := range content.Fields {
 		definition, ok := custom.Definition(d, fmt.Sprintf("fields[%d]", i), names)
 		if !ok {
@@ -102,7 +103,7 @@ func (l *Loader) loadCustomFields(file string) {
 		}
 		for _, kind := range kinds {
 			if slices.ContainsFunc(l.config.Fields[kind], func(f record.Definition) bool { return f.Name == definition.Name }) {
-				d.AddProblem(fmt.Sprintf("fields[%d].key", i), fmt.Sprintf("%q is given twice for the kind %s.", custom.Key, kind), nil)
+				d.AddProblem(fmt.Sprintf("fields[%d].key", i), i18n.T("config.duplicateField", "“{{.key}}” is defined twice for the record type {{.kind}}.", "key", custom.Key, "kind", kind), nil)
 				continue
 			}
 			l.config.Fields[kind] = append(l.config.Fields[kind], definition)
@@ -124,12 +125,12 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 		Name: record.CustomFieldPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister,
 		Required: f.Required,
 	}
-	reject := func(at, what string, allowed []string) (record.Definition, bool) {
+	reject := func(at string, what i18n.Text, allowed []string) (record.Definition, bool) {
 		d.AddProblem(path+"."+at, what, allowed)
 		return definition, false
 	}
 	if !customFieldKey.MatchString(f.Key) {
-		return reject("key", fmt.Sprintf("%q is no key: it takes small letters, digits and _, and begins with a letter.", f.Key), nil)
+		return reject("key", i18n.T("config.invalidKey", "“{{.key}}” is not a valid key. Use lowercase letters, digits and _, and start with a letter.", "key", f.Key), nil)
 	}
 	if f.Unit != "" {
 		definition.Label += " (" + f.Unit + ")"
@@ -143,7 +144,7 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 		definition.Searchable, definition.Filter = true, true
 	case fieldChoice:
 		if len(f.Choices) == 0 {
-			return reject("type", "A choice needs choices.", nil)
+			return reject("type", i18n.T("config.choicesMissing", "A choice field needs at least one choice."), nil)
 		}
 		for _, c := range f.Choices {
 			definition.Choices = append(definition.Choices, record.Choice{Key: c.Key, Label: c.Label, Hint: c.Means})
@@ -153,7 +154,7 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 		definition.Target, definition.Facet = "person", true
 	case fieldRecord:
 		if !slices.Contains(kinds, f.Record) {
-			return reject("record", fmt.Sprintf("There is no kind of record %q.", f.Record), kinds)
+			return reject("record", UnknownKind(f.Record), kinds)
 		}
 		definition.Target, definition.Filter = f.Record, true
 	case fieldYesNo:
@@ -161,7 +162,7 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 	}
 	if f.Unique {
 		if f.Type != fieldText && f.Type != fieldNumber {
-			return reject("unique", "Only a text or a number can be unique.", nil)
+			return reject("unique", i18n.T("config.uniqueNotSupported", "Only text and number fields can be unique."), nil)
 		}
 		definition.Rule = record.RuleUnique
 	}
@@ -192,16 +193,14 @@ func (l *Loader) resolveFieldConditions() {
 		name := kind.ResolveFieldName(dependency.on)
 		if _, exists := kind.Field(name); !exists {
 			notice := dependency.at
-			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, dependency.on, field.Label)
+			notice.What = i18n.T("config.conditionFieldUnknown", "The record type “{{.kind}}” has no field “{{.on}}”, so “{{.field}}” is never shown there.", "kind", i18n.Term(kind.Label), "on", dependency.on, "field", i18n.Term(field.Label))
 			l.config.Notices = append(l.config.Notices, notice)
 		}
 		if choices := l.possibleValues(kind, name); len(choices) > 0 {
 			for _, value := range dependency.values {
 				if !slices.Contains(choices, value) {
 					notice := dependency.at
-					notice.What = fmt.Sprintf(
-						"%s of %s is never %q; that never asks for %s.", dependency.on, kind.Label, value, field.Label,
-					)
+					notice.What = i18n.T("config.conditionValueUnknown", "The field “{{.on}}” of the record type “{{.kind}}” is never “{{.value}}”, so this value never shows “{{.field}}”.", "on", dependency.on, "kind", i18n.Term(kind.Label), "value", value, "field", i18n.Term(field.Label))
 					notice.Allowed = choices
 					l.config.Notices = append(l.config.Notices, notice)
 				}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/form"
 )
 
@@ -138,7 +139,7 @@ func (l *Loader) loadForm(file string) {
 		for i, c := range l.config.Categories {
 			keys[i] = c.Key
 		}
-		d.CheckAllowed("category", content.Category, keys, "category")
+		d.CheckAllowed("category", content.Category, keys, UnknownCategory)
 	}
 	l.config.Forms = append(l.config.Forms, loaded)
 }
@@ -148,7 +149,7 @@ func (d *Document) parsePrice(path, price, eachMonth string) form.Price {
 	once, onceOK := form.ParseMoney(price)
 	monthly, monthlyOK := form.ParseMoney(eachMonth)
 	if !onceOK || !monthlyOK {
-		d.AddProblem(path, "A price is written as 900 or 12.50.", nil)
+		d.AddProblem(path, i18n.T("config.invalidPrice", "Enter a price such as 900 or 12.50."), nil)
 	}
 	return form.Price{Once: once, Monthly: monthly}
 }

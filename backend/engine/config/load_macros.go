@@ -1,9 +1,9 @@
 package config
 
 import (
-	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/automation"
 )
 
@@ -38,17 +38,17 @@ func (l *Loader) loadMacro(file string) {
 	if len(macro.Kinds) == 0 {
 		macro.Kinds = l.schema.ticketKinds()
 	}
-	if !d.CheckAllAllowed("kinds", macro.Kinds, l.kindsWithWorkflow(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", macro.Kinds, l.kindsWithWorkflow(), UnknownWorkflowKind) {
 		return
 	}
 	if macro.Digit < 0 || macro.Digit > automation.MaxDigit {
-		d.AddProblem("digit", fmt.Sprintf("The digit is a key from 1 to %d.", automation.MaxDigit), nil)
+		d.AddProblem("digit", i18n.T("config.digitOutOfRange", "The shortcut digit must be between 1 and {{.max}}.", "max", automation.MaxDigit), nil)
 	}
 	for i := range l.config.Macros {
 		other := &l.config.Macros[i]
 		shared := slices.ContainsFunc(other.Kinds, func(kind string) bool { return slices.Contains(macro.Kinds, kind) })
 		if macro.Digit != 0 && macro.Digit == other.Digit && shared {
-			d.AddProblem("digit", fmt.Sprintf("%q has this digit already. Choose another one, or leave it out.", other.Label), nil)
+			d.AddProblem("digit", i18n.T("config.digitInUse", "The macro “{{.macro}}” already uses this digit. Choose another digit or leave it out.", "macro", other.Label), nil)
 		}
 	}
 	macro.Do = l.parseAction(d, macro.Kinds[0], &content.Then)

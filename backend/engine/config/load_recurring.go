@@ -3,6 +3,7 @@ package config
 import (
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
 )
@@ -50,12 +51,12 @@ func (l *Loader) loadRecurring(file string) {
 		return
 	}
 	defer l.Collect(d)
-	if !d.CheckAllowed("kind", content.Kind, l.kindsWithWorkflow(), "kind with a life cycle") {
+	if !d.CheckAllowed("kind", content.Kind, l.kindsWithWorkflow(), UnknownWorkflowKind) {
 		return
 	}
 	seconds, isTime := ParseTimeOfDay(content.At)
 	if !isTime || seconds == SecondsPerDay {
-		d.AddProblem("at", "The time of day is written as 08:00.", nil)
+		d.AddProblem("at", i18n.T("config.invalidTimeOfDay", "Enter a time of day such as 08:00."), nil)
 	}
 	when := automation.Recurrence{
 		Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed),
@@ -65,7 +66,7 @@ func (l *Loader) loadRecurring(file string) {
 	}
 	calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 	if calendar == nil && content.Calendar == noCalendar {
-		d.AddProblem("calendar", "A time of day needs a calendar with its time zone.", l.CalendarKeys())
+		d.AddProblem("calendar", i18n.T("config.recurringNeedsCalendar", "Choose a calendar. Its time zone applies to the time of day."), l.CalendarKeys())
 	}
 	schedule, err := automation.NewSchedule(when, calendar)
 	d.AddError("days", err)
@@ -75,7 +76,7 @@ func (l *Loader) loadRecurring(file string) {
 		Fields: l.parseFieldValues(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
 	if recurring.Fields[trait.FieldTitle] == "" {
-		d.AddProblem("fields", "Give it a title: people find it by that.", nil)
+		d.AddProblem("fields", i18n.T("config.recurringNeedsTitle", "Enter a title for the record."), nil)
 	}
 	l.config.Recurring = append(l.config.Recurring, recurring)
 }

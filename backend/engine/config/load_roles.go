@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 )
 
@@ -39,10 +40,7 @@ func (d *Document) warnAboutLaterActions(path string, may []string, later []poli
 		if slices.ContainsFunc(later, func(a policy.Action) bool { return a.Name == granted }) {
 			d.AddNoticeAt(
 				d.Locate(fmt.Sprintf("%s[%d]", path, i)),
-				fmt.Sprintf(
-					"Devices with the first release of Holdfast stop following the configuration because of %q. Grant it in a file of the folder rights/ instead.",
-					granted,
-				),
+				i18n.T("config.permissionBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of “{{.permission}}”. Grant it in a file in the folder rights/ instead.", "permission", granted),
 				nil,
 			)
 		}

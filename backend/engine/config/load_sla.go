@@ -9,6 +9,7 @@ import (
 	_ "time/tzdata" // Windows has no database of time zones, and calendars must mean the same on every device
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/sla"
 )
 
@@ -68,7 +69,7 @@ func (l *Loader) loadCalendar(file string) {
 func (d *Document) parseZone(path, name string) *time.Location {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
-		d.AddProblem(path, fmt.Sprintf("There is no time zone %q; give an IANA name such as Europe/Berlin.", name), nil)
+		d.AddProblem(path, i18n.T("config.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name), nil)
 		return nil
 	}
 	return zone
@@ -78,7 +79,7 @@ func (d *Document) parseZone(path, name string) *time.Location {
 func (d *Document) parseDate(path, text string) sla.Date {
 	date, err := sla.ParseDate(text)
 	if err != nil {
-		d.AddProblem(path, fmt.Sprintf("%q is not a date such as 2026-12-24.", text), nil)
+		d.AddProblem(path, i18n.T("config.invalidDate", "“{{.text}}” is not a date such as 2026-12-24.", "text", text), nil)
 	}
 	return date
 }
@@ -87,7 +88,7 @@ func (d *Document) parseDate(path, text string) sla.Date {
 func (d *Document) parseYearDay(path, text string) sla.YearDay {
 	day, err := time.Parse(time.DateOnly, "2024-"+text)
 	if err != nil {
-		d.AddProblem(path, fmt.Sprintf("%q is not a month and a day such as 12-24.", text), nil)
+		d.AddProblem(path, i18n.T("config.invalidYearDay", "“{{.text}}” is not a month and a day such as 12-24.", "text", text), nil)
 	}
 	return sla.YearDay{Month: day.Month(), Day: day.Day()}
 }
@@ -100,7 +101,7 @@ func (d *Document) parseWindows(path string, texts []string) []sla.Window {
 		from, okFrom := ParseTimeOfDay(open)
 		to, okTo := ParseTimeOfDay(close)
 		if !okFrom || !okTo || from == SecondsPerDay || from == to {
-			d.AddProblem(fmt.Sprintf("%s[%d]", path, i), fmt.Sprintf("%q is not a time of opening such as 08:00-18:00.", text), nil)
+			d.AddProblem(fmt.Sprintf("%s[%d]", path, i), i18n.T("config.invalidHours", "“{{.text}}” is not a time range such as 08:00-18:00.", "text", text), nil)
 			continue
 		}
 		if to < from {
@@ -166,7 +167,7 @@ func (l *Loader) loadSLA(file string) {
 		path := fmt.Sprintf("promises[%d]", i)
 		l.checkPriority(d, path+".priority", targets.Priority)
 		if slices.Contains(priorities, targets.Priority) {
-			d.AddProblem(path+".priority", fmt.Sprintf("The priority %q is promised twice.", targets.Priority), nil)
+			d.AddProblem(path+".priority", i18n.T("config.duplicateTargets", "The SLA targets for the priority “{{.priority}}” are defined twice.", "priority", targets.Priority), nil)
 		}
 		priorities = append(priorities, targets.Priority)
 		calendar := standard
@@ -196,7 +197,7 @@ func (l *Loader) ResolveCalendar(d *Document, path, key string) *sla.Calendar {
 			keys = append(keys, k)
 		}
 		slices.Sort(keys)
-		d.CheckAllowed(path, key, keys, "calendar")
+		d.CheckAllowed(path, key, keys, UnknownCalendar)
 	}
 	return calendar
 }
@@ -210,7 +211,7 @@ func (l *Loader) checkPriority(d *Document, path, key string) {
 	for _, level := range l.config.Priorities.Priorities() {
 		keys = append(keys, level.Key)
 	}
-	d.CheckAllowed(path, key, keys, "priority")
+	d.CheckAllowed(path, key, keys, UnknownPriority)
 }
 
 // parseTarget parses a duration such as "4 hours". An empty text means no target.
@@ -226,7 +227,7 @@ func (d *Document) parseTarget(path, text string) sla.Target {
 	if _, bare := strconv.Atoi(text); bare != nil {
 		allowed = append(allowed, "minute", "hour", "working day", "working day, end of day")
 	}
-	d.AddProblem(path, fault.SentenceOf(err), allowed)
+	d.AddProblem(path, fault.MessageOf(err), allowed)
 	return sla.Target{}
 }
 
@@ -239,7 +240,7 @@ func (l *Loader) checkDefaultSLAs() {
 		}
 		if other, twice := first[p.Kind]; twice {
 			l.problems = append(l.problems, fileProblem(
-				"sla/"+p.Key+".yaml", fmt.Sprintf("Only one service level can be the default for %s; %q is it already.", p.Kind, other),
+				"sla/"+p.Key+".yaml", i18n.T("config.duplicateDefaultSLA", "Only one SLA policy can be the default for {{.kind}}, and “{{.other}}” already is.", "kind", p.Kind, "other", other),
 			))
 		}
 		first[p.Kind] = p.Key

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/sla"
 )
 
@@ -88,7 +89,7 @@ func (l *Loader) loadSLAOptions(file string) {
 	at := slices.IndexFunc(l.config.SLA, func(p sla.Policy) bool { return p.Key == KeyOf(file) })
 	if at < 0 {
 		d.AddNoticeAt(
-			Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.slaKeys(),
+			Position{1, 1}, i18n.T("config.optionsWithoutSLA", "There is no SLA policy “{{.key}}” in sla/, so this file has no effect.", "key", KeyOf(file)), l.slaKeys(),
 		)
 		return
 	}
@@ -141,7 +142,7 @@ func (d *Document) parseReminders(content *slaOptionsFile) []sla.Reminder {
 		for n, text := range s.At {
 			step, err := sla.ParseReminder(sla.Metric(s.Clock), text)
 			if err != nil {
-				d.AddProblem(fmt.Sprintf("steps[%d].at[%d]", i, n), fault.SentenceOf(err), nil)
+				d.AddProblem(fmt.Sprintf("steps[%d].at[%d]", i, n), fault.MessageOf(err), nil)
 				continue
 			}
 			steps = append(steps, step)

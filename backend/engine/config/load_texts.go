@@ -32,7 +32,7 @@ func (l *Loader) loadTemplate(file string) {
 	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
 		l.config.Notices = append(l.config.Notices, fileProblem(
 			file,
-			"Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
+			i18n.T("config.fileBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.", "path", "templates/kinds/"+path.Base(file)),
 		))
 	}
 	for i := range content.Tasks {
@@ -54,7 +54,7 @@ func (l *Loader) loadReply(file string) {
 		kind = l.schema.DefaultTicketKind // a response for all kinds is validated against this one
 	}
 	if states := l.stateKeys[kind]; content.Status != "" && len(states) > 0 {
-		d.CheckAllowed("status", content.Status, states, "state")
+		d.CheckAllowed("status", content.Status, states, UnknownState)
 	}
 	content.Fields = l.parseFieldValues(d, kind, content.Fields, l.fieldNames(kind))
 	l.config.Replies = append(l.config.Replies, content)
@@ -78,7 +78,7 @@ func (l *Loader) parseFieldValuesAt(d *Document, at, kind string, written map[st
 	values := make(map[string]string, len(written))
 	for _, fieldKey := range sortedKeys(written) {
 		path := at + "." + fieldKey
-		for _, name := range d.DropUnknown(path, l.resolveFieldNames(kind, []string{fieldKey}), known, "field") {
+		for _, name := range d.DropUnknown(path, l.resolveFieldNames(kind, []string{fieldKey}), known, UnknownField) {
 			values[name] = written[fieldKey]
 			l.checkValue(d, path, kind, name, written[fieldKey])
 		}
@@ -99,7 +99,7 @@ func (l *Loader) checkValue(d *Document, path, kind, field, value string) {
 	for i, c := range choices {
 		keys[i] = c.Key
 	}
-	d.CheckAllowed(path, value, keys, "choice")
+	d.CheckAllowed(path, value, keys, UnknownChoice)
 }
 
 // mappingFile is the YAML form of an import mapping.
@@ -139,18 +139,18 @@ func (l *Loader) loadMapping(file string) {
 	layout, ok := dateLayout(m.DateFormat)
 	if !ok {
 		d.addFindings(finding.Finding{
-			Path: "date_format", What: i18n.Verbatim(fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat)),
+			Path: "date_format", What: i18n.T("config.invalidDateFormat", "“{{.format}}” is not a date format such as DD-MM-YYYY hh:mm.", "format", m.DateFormat),
 		})
 	}
 	loaded.DateLayout = layout
 	for _, name := range sortedKeys(m.States) {
 		if states := l.stateKeys[l.schema.DefaultTicketKind]; len(states) > 0 {
-			d.CheckAllowed("states."+name, m.States[name], states, "state")
+			d.CheckAllowed("states."+name, m.States[name], states, UnknownState)
 		}
 	}
 	for i, f := range m.Fields {
 		path := fmt.Sprintf("fields[%d]", i)
-		d.CheckAllowed(path+".field", f.Field, l.fieldNames(l.schema.DefaultTicketKind), "field")
+		d.CheckAllowed(path+".field", f.Field, l.fieldNames(l.schema.DefaultTicketKind), UnknownField)
 		for _, source := range sortedKeys(f.Values) {
 			l.checkValue(d, path+".values."+source, l.schema.DefaultTicketKind, f.Field, f.Values[source])
 		}
@@ -177,7 +177,7 @@ func (l *Loader) loadRunbook(file string) {
 	head, body, ended := strings.Cut(rest, "\n"+fence)
 	if !begun || !ended {
 		l.problems = append(
-			l.problems, fileProblem(file, "A runbook begins with a head between two lines of three dashes, which gives its title."),
+			l.problems, fileProblem(file, i18n.T("config.runbookFrontMatter", "A runbook must start with front matter between two lines of three dashes, which contains its title.")),
 		)
 		return
 	}
@@ -192,10 +192,10 @@ func (l *Loader) loadRunbook(file string) {
 		d.parseDate("review", loaded.Review)
 	}
 	if loaded.Minutes < 0 {
-		d.addFindings(finding.Finding{Path: "minutes", What: i18n.Verbatim("A runbook cannot take less than no time.")})
+		d.addFindings(finding.Finding{Path: "minutes", What: i18n.T("config.runbookNegativeDuration", "The duration of a runbook cannot be negative.")})
 	}
 	if strings.TrimSpace(loaded.Body) == "" {
-		d.addFindings(finding.Finding{Path: "title", What: i18n.Verbatim("The runbook has a head and nothing to do.")})
+		d.addFindings(finding.Finding{Path: "title", What: i18n.T("config.runbookEmpty", "The runbook has no content after its front matter.")})
 	}
 	l.config.Runbooks = append(l.config.Runbooks, loaded)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record/textmerge"
 )
 
@@ -100,7 +101,7 @@ func (r *Repository) Revert(ctx context.Context, head, commit Hash, info CommitI
 		return MergeResult{}, err
 	}
 	if c.NumParents() == 0 {
-		return MergeResult{}, fault.New(fault.Invalid, "config.Revert", "The first version cannot be taken back: nothing came before it.")
+		return MergeResult{}, fault.New(fault.Invalid, "config.Revert", i18n.T("config.revertFirst", "The first version cannot be reverted, because there is no earlier version."))
 	}
 	return r.mergeAndCommit(ctx, s, commit, head, Hash(c.ParentHashes[0].String()), []Hash{head}, info)
 }
@@ -200,7 +201,7 @@ func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 	}
 	if file, other, found := findCollision(sortedKeys(merged)); found && len(conflicts) == 0 {
 		conflicts = append(conflicts, FileConflict{
-			Path: strings.TrimSuffix(file, "/"), What: "It cannot be kept beside " + other + " on every computer. Rename one of them.",
+			Path: strings.TrimSuffix(file, "/"), What: "Its name collides with " + other + " on some operating systems. Rename one of the files.",
 			Base: base[file], Ours: ours[file], Theirs: theirs[file], Missing: missingSides(file, base, ours, theirs), Merged: merged[file],
 		})
 	}
@@ -220,18 +221,18 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 	}
 	conflict = &FileConflict{Path: path, Base: b, Ours: o, Theirs: t, Missing: missingSides(path, base, ours, theirs), Merged: o}
 	if !inOurs {
-		conflict.What, conflict.Merged = "It was removed here and changed there.", t
+		conflict.What, conflict.Merged = "The file was removed in this version and edited in the other.", t
 		return "", false, conflict
 	}
 	if !inTheirs {
-		conflict.What = "It was changed here and removed there."
+		conflict.What = "The file was edited in this version and removed in the other."
 		return "", false, conflict
 	}
 	result := textmerge.Merge(b, o, t)
 	if result.Clean {
 		return result.Text, true, nil
 	}
-	conflict.What, conflict.Merged, conflict.Regions = "Both changed the same lines.", result.Text, result.Regions
+	conflict.What, conflict.Merged, conflict.Regions = "Both versions edit the same lines.", result.Text, result.Regions
 	return "", false, conflict
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // writeObject stores an object durably, unless an intact copy exists. It bypasses go-git, which does not sync what it writes.
@@ -26,18 +27,18 @@ func (r *Repository) writeObject(s *filesystem.Storage, kind plumbing.ObjectType
 			return hash, nil
 		}
 		if err := os.Remove(file); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return hash, fault.Wrap(err, diskfile.Code(err), op, "A damaged part of the configuration could not be replaced.")
+			return hash, fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.replaceFailed", "A damaged part of the configuration could not be replaced."))
 		}
 	}
 	if err := makeFolder(filepath.Dir(file)); err != nil {
-		return hash, fault.Wrap(err, diskfile.Code(err), op, "The configuration could not be written. Check the disk and the rights on it.")
+		return hash, fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.writeFailed", "The configuration could not be written. Check the disk and its permissions."))
 	}
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
 	_, err := z.Write(objectHeader(kind, len(content)))
 	_, contentErr := z.Write(content)
 	if err := errors.Join(err, contentErr, z.Close()); err != nil {
-		return hash, fault.Wrap(err, fault.Internal, op, "The configuration could not be compressed.")
+		return hash, fault.Wrap(err, fault.Internal, op, i18n.T("config.compressFailed", "The configuration could not be compressed."))
 	}
 	return hash, diskfile.Replace(file, packed.Bytes(), 0o444)
 }
@@ -89,7 +90,7 @@ func readCommit(s *filesystem.Storage, hash Hash) (*object.Commit, error) {
 	commit, err := object.GetCommit(s, hash.object())
 	switch {
 	case errors.Is(err, plumbing.ErrObjectNotFound):
-		return nil, fault.Newf(fault.NotFound, op, "The version %s of the configuration is not on this device.", hash)
+		return nil, fault.New(fault.NotFound, op, i18n.T("config.versionNotFound", "Version {{.version}} of the configuration is not on this device.", "version", hash))
 	case err != nil:
 		return nil, wrapCorrupt(err, op)
 	}
@@ -105,6 +106,6 @@ func wrapCorrupt(err error, op string) error {
 		err,
 		fault.Corrupt,
 		op,
-		"The configuration's folder is damaged. Holdfast brings the missing parts from another device or from the publication itself.",
+		i18n.T("config.damaged", "The configuration folder is damaged. Holdfast restores the missing parts from another device or from the published version."),
 	)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/revlist"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Limits of one pack, so that a hostile one costs a bounded amount of memory and time.
@@ -55,7 +56,7 @@ func (r *Repository) Pack(ctx context.Context, have, want []Hash) ([]byte, error
 		return nil, wrapCorrupt(err, op)
 	}
 	if out.Len() > maxPackBytes {
-		return nil, fault.Newf(fault.Invalid, op, "The publication is larger than %d MiB. Publish in smaller steps.", maxPackBytes>>20)
+		return nil, fault.New(fault.Invalid, op, i18n.T("config.publicationTooLarge", "The publication is larger than {{.limit}} MiB. Publish in smaller steps.", "limit", maxPackBytes>>20))
 	}
 	return out.Bytes(), nil
 }
@@ -105,17 +106,17 @@ func readPack(pack []byte) (map[plumbing.Hash]packObject, []plumbing.Hash, error
 	const header, trailer = 12, sha1.Size
 	switch {
 	case len(pack) > maxPackBytes:
-		return nil, nil, invalidPackError("It is larger than any publication may be.")
+		return nil, nil, invalidPackError("The pack exceeds the size limit.")
 	case len(pack) < header+trailer || string(pack[:4]) != "PACK" || binary.BigEndian.Uint32(pack[4:]) != 2:
-		return nil, nil, invalidPackError("It is not a git pack.")
+		return nil, nil, invalidPackError("The data is not a git pack.")
 	}
 	body, sum := pack[:len(pack)-trailer], pack[len(pack)-trailer:]
 	if want := sha1.Sum(body); !bytes.Equal(want[:], sum) {
-		return nil, nil, invalidPackError("Its checksum is wrong.")
+		return nil, nil, invalidPackError("The checksum is wrong.")
 	}
 	count := binary.BigEndian.Uint32(pack[8:])
 	if count > maxPackObjects {
-		return nil, nil, invalidPackError("It holds more objects than any publication may.")
+		return nil, nil, invalidPackError("The pack has too many objects.")
 	}
 	in := packReader{rest: bytes.NewReader(body[header:]), left: maxUnpackedBytes}
 	objects := map[plumbing.Hash]packObject{}
@@ -127,7 +128,7 @@ func readPack(pack []byte) (map[plumbing.Hash]packObject, []plumbing.Hash, error
 		objects[plumbing.ComputeHash(o.kind, o.content)] = o
 	}
 	if in.rest.Len() > 0 {
-		return nil, nil, invalidPackError("Bytes are left over at its end.")
+		return nil, nil, invalidPackError("The pack has trailing bytes.")
 	}
 	return objects, dependencyOrder(objects), nil
 }
@@ -172,5 +173,5 @@ func sortByTypeAndHash(objects map[plumbing.Hash]packObject) []plumbing.Hash {
 }
 
 func invalidPackError(why string) error {
-	return fault.New(fault.Invalid, "config.Unpack", "The published configuration cannot be taken over. "+why)
+	return fault.New(fault.Invalid, "config.Unpack", i18n.T("config.invalidPack", "The published configuration is invalid and cannot be applied. Details: {{.detail}}", "detail", why))
 }

@@ -42,12 +42,12 @@ func (c *packChecker) check(order []plumbing.Hash) error {
 func (c *packChecker) checkLinkTarget(l link) error {
 	if o, packed := c.objects[l.hash]; packed {
 		if o.kind != l.kind {
-			return invalidPackError("An object in it is not what another says it is.")
+			return invalidPackError("An object does not have the type that its reference states.")
 		}
 		return nil
 	}
 	if o, err := c.storage.EncodedObject(plumbing.AnyObject, l.hash); err != nil || o.Type() != l.kind {
-		return invalidPackError("Something that it builds on is not on this device yet.")
+		return invalidPackError("An object that the pack depends on is not on this device yet.")
 	}
 	return nil
 }
@@ -56,7 +56,7 @@ func (c *packChecker) checkLinkTarget(l link) error {
 func (c *packChecker) measure(tree plumbing.Hash, depth int) (treeSize, error) {
 	e, known := c.sizes[tree]
 	if depth+e.height >= maxFolderDepth {
-		return e, invalidPackError("Its folders nest too deeply.")
+		return e, invalidPackError("The folders are nested too deeply.")
 	}
 	if known {
 		return e, nil
@@ -74,7 +74,7 @@ func (c *packChecker) measure(tree plumbing.Hash, depth int) (treeSize, error) {
 			e.height = max(e.height, inner.height+1)
 		}
 		if e.files += inner.files; e.files > maxFiles {
-			return e, invalidPackError("A version in it has more files than a configuration may.")
+			return e, invalidPackError("A version has too many files.")
 		}
 	}
 	c.sizes[tree] = e

@@ -23,18 +23,18 @@ func (p *packReader) next() (packObject, error) {
 		return packObject{}, err
 	}
 	if size > maxObjectBytes || size > uint64(p.left) {
-		return packObject{}, invalidPackError("It unpacks to more than any publication may.")
+		return packObject{}, invalidPackError("The unpacked data exceeds the size limit.")
 	}
 	p.left -= int(size)
 	o := packObject{kind: kind}
 	// bytes.Reader is an io.ByteReader, so zlib takes no byte beyond the object's end.
 	z, err := zlib.NewReader(p.rest)
 	if err != nil {
-		return packObject{}, invalidPackError("An object is not compressed as git does it.")
+		return packObject{}, invalidPackError("An object is not valid zlib data.")
 	}
 	o.content, err = io.ReadAll(io.LimitReader(z, int64(size)+1))
 	if err != nil || uint64(len(o.content)) != size {
-		return packObject{}, invalidPackError("An object is not as long as it says.")
+		return packObject{}, invalidPackError("An object does not have its declared length.")
 	}
 	switch kind {
 	case plumbing.TreeObject:
@@ -49,16 +49,16 @@ func (p *packReader) next() (packObject, error) {
 func (p *packReader) readHeader() (plumbing.ObjectType, uint64, error) {
 	b, err := p.rest.ReadByte()
 	if err != nil {
-		return 0, 0, invalidPackError("It ends too early.")
+		return 0, 0, invalidPackError("The pack is truncated.")
 	}
 	kind := plumbing.ObjectType(b >> 4 & 7)
 	if kind != plumbing.BlobObject && kind != plumbing.TreeObject && kind != plumbing.CommitObject {
-		return 0, 0, invalidPackError("It holds an object of a kind that a configuration does not need.")
+		return 0, 0, invalidPackError("The pack contains an unsupported object type.")
 	}
 	size := uint64(b & 15)
 	for shift := 4; b&0x80 != 0; shift += 7 {
 		if b, err = p.rest.ReadByte(); err != nil || shift > 32 {
-			return 0, 0, invalidPackError("An object has an impossible size.")
+			return 0, 0, invalidPackError("An object has an invalid size.")
 		}
 		size |= uint64(b&0x7f) << shift
 	}
@@ -74,7 +74,7 @@ func treeLinks(content []byte) ([]link, error) {
 	for len(content) > 0 {
 		space, zero := bytes.IndexByte(content, ' '), bytes.IndexByte(content, 0)
 		if space < 0 || zero < space || len(content) < zero+1+len(plumbing.ZeroHash) {
-			return nil, invalidPackError("A folder in it is malformed.")
+			return nil, invalidPackError("A tree object is malformed.")
 		}
 		mode, name := string(content[:space]), string(content[space+1:zero])
 		kind, order := plumbing.BlobObject, name
@@ -83,13 +83,13 @@ func treeLinks(content []byte) ([]link, error) {
 		case "40000":
 			kind, order = plumbing.TreeObject, name+"/"
 		default:
-			return nil, invalidPackError(fmt.Sprintf("%q is a link or something else that is no file.", name))
+			return nil, invalidPackError(fmt.Sprintf("%q is not a regular file.", name))
 		}
-		if why := checkName(name); why != "" {
-			return nil, invalidPackError(fmt.Sprintf("The name %q %s.", name, why))
+		if why := checkName(name); !why.IsZero() {
+			return nil, invalidPackError(why.String())
 		}
 		if names[foldName(name)] || order <= last {
-			return nil, invalidPackError(fmt.Sprintf("%q stands beside a name that is too much like it.", name))
+			return nil, invalidPackError(fmt.Sprintf("%q collides with another name or is out of order.", name))
 		}
 		names[foldName(name)], last = true, order
 		var hash plumbing.Hash
@@ -106,20 +106,20 @@ func commitLinks(content []byte) ([]link, error) {
 	lines := strings.Split(head, "\n")
 	tree, isTree := strings.CutPrefix(lines[0], "tree ")
 	if !found || !isTree || !isHash(tree) {
-		return nil, invalidPackError("A version in it is malformed.")
+		return nil, invalidPackError("A commit is malformed.")
 	}
 	links := []link{{plumbing.NewHash(tree), plumbing.TreeObject}}
 	rest := lines[1:]
 	for len(rest) > 0 && strings.HasPrefix(rest[0], "parent ") {
 		parent := strings.TrimPrefix(rest[0], "parent ")
 		if !isHash(parent) || len(links) > maxParents {
-			return nil, invalidPackError("A version in it is malformed.")
+			return nil, invalidPackError("A commit is malformed.")
 		}
 		links = append(links, link{plumbing.NewHash(parent), plumbing.CommitObject})
 		rest = rest[1:]
 	}
 	if len(rest) < 2 || !strings.HasPrefix(rest[0], "author ") || !strings.HasPrefix(rest[1], "committer ") {
-		return nil, invalidPackError("A version in it does not say who made it.")
+		return nil, invalidPackError("A commit has no author or committer.")
 	}
 	return links, nil
 }

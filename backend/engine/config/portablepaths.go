@@ -1,9 +1,9 @@
 package config
 
 import (
-	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Limits of one version of the configuration.
@@ -28,40 +29,40 @@ var reservedNames = []string{
 	"lpt1", "lpt2", "lpt3", "lpt4", "lpt5", "lpt6", "lpt7", "lpt8", "lpt9",
 }
 
-// checkName returns the reason why a file or folder name is not portable to every operating system, or "" if it is.
-func checkName(name string) string {
+// checkName returns the reason why a file or folder name is not portable to every operating system, or the zero Text if it is.
+func checkName(name string) i18n.Text {
 	stem, _, _ := strings.Cut(strings.ToLower(name), ".")
 	switch {
 	case name == "" || name == "." || name == "..":
-		return "is not a name"
+		return i18n.T("config.nameInvalid", "“{{.name}}” is not a valid name.", "name", name)
 	case len(name) > maxNameBytes:
-		return fmt.Sprintf("is longer than %d bytes", maxNameBytes)
+		return i18n.T("config.nameTooLong", "The name “{{.name}}” is longer than {{.limit}} bytes.", "name", name, "limit", maxNameBytes)
 	case !utf8.ValidString(name) || !norm.NFC.IsNormalString(name):
-		return "is not written in normal Unicode"
+		return i18n.T("config.nameNotNormalised", "The name “{{.name}}” is not in normalised Unicode (NFC).", "name", name)
 	case strings.HasPrefix(strings.ToLower(name), ".git") || strings.HasPrefix(strings.ToLower(name), "git~"):
-		return "is kept for git"
+		return i18n.T("config.nameReservedByGit", "The name “{{.name}}” is reserved by git.", "name", name)
 	case slices.Contains(reservedNames, strings.TrimRight(stem, " ")):
-		return "is kept for a device by Windows"
+		return i18n.T("config.nameReservedByWindows", "The name “{{.name}}” is reserved by Windows.", "name", name)
 	case strings.HasSuffix(name, ".") || strings.HasSuffix(name, " ") || strings.HasPrefix(name, " "):
-		return "begins or ends with a character that Windows drops"
+		return i18n.T("config.nameTrimmedByWindows", "The name “{{.name}}” starts or ends with a character that Windows removes.", "name", name)
 	}
 	for _, c := range name {
 		if strings.ContainsRune(`<>:"/\|?*`, c) || unicode.IsControl(c) || unicode.Is(unicode.Cf, c) {
-			return fmt.Sprintf("contains %q", c)
+			return i18n.T("config.nameHasCharacter", "The name “{{.name}}” contains the invalid character {{.character}}.", "name", name, "character", strconv.QuoteRune(c))
 		}
 	}
-	return ""
+	return i18n.Text{}
 }
 
 // CheckPath returns an Invalid fault unless a path is portable to every operating system.
 func CheckPath(file string) error {
 	names := strings.Split(file, "/")
 	if len(names) > maxFolderDepth {
-		return fault.Newf(fault.Invalid, "config.CheckPath", "The file %q lies in too many folders.", file)
+		return fault.New(fault.Invalid, "config.CheckPath", i18n.T("config.pathTooDeep", "The path “{{.file}}” has too many folder levels.", "file", file))
 	}
 	for _, name := range names {
-		if why := checkName(name); why != "" {
-			return fault.Newf(fault.Invalid, "config.CheckPath", "The file %q cannot be kept: %q %s.", file, name, why)
+		if why := checkName(name); !why.IsZero() {
+			return fault.New(fault.Invalid, "config.CheckPath", i18n.T("config.pathInvalid", "The file “{{.file}}” cannot be saved. {{.reason}}", "file", file, "reason", why))
 		}
 	}
 	return nil
@@ -99,7 +100,7 @@ func findCollision(paths []string) (one, other string, found bool) {
 func checkPaths(paths []string) error {
 	const op = "config.checkPaths"
 	if len(paths) > maxFiles {
-		return fault.Newf(fault.Invalid, op, "A configuration has %d files at most.", maxFiles)
+		return fault.New(fault.Invalid, op, i18n.T("config.tooManyFiles", "A configuration can have at most {{.limit}} files.", "limit", maxFiles))
 	}
 	for _, file := range paths {
 		if err := CheckPath(file); err != nil {
@@ -107,7 +108,7 @@ func checkPaths(paths []string) error {
 		}
 	}
 	if one, other, found := findCollision(paths); found {
-		return fault.Newf(fault.Invalid, op, "%q and %q cannot be kept beside each other on every computer. Rename one.", one, other)
+		return fault.New(fault.Invalid, op, i18n.T("config.pathsCollide", "The names “{{.one}}” and “{{.other}}” collide on some operating systems. Rename one of them.", "one", one, "other", other))
 	}
 	return nil
 }

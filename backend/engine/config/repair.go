@@ -20,6 +20,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // damagedSuffix is appended to the name of a damaged file to set it aside. Both go-git and native git then ignore it.
@@ -65,7 +66,7 @@ func readVerifiedLinks(s *filesystem.Storage, from link) ([]link, error) {
 		return nil, err
 	}
 	if plumbing.ComputeHash(from.kind, content) != from.hash {
-		return nil, errors.New("the object is not what its name promises")
+		return nil, errors.New("the object does not match its hash")
 	}
 	switch from.kind {
 	case plumbing.CommitObject:
@@ -83,7 +84,7 @@ func (r *Repository) Repair() error {
 	defer r.mu.Unlock()
 	packs, err := filepath.Glob(filepath.Join(r.dir, "objects", "pack", "pack-*.pack"))
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "config.Mend", "The packs of the configuration could not be listed.")
+		return fault.Wrap(err, fault.Internal, "config.Mend", i18n.T("config.listPacksFailed", "The configuration's pack files could not be listed."))
 	}
 	for _, pack := range packs {
 		index := strings.TrimSuffix(pack, ".pack") + ".idx"
@@ -117,7 +118,7 @@ func setAside(paths ...string) error {
 	for _, path := range paths {
 		if err := diskfile.Rename(path, path+damagedSuffix); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return fault.Wrap(
-				err, diskfile.Code(err), "config.Mend", "The damaged file "+path+" could not be set aside. Check the rights on it.",
+				err, diskfile.Code(err), "config.Mend", i18n.T("config.quarantineFailed", "The damaged file {{.file}} could not be moved aside. Check its permissions.", "file", path),
 			)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // The branches of every repository.
@@ -34,7 +35,7 @@ type Hash string
 // ParseHash validates a commit hash. The error is an Invalid fault.
 func ParseHash(text string) (Hash, error) {
 	if !plumbing.IsHash(text) || len(text) != 40 {
-		return "", fault.Newf(fault.Invalid, "config.ParseHash", "%q is not the name of a version.", text)
+		return "", fault.New(fault.Invalid, "config.ParseHash", i18n.T("config.invalidVersion", "“{{.text}}” is not a valid version ID.", "text", text))
 	}
 	return Hash(text), nil
 }
@@ -53,7 +54,7 @@ type Repository struct {
 // BackupSuffix replaces ".git" in the name of the folder that holds the branch backups.
 const BackupSuffix = ".kept"
 
-var errDamagedHead = errors.New("not the name of a commit")
+var errDamagedHead = errors.New("not a commit hash")
 
 // branchName is deliberately narrower than what git allows: names become files, also on Windows.
 var branchName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,40}$`)
@@ -66,7 +67,7 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Repository, error
 	}
 	if err := makeFolders(dir, "objects", filepath.Join("refs", "heads")); err != nil {
 		return nil, fault.Wrap(
-			err, diskfile.Code(err), op, "The folder "+dir+" for the configuration could not be made. Check the disk and the rights on it.",
+			err, diskfile.Code(err), op, i18n.T("config.createFolderFailed", "The configuration folder {{.folder}} could not be created. Check the disk and its permissions.", "folder", dir),
 		)
 	}
 	for _, file := range []struct{ name, sign, content string }{
@@ -113,7 +114,7 @@ func (r *Repository) Empty() (bool, error) {
 	objects, err := os.ReadDir(filepath.Join(r.dir, "objects"))
 	if err != nil {
 		return false, fault.Wrap(
-			err, fault.Unavailable, "config.Empty", "The folder of the configuration's objects could not be read. Check the rights on it.",
+			err, fault.Unavailable, "config.Empty", i18n.T("config.objectsUnreadable", "The configuration's object folder could not be read. Check its permissions."),
 		)
 	}
 	_, missing := os.Stat(r.backupFile(Main))
@@ -164,7 +165,7 @@ func (r *Repository) head(branch string) (Hash, error) {
 	hash, parseErr := ParseHash(strings.TrimSpace(string(content)))
 	if err := errors.Join(err, parseErr); err != nil || hash.object().IsZero() {
 		return "", fault.Wrap(errors.Join(err, errDamagedHead), fault.Corrupt, op,
-			"The file that names the version of the branch "+branch+" is damaged. Holdfast writes it anew from the published version.")
+			i18n.T("config.branchDamaged", "The reference file of the branch {{.branch}} is damaged. Holdfast restores it from the published version.", "branch", branch))
 	}
 	return hash, nil
 }
@@ -174,7 +175,7 @@ func (r *Repository) packedHead(branch string) (Hash, error) {
 	const op = "config.Head"
 	ref, err := r.storage().Reference(plumbing.NewBranchReferenceName(branch))
 	if errors.Is(err, plumbing.ErrReferenceNotFound) {
-		return "", fault.Newf(fault.NotFound, op, "There is no branch %q.", branch)
+		return "", fault.New(fault.NotFound, op, i18n.T("config.branchNotFound", "There is no branch “{{.branch}}”.", "branch", branch))
 	}
 	if err != nil {
 		return "", wrapCorrupt(err, op)
@@ -199,8 +200,8 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 		return err
 	}
 	if now != from {
-		return fault.Newf(
-			fault.Conflict, "config.MoveHead", "The branch %s has changed meanwhile. Look at the new version, then try again.", branch,
+		return fault.New(
+			fault.Conflict, "config.MoveHead", i18n.T("config.branchMoved", "The branch {{.branch}} has changed in the meantime. Review the new version and try again.", "branch", branch),
 		)
 	}
 	return r.setHead(branch, to)
@@ -217,7 +218,7 @@ func (r *Repository) setHead(branch string, commit Hash) error {
 	}
 	folder := filepath.Join(r.dir, "refs", "heads")
 	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return fault.Wrap(err, diskfile.Code(err), op, "The folder of the configuration's branches could not be made.")
+		return fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.branchFolderFailed", "The folder for the configuration's branches could not be created."))
 	}
 	return diskfile.Replace(filepath.Join(folder, branch), []byte(string(commit)+"\n"), 0o644)
 }
@@ -238,7 +239,7 @@ func (r *Repository) BackUpBranch(ctx context.Context, branch string, have []Has
 		return err
 	}
 	if err := makeFolders(r.backupFolder(), ""); err != nil {
-		return fault.Wrap(err, diskfile.Code(err), "config.Keep", "The folder for copies of the configuration could not be made.")
+		return fault.Wrap(err, diskfile.Code(err), "config.Keep", i18n.T("config.backupFolderFailed", "The folder for configuration backups could not be created."))
 	}
 	if err := diskfile.Replace(r.backupFile(branch), append([]byte(string(head)+"\n"), pack...), 0o644); err != nil {
 		return err
@@ -256,12 +257,12 @@ func (r *Repository) RestoreBranch(ctx context.Context, branch string) (Hash, er
 		content, err = os.ReadFile(r.legacyBackupFile(branch))
 	}
 	if err != nil {
-		return "", fault.Wrap(err, diskfile.Code(err), op, "There is no copy of the branch "+branch+".")
+		return "", fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.branchBackupMissing", "There is no backup of the branch {{.branch}}.", "branch", branch))
 	}
 	name, pack, _ := bytes.Cut(content, []byte("\n"))
 	head, err := ParseHash(string(name))
 	if err != nil {
-		return "", fault.Wrap(err, fault.Corrupt, op, "The copy of the branch "+branch+" is damaged too.")
+		return "", fault.Wrap(err, fault.Corrupt, op, i18n.T("config.branchBackupDamaged", "The backup of the branch {{.branch}} is also damaged.", "branch", branch))
 	}
 	return head, r.Unpack(ctx, pack)
 }
@@ -277,5 +278,5 @@ func (r *Repository) legacyBackupFile(branch string) string {
 }
 
 func invalidBranchError(op, branch string) error {
-	return fault.Newf(fault.Invalid, op, "%q cannot be the name of a branch.", branch)
+	return fault.New(fault.Invalid, op, i18n.T("config.invalidBranch", "“{{.branch}}” is not a valid branch name.", "branch", branch))
 }

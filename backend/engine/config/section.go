@@ -1,5 +1,7 @@
 package config
 
+import "holdfast/backend/core/i18n"
+
 // Section is the part of the configuration that belongs to one ITSM area: its files, how they are loaded, and the choices that they supply.
 type Section struct {
 	// Name is the key of the loaded value for SectionValue. It is unique within a Schema.
@@ -59,6 +61,6 @@ func (l *Loader) Tree() Tree { return l.tree }
 func (l *Loader) Configuration() *Configuration { return l.config }
 
 // AddFileProblem reports a problem with a file as a whole.
-func (l *Loader) AddFileProblem(file, what string) {
+func (l *Loader) AddFileProblem(file string, what i18n.Text) {
 	l.problems = append(l.problems, fileProblem(file, what))
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/sla"
@@ -14,10 +15,10 @@ import (
 
 // FileShape describes one file, or a folder of files, and what each may contain.
 type FileShape struct {
-	Pattern  string `json:"pattern"` // "calendars/*.yaml"
-	Means    string `json:"means"`
-	Required bool   `json:"required"`
-	Shape    Shape  `json:"shape"` // for a Markdown file, the shape of its front matter
+	Pattern  string    `json:"pattern"` // "calendars/*.yaml"
+	Means    i18n.Text `json:"means"`
+	Required bool      `json:"required"`
+	Shape    Shape     `json:"shape"` // for a Markdown file, the shape of its front matter
 	// Order is the position in the list of all files, lowest first. Files that leave it at zero come last.
 	Order int `json:"-"`
 }
@@ -75,41 +76,41 @@ func (s *Schema) engineFiles() []FileShape {
 	return []FileShape{
 		{
 			filesLaterWorkflow,
-			"The life cycle of another kind of record, in place of the built-in one. The name of the file is the kind's.", false,
+			i18n.T("config.aboutWorkflow", "A workflow that replaces the built-in workflow of a record type. The file name is the record type's key."), false,
 			WorkflowShape(), 30,
 		},
-		{filePriorities, "The scales of impact, urgency and priority, and the matrix between them.", true, prioritiesShape(), 40},
-		{fileTicketDefaults, "What new tickets have where nobody says otherwise.", false, ticketDefaultsShape(), 50},
-		{fileCategories, "The categories of tickets.", true, categoriesShape(), 60},
-		{fileChoices, "What people can choose in other fields.", true, choicesShape(), 70},
-		{fileRoles, "The roles and what each may do.", true, rolesShape(), 80},
-		{filesRights, "What roles may do beyond roles.yaml, with kinds of records that came later.", false, s.rightsShape(), 90},
-		{filesFields, "Fields of one's own for any kind of record.", false, s.fieldsShape(), 100},
-		{filesCalendar, "When a team works. The name of the file is the calendar's key.", false, calendarShape(), 120},
-		{filesSLA, "A service level: what is promised. The name of the file is its key.", false, s.slaShape(), 130},
-		{filesSLAOptions, "What the service level of the same name says beyond its promises.", false, slaOptionsShape(), 140},
-		{filesTemplate, "A ticket filled in advance.", false, templateShape(s.ticketKinds()...), 150},
+		{filePriorities, i18n.T("config.aboutPriorities", "The impact, urgency and priority scales, and the priority matrix."), true, prioritiesShape(), 40},
+		{fileTicketDefaults, i18n.T("config.aboutTicketDefaults", "Default values for new tickets."), false, ticketDefaultsShape(), 50},
+		{fileCategories, i18n.T("config.aboutCategories", "The ticket categories."), true, categoriesShape(), 60},
+		{fileChoices, i18n.T("config.aboutChoices", "The choices for other fields."), true, choicesShape(), 70},
+		{fileRoles, i18n.T("config.aboutRoles", "The roles and their permissions."), true, rolesShape(), 80},
+		{filesRights, i18n.T("config.aboutRights", "Permissions in addition to roles.yaml, for record types that were added in later releases."), false, s.rightsShape(), 90},
+		{filesFields, i18n.T("config.aboutFields", "Custom fields for any record type."), false, s.fieldsShape(), 100},
+		{filesCalendar, i18n.T("config.aboutCalendar", "A team's business hours. The file name is the calendar's key."), false, calendarShape(), 120},
+		{filesSLA, i18n.T("config.aboutSLA", "An SLA policy and its targets. The file name is the policy's key."), false, s.slaShape(), 130},
+		{filesSLAOptions, i18n.T("config.aboutSLAOptions", "Additional settings for the SLA policy of the same name."), false, slaOptionsShape(), 140},
+		{filesTemplate, i18n.T("config.aboutTemplate", "A ticket template."), false, templateShape(s.ticketKinds()...), 150},
 		{
-			filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false,
+			filesLaterTemplate, i18n.T("config.aboutRecordTemplate", "A template for any record type, including its tasks."), false,
 			templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160,
 		},
-		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape(), 170},
-		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape(s.Metrics), 190},
-		{filesMacro, "Several changes and a text that people make by one key.", false, macroShape(), 200},
-		{filesForm, "What people fill in to ask for something that a service offers, and who has to agree.", false, formShape(), 210},
-		{filesApprovals, "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.", false,
+		{filesReply, i18n.T("config.aboutReply", "A canned response and the fields that it updates. Agents insert it by typing / in a reply."), false, replyShape(), 170},
+		{filesDashboard, i18n.T("config.aboutDashboard", "A dashboard: its metrics and the roles that it is for."), false, dashboardShape(s.Metrics), 190},
+		{filesMacro, i18n.T("config.aboutMacro", "A macro: several edits and a text, applied with one keystroke."), false, macroShape(), 200},
+		{filesForm, i18n.T("config.aboutForm", "A request form in the service catalogue, and its approvers."), false, formShape(), 210},
+		{filesApprovals, i18n.T("config.aboutApprovals", "The approvers of records that are not requested through a form, such as contracts. The file name is the record type's key."), false,
 			approvalShape("",
 				Optional(
 					"when", MapOf("only where each field named says one of these", List("", Text("a choice's key, as of a change's risk"))),
 				)),
 			220,
 		},
-		{fileLetterhead, "What stands above documents that people save or print.", false, letterheadShape(), 260},
-		{filesAutomation, "What Holdfast does by itself when something happens to a record.", false, automationShape(), 270},
-		{filesRecurring, "A record that is made again and again.", false, s.recurringShape(), 280},
-		{filesMapping, "How the log of another system becomes incidents.", false, mappingShape(), 310},
-		{filesRunbook, "A procedure in Markdown, with a head between two lines of three dashes.", false, runbookShape(), 320},
-		{fileReadme, "What people should know about these files. Holdfast does not read it.", false, Text("Markdown"), 330},
+		{fileLetterhead, i18n.T("config.aboutLetterhead", "The letterhead of exported and printed documents."), false, letterheadShape(), 260},
+		{filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false, automationShape(), 270},
+		{filesRecurring, i18n.T("config.aboutRecurring", "A record that is created on a recurring schedule."), false, s.recurringShape(), 280},
+		{filesMapping, i18n.T("config.aboutMapping", "A mapping for importing another system's incident log."), false, mappingShape(), 310},
+		{filesRunbook, i18n.T("config.aboutRunbook", "A procedure in Markdown, with front matter between two lines of three dashes."), false, runbookShape(), 320},
+		{fileReadme, i18n.T("config.aboutReadme", "Notes about these files. Holdfast does not read this file."), false, Text("Markdown"), 330},
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml/ast"
+
+	"holdfast/backend/core/i18n"
 )
 
 // shapeValidator checks a parsed file against a shape and records the position of every value.
@@ -14,7 +16,7 @@ type shapeValidator struct {
 }
 
 // reject reports that the value at a path does not match its shape. It returns nil, which stands for the missing value.
-func (s *shapeValidator) reject(n ast.Node, path string, shape Shape, what string) any {
+func (s *shapeValidator) reject(n ast.Node, path string, shape Shape, what i18n.Text) any {
 	s.document.AddProblemAt(startOf(n), what, shape.Choices)
 	s.markInvalid(path, shape)
 	return nil
@@ -45,13 +47,13 @@ func startOf(n ast.Node) Position {
 func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth int) any {
 	s.document.positions[path] = startOf(n)
 	if depth > maxDocumentDepth {
-		return s.reject(n, path, Shape{}, "The file nests too deeply.")
+		return s.reject(n, path, Shape{}, i18n.T("config.nestedTooDeeply", "The file is nested too deeply."))
 	}
 	switch n.(type) {
 	case *ast.AnchorNode, *ast.AliasNode, *ast.TagNode, *ast.MergeKeyNode:
-		return s.reject(n, path, Shape{}, "Anchors, aliases and tags are not used here; write the value out.")
+		return s.reject(n, path, Shape{}, i18n.T("config.anchorsUnsupported", "YAML anchors, aliases and tags are not supported. Write the value out in full."))
 	case *ast.NullNode:
-		return s.reject(n, path, shape, fmt.Sprintf("%s is empty; it needs %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, i18n.Join(" ", emptyMessage(path), expectedMessage(path, shape)))
 	}
 	switch shape.Type {
 	case ShapeObject, ShapeMap:
@@ -63,32 +65,37 @@ func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth in
 	}
 }
 
-// displayName returns how a message refers to a path.
-func displayName(path string) string {
+// lastName returns the part of a path by which a message refers to it.
+func lastName(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }
+
+// emptyMessage says that the value at a path is empty.
+func emptyMessage(path string) i18n.Text {
 	if path == "" {
-		return "The file"
+		return i18n.T("config.fileEmpty", "The file is empty.")
 	}
-	if cut := strings.LastIndexByte(path, '.'); cut >= 0 {
-		path = path[cut+1:]
-	}
-	return path
+	return i18n.T("config.valueEmpty", "“{{.name}}” is empty.", "name", lastName(path))
 }
 
-// describeExpected returns how a message describes the values that a shape accepts.
-func describeExpected(shape Shape) string {
+// expectedMessage says which values the shape at a path accepts. The top level of a file is always a mapping.
+func expectedMessage(path string, shape Shape) i18n.Text {
+	if path == "" {
+		return i18n.T("config.fileExpectsMapping", "The file must have entries of the form “name: value”.")
+	}
+	name := lastName(path)
 	switch shape.Type {
 	case ShapeObject, ShapeMap:
-		return "entries of the form \"name: value\""
+		return i18n.T("config.expectsMapping", "“{{.name}}” must have entries of the form “name: value”.", "name", name)
 	case ShapeList:
-		return "a list"
+		return i18n.T("config.expectsList", "“{{.name}}” must be a list.", "name", name)
 	case ShapeInteger:
-		return "a whole number"
+		return i18n.T("config.expectsInteger", "“{{.name}}” must be a whole number.", "name", name)
 	case ShapeFlag:
-		return "true or false"
+		return i18n.T("config.expectsFlag", "“{{.name}}” must be true or false.", "name", name)
 	case ShapeChoice:
-		return "one of " + strings.Join(shape.Choices, ", ")
+		choices := strings.Join(shape.Choices, ", ")
+		return i18n.T("config.expectsChoice", "“{{.name}}” must be one of: {{.choices}}.", "name", name, "choices", choices)
 	default:
-		return "a text"
+		return i18n.T("config.expectsText", "“{{.name}}” must be text.", "name", name)
 	}
 }
 
@@ -97,7 +104,7 @@ func describeExpected(shape Shape) string {
 func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, depth int) any {
 	values, ok := mappingEntries(n)
 	if !ok {
-		return s.reject(n, path, shape, fmt.Sprintf("%s must have %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, expectedMessage(path, shape))
 	}
 	valid := map[string]any{}
 	var seen []string
@@ -108,7 +115,7 @@ func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 			at = path + "." + name
 		}
 		if slices.Contains(seen, name) {
-			s.reject(pair, at, Shape{}, fmt.Sprintf("%q is given twice.", name))
+			s.reject(pair, at, Shape{}, i18n.T("config.duplicate", "“{{.name}}” is defined twice.", "name", name))
 			continue
 		}
 		seen = append(seen, name)
@@ -119,7 +126,7 @@ func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 			inner, known = shape.field(name)
 		}
 		if !known {
-			s.document.AddNoticeAt(startOf(pair), fmt.Sprintf("%q is not known here and does nothing.", name), shape.names())
+			s.document.AddNoticeAt(startOf(pair), i18n.T("config.unknownKey", "“{{.name}}” is not recognised here and is ignored.", "name", name), shape.names())
 			continue
 		}
 		if value := s.validate(pair.Value, at, inner, depth+1); value != nil {
@@ -128,7 +135,7 @@ func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 	}
 	for _, f := range shape.Fields {
 		if f.Required && !slices.Contains(seen, f.Name) {
-			s.document.AddProblemAt(startOf(n), fmt.Sprintf("%q is missing here.", f.Name), nil)
+			s.document.AddProblemAt(startOf(n), i18n.T("config.missingKey", "“{{.name}}” is missing here.", "name", f.Name), nil)
 			s.markInvalid(strings.TrimPrefix(path+"."+f.Name, "."), f.Shape)
 		}
 	}
@@ -150,7 +157,7 @@ func mappingEntries(n ast.Node) ([]*ast.MappingValueNode, bool) {
 func (s *shapeValidator) validateList(n ast.Node, path string, shape Shape, depth int) any {
 	sequence, ok := n.(*ast.SequenceNode)
 	if !ok {
-		return s.reject(n, path, shape, displayName(path)+" must be a list.")
+		return s.reject(n, path, shape, expectedMessage(path, shape))
 	}
 	valid := make([]any, len(sequence.Values))
 	for i, item := range sequence.Values {
@@ -187,7 +194,7 @@ func (s *shapeValidator) validateScalar(n ast.Node, path string, shape Shape) an
 		}
 	}
 	if word, chosen := valid.(string); valid == nil || shape.Type == ShapeChoice && !(chosen && slices.Contains(shape.Choices, word)) {
-		return s.reject(n, path, shape, fmt.Sprintf("%s needs %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, expectedMessage(path, shape))
 	}
 	return valid
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // blobs maps the path of each file in one version to the hash of its content.
@@ -86,14 +87,14 @@ func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 			return nil, wrapCorrupt(err, op)
 		}
 		if len(files) > maxFiles || strings.Count(path, "/") >= maxFolderDepth {
-			return nil, fault.Newf(fault.Invalid, op, "The version %s has too many files or folders.", commit)
+			return nil, fault.New(fault.Invalid, op, i18n.T("config.versionTooLarge", "Version {{.version}} has too many files or folders.", "version", commit))
 		}
 		switch {
 		case entry.Mode == filemode.Dir:
 		case entry.Mode.IsFile() && entry.Mode != filemode.Symlink:
 			files[path] = entry.Hash
 		default:
-			return nil, fault.Newf(fault.Invalid, op, "The version %s holds %q, which is a link and no file.", commit, path)
+			return nil, fault.New(fault.Invalid, op, i18n.T("config.versionHasLink", "Version {{.version}} contains “{{.path}}”, which is a link instead of a file.", "version", commit, "path", path))
 		}
 	}
 }

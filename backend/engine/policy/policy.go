@@ -20,7 +20,7 @@ type Role struct {
 // Decision is the result of a permission check.
 type Decision struct {
 	Allowed bool
-	Reason  string // a sentence for the user, also when allowed
+	Reason  i18n.Text // a sentence for the user, also when allowed
 }
 
 // Policy holds the roles. It is immutable and safe for concurrent use.
@@ -38,17 +38,17 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 	for i, r := range roles {
 		path := fmt.Sprintf("roles[%d]", i)
 		if r.Key == "" {
-			findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim("This role has no key.")})
+			findings = append(findings, finding.Finding{Path: path, What: i18n.T("policy.roleWithoutKey", "This role has no key.")})
 		}
 		if slices.ContainsFunc(roles[:i], func(before Role) bool { return before.Key == r.Key }) {
-			findings = append(findings, finding.Finding{Path: path + ".key", What: i18n.Verbatim(fmt.Sprintf("The role %q is defined twice.", r.Key))})
+			findings = append(findings, finding.Finding{Path: path + ".key", What: i18n.T("policy.duplicateRole", "The role “{{.key}}” is defined twice.", "key", r.Key)})
 		}
 		findings = append(findings, CheckActions(path+".may", r.May, further...)...)
 		repairable = repairable || slices.ContainsFunc(r.May, func(action string) bool { return covers(action, ConfigPublish) })
 	}
 	if !repairable {
 		findings = append(findings, finding.Finding{
-			Path: "roles", What: i18n.Verbatim("No role may " + actionLabel(Actions(), ConfigPublish) + ", so nobody could ever change this again."),
+			Path: "roles", What: i18n.T("policy.noPublisher", "No role has permission to publish the configuration, so nobody could change it again."),
 		})
 	}
 	return findings
@@ -61,7 +61,7 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 	for i, action := range may {
 		if !matchesKnownAction(action, known) {
 			findings = append(findings, finding.Finding{
-				Path: fmt.Sprintf("%s[%d]", path, i), What: i18n.Verbatim(fmt.Sprintf("There is no action %q; it grants nothing.", action)),
+				Path: fmt.Sprintf("%s[%d]", path, i), What: i18n.T("policy.unknownPermission", "There is no permission “{{.permission}}”, so this entry grants nothing.", "permission", action),
 				Allowed: append(slices.Clip(known), Everything), Notice: true,
 			})
 		}
@@ -71,7 +71,7 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 
 // New returns the policy for the roles. The error lists everything that Check finds, except notices.
 func New(roles []Role, further ...Action) (*Policy, error) {
-	if err := finding.Error(Check(roles, further...), "policy.New", i18n.Verbatim("The list of roles")); err != nil {
+	if err := finding.Error(Check(roles, further...), "policy.New", i18n.T("policy.invalid", "The roles are not valid.")); err != nil {
 		return nil, err
 	}
 	p := &Policy{roles: slices.Clone(roles), labels: map[string]string{}, actions: append(Actions(), further...)}
@@ -100,7 +100,7 @@ func (p *Policy) May(roleKeys []string, action string) Decision {
 			continue
 		}
 		if slices.Contains(roleKeys, r.Key) {
-			return Decision{true, fmt.Sprintf("The role %s may %s.", p.labels[r.Key], actionLabel(p.actions, action))}
+			return Decision{true, i18n.T("policy.granted", "The role “{{.role}}” has the permission “{{.permission}}”.", "role", i18n.Term(p.labels[r.Key]), "permission", actionLabel(p.actions, action))}
 		}
 		others = append(others, p.labels[r.Key])
 	}
@@ -124,27 +124,30 @@ func (p *Policy) effectiveAction(action string) string {
 
 // denialMessage returns the sentence that names the person's roles, the action that they may not perform, and the roles that may, whose
 // labels are in others.
-func (p *Policy) denialMessage(roleKeys []string, action string, others []string) string {
-	who := "You have no role that this site knows"
-	var labels []string
+func (p *Policy) denialMessage(roleKeys []string, action string, others []string) i18n.Text {
+	var labels []i18n.Text
 	for _, key := range roleKeys {
 		if name, known := p.labels[key]; known {
-			labels = append(labels, name)
+			labels = append(labels, i18n.Term(name))
 		}
 	}
+	permission := actionLabel(p.actions, action)
+	denial := i18n.T(
+		"policy.deniedWithoutRole", "You have no role at this site, so you do not have the permission “{{.permission}}”.",
+		"permission", permission,
+	)
 	if len(labels) > 0 {
-		who = "Your role (" + strings.Join(labels, ", ") + ")"
-		return fmt.Sprintf("%s may not %s; this needs %s.", who, actionLabel(p.actions, action), joinWithOr(others))
+		denial = i18n.N(
+			"policy.denied", len(labels), "Your role ({{.roles}}) does not have the permission “{{.permission}}”.",
+			"Your roles ({{.roles}}) do not have the permission “{{.permission}}”.",
+			"roles", i18n.Join(", ", labels...), "permission", permission,
+		)
 	}
-	return fmt.Sprintf("%s, so you may not %s; this needs %s.", who, actionLabel(p.actions, action), joinWithOr(others))
-}
-
-// joinWithOr joins role labels with "or" for a denial message. Without any, it says that no such role is defined.
-func joinWithOr(labels []string) string {
-	if len(labels) == 0 {
-		return "a role that nobody defined yet"
+	remedy := i18n.T("policy.noRoleGrants", "No role has this permission yet.")
+	if len(others) > 0 {
+		remedy = i18n.T("policy.requiredRole", "Required role: {{.roles}}.", "roles", i18n.Or(i18n.Each(i18n.Term, others)...))
 	}
-	return strings.Join(labels, " or ")
+	return i18n.Join(" ", denial, remedy)
 }
 
 // covers reports whether a granted action, which may be a wildcard, includes the requested one.
@@ -169,12 +172,12 @@ func actionNames(actions []Action) []string {
 	return list
 }
 
-// actionLabel returns the label of an action, or "do" followed by its name if it is unknown.
-func actionLabel(actions []Action, action string) string {
+// actionLabel returns the label of an action, or its name if it is unknown.
+func actionLabel(actions []Action, action string) i18n.Text {
 	for _, a := range actions {
 		if a.Name == action {
-			return a.Label
+			return i18n.Term(a.Label)
 		}
 	}
-	return "do " + action
+	return i18n.Verbatim(action)
 }

@@ -63,7 +63,7 @@ func TestMay(t *testing.T) {
 		{"technician", "ticketing.edit", false, "Your role (Technician) may not do ticketing.edit; this needs admin."},
 	}
 	for _, c := range cases {
-		if got := p.May(strings.Fields(c.held), c.action); got.Allowed != c.allowed || got.Reason != c.reason {
+		if got := p.May(strings.Fields(c.held), c.action); got.Allowed != c.allowed || got.Reason.String() != c.reason {
 			t.Errorf("%q %s: %+v", c.held, c.action, got)
 		}
 	}
@@ -115,7 +115,7 @@ func TestMoreRolesNeverAllowLess(t *testing.T) {
 	var actions []string
 	for _, a := range policy.Actions() {
 		actions = append(actions, a.Name)
-		if a.Label == "" || strings.Contains(p.May(nil, a.Name).Reason, a.Name) {
+		if a.Label == "" || strings.Contains(p.May(nil, a.Name).Reason.String(), a.Name) {
 			t.Errorf("%s has no label", a.Name)
 		}
 	}

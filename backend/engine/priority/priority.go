@@ -61,16 +61,16 @@ func Check(d Definition) []finding.Finding {
 // checkScale reports an empty scale, and levels with a missing or duplicate key.
 func checkScale(name string, levels []Level) []finding.Finding {
 	if len(levels) == 0 {
-		return []finding.Finding{{Path: name, What: i18n.Verbatim(fmt.Sprintf("The scale of %s is empty.", name))}}
+		return []finding.Finding{{Path: name, What: i18n.T("priority.emptyScale", "The scale “{{.name}}” is empty.", "name", name)}}
 	}
 	var findings []finding.Finding
 	for i, l := range levels {
 		path := fmt.Sprintf("%s[%d].key", name, i)
 		if l.Key == "" {
-			findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim("This level has no key.")})
+			findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.levelWithoutKey", "This level has no key.")})
 		}
 		if indexOfLevel(levels[:i], l.Key) >= 0 {
-			findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf("The level %q is defined twice.", l.Key))})
+			findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.duplicateLevel", "The level “{{.key}}” is defined twice.", "key", l.Key)})
 		}
 	}
 	return findings
@@ -83,7 +83,7 @@ func checkShape(d Definition) []finding.Finding {
 		return []finding.Finding{
 			{
 				Path: "matrix",
-				What: i18n.Verbatim(fmt.Sprintf("The matrix has %d rows; it needs one for each of the %d impacts.", len(d.Matrix), len(d.Impacts))),
+				What: i18n.T("priority.rowCount", "The matrix needs one row for each impact. Rows: {{.rows}}, impacts: {{.impacts}}.", "rows", len(d.Matrix), "impacts", len(d.Impacts)),
 			},
 		}
 	}
@@ -93,13 +93,13 @@ func checkShape(d Definition) []finding.Finding {
 				Path: fmt.Sprintf(
 					"matrix[%d]",
 					i,
-				), What: i18n.Verbatim(fmt.Sprintf("This row has %d priorities; it needs one for each of the %d urgencies.", len(row), len(d.Urgencies))),
+				), What: i18n.T("priority.columnCount", "This row needs one priority for each urgency. Priorities: {{.priorities}}, urgencies: {{.urgencies}}.", "priorities", len(row), "urgencies", len(d.Urgencies)),
 			})
 		}
 		for j, key := range row {
 			if indexOfLevel(d.Priorities, key) < 0 {
 				findings = append(findings, finding.Finding{
-					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: i18n.Verbatim(fmt.Sprintf("There is no priority %q.", key)),
+					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: i18n.T("priority.unknownPriority", "There is no priority “{{.key}}”.", "key", key),
 					Allowed: levelKeys(d.Priorities),
 				})
 			}
@@ -117,12 +117,10 @@ func checkMonotone(d Definition) []finding.Finding {
 		for j := range d.Urgencies {
 			path := fmt.Sprintf("matrix[%d][%d]", i, j)
 			if i > 0 && rank(i, j) < rank(i-1, j) {
-				findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(
-					"Raising the impact from %s to %s would lower the priority here.", d.Impacts[i].Label, d.Impacts[i-1].Label))})
+				findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.impactLowers", "Raising the impact from {{.from}} to {{.to}} would lower the priority here.", "from", i18n.Term(d.Impacts[i].Label), "to", i18n.Term(d.Impacts[i-1].Label))})
 			}
 			if j > 0 && rank(i, j) < rank(i, j-1) {
-				findings = append(findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(
-					"Raising the urgency from %s to %s would lower the priority here.", d.Urgencies[j].Label, d.Urgencies[j-1].Label))})
+				findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.urgencyLowers", "Raising the urgency from {{.from}} to {{.to}} would lower the priority here.", "from", i18n.Term(d.Urgencies[j].Label), "to", i18n.Term(d.Urgencies[j-1].Label))})
 			}
 		}
 	}
@@ -131,7 +129,7 @@ func checkMonotone(d Definition) []finding.Finding {
 
 // New returns the matrix for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Matrix, error) {
-	if err := finding.Error(Check(d), "priority.New", i18n.Verbatim("The priority matrix")); err != nil {
+	if err := finding.Error(Check(d), "priority.New", i18n.T("priority.invalid", "The priority matrix is not valid.")); err != nil {
 		return nil, err
 	}
 	m := &Matrix{definition: d, cells: map[[2]string]string{}, defaults: defaultsOf(d)}
@@ -157,7 +155,7 @@ func (m *Matrix) CheckDefaults(u Defaults) []finding.Finding {
 	}{{"impact", u.Impact, m.definition.Impacts}, {"urgency", u.Urgency, m.definition.Urgencies}} {
 		if chosen.key != "" && indexOfLevel(chosen.levels, chosen.key) < 0 {
 			findings = append(findings, finding.Finding{
-				Path: chosen.name, What: i18n.Verbatim(fmt.Sprintf("There is no %s %q.", chosen.name, chosen.key)), Allowed: levelKeys(chosen.levels),
+				Path: chosen.name, What: i18n.T("priority.unknownLevel", "There is no {{.scale}} “{{.key}}”.", "scale", chosen.name, "key", chosen.key), Allowed: levelKeys(chosen.levels),
 			})
 		}
 	}

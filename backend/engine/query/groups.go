@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -48,7 +49,7 @@ func (t *Table) Board(q Request, facet string, keys []string) ([]Group, error) {
 		return nil, err
 	}
 	if t.facetIndex(facet) < 0 {
-		return nil, fault.Newf(fault.Invalid, op, "This board cannot have columns by %q.", facet)
+		return nil, fault.New(fault.Invalid, op, i18n.T("query.cannotBoard", "This board cannot have columns by “{{.field}}”.", "field", facet))
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
@@ -81,7 +82,7 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 		return nil, err
 	}
 	if t.spec.Orders[by].Date == nil {
-		return nil, fault.Newf(fault.Invalid, op, "%q is no date.", date)
+		return nil, fault.New(fault.Invalid, op, i18n.T("query.notADate", "“{{.field}}” is not a date field.", "field", date))
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
@@ -107,25 +108,25 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 // validateRequest returns the index of the request's sort order, or an Invalid fault if the table cannot answer the request.
 func (t *Table) validateRequest(op string, q *Request) (by int, err error) {
 	if q.Limit < 1 || q.Limit > limit.PageRowsMax || q.Offset < 0 {
-		return 0, fault.Newf(fault.Invalid, op, "A page holds between 1 and %d rows.", limit.PageRowsMax)
+		return 0, fault.New(fault.Invalid, op, i18n.T("query.pageSize", "A page must have between 1 and {{.max}} rows.", "max", limit.PageRowsMax))
 	}
 	if by = t.orderIndex(q.Order); by < 0 {
-		return 0, fault.Newf(
-			fault.Invalid, op, "This list cannot be sorted by %q. It can be by %s.", q.Order, strings.Join(t.Orders(), ", "),
+		return 0, fault.New(
+			fault.Invalid, op, i18n.T("query.cannotSort", "This list cannot be sorted by “{{.field}}”. Available sort orders: {{.available}}.", "field", q.Order, "available", strings.Join(t.Orders(), ", ")),
 		)
 	}
 	for name := range q.Filters {
 		if t.facetIndex(name) < 0 {
-			return 0, fault.Newf(fault.Invalid, op, "This list cannot be filtered by %q.", name)
+			return 0, fault.New(fault.Invalid, op, i18n.T("query.cannotFilter", "This list cannot be filtered by “{{.field}}”.", "field", name))
 		}
 	}
 	for name := range q.Ranges {
 		if i := t.orderIndex(name); i < 0 || t.spec.Orders[i].Date == nil {
-			return 0, fault.Newf(fault.Invalid, op, "This list has no date called %q.", name)
+			return 0, fault.New(fault.Invalid, op, i18n.T("query.unknownDate", "This list has no date field “{{.field}}”.", "field", name))
 		}
 	}
 	if q.GroupBy != "" && t.facetIndex(q.GroupBy) < 0 {
-		return 0, fault.Newf(fault.Invalid, op, "This list cannot be grouped by %q.", q.GroupBy)
+		return 0, fault.New(fault.Invalid, op, i18n.T("query.cannotGroup", "This list cannot be grouped by “{{.field}}”.", "field", q.GroupBy))
 	}
 	return by, nil
 }

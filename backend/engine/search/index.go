@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -268,7 +269,7 @@ func wrapSearchError(err error) error {
 	}
 	return fault.Wrap(
 		err, fault.Unavailable, "search.Search",
-		"The search could not be carried out. Try again in a moment; your records are not affected.",
+		i18n.T("search.failed", "The search failed. Try again in a moment. Your records are not affected."),
 	)
 }
 

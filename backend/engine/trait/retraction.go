@@ -9,7 +9,7 @@ const ItemRetracts = "takes_back"
 // Retraction returns the entry that retracts an earlier one. Releases that do not know retractions show its text.
 func Retraction(item record.ID) record.Value {
 	return record.Named(map[string]record.Value{
-		ItemText: record.Text("Taken back: what was said last here does not count."), ItemRetracts: record.Ref(item),
+		ItemText: record.Text("Retracted: please disregard the previous message."), ItemRetracts: record.Ref(item),
 	})
 }
 

@@ -40,8 +40,8 @@ type checker struct {
 }
 
 // add records a problem at a path in the workflow definition. allowed lists the values that would be valid there, if that is known.
-func (c *checker) add(path string, allowed []string, format string, args ...any) {
-	c.findings = append(c.findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(format, args...)), Allowed: allowed})
+func (c *checker) add(path string, allowed []string, what i18n.Text) {
+	c.findings = append(c.findings, finding.Finding{Path: path, What: what, Allowed: allowed})
 }
 
 // checkStates reports missing or duplicate keys, unknown phases, and no or several initial states. It also collects the keys for
@@ -52,23 +52,23 @@ func (c *checker) checkStates() {
 		path := fmt.Sprintf("states[%d]", i)
 		switch {
 		case s.Key == "":
-			c.add(path, nil, "This state has no key.")
+			c.add(path, nil, i18n.T("workflow.stateWithoutKey", "This status has no key."))
 		case slices.Contains(c.keys, s.Key):
-			c.add(path+".key", nil, "The state %q is defined twice.", s.Key)
+			c.add(path+".key", nil, i18n.T("workflow.duplicateState", "The status “{{.key}}” is defined twice.", "key", s.Key))
 		}
 		c.keys = append(c.keys, s.Key)
 		if !slices.Contains(Phases(), s.Phase) {
-			c.add(path+".phase", phaseNames(), "The state %q has no known phase.", s.Key)
+			c.add(path+".phase", phaseNames(), i18n.T("workflow.unknownPhase", "The status “{{.key}}” has no valid phase.", "key", s.Key))
 		}
 		if s.Initial {
 			initial++
 			if initial > 1 {
-				c.add(path+".initial", nil, "A second state is initial; records can start in one only.")
+				c.add(path+".initial", nil, i18n.T("workflow.secondInitial", "Only one status can be the initial status."))
 			}
 		}
 	}
 	if initial == 0 {
-		c.add("states", nil, "No state is initial, so no record could start.")
+		c.add("states", nil, i18n.T("workflow.noInitial", "The workflow has no initial status."))
 	}
 }
 
@@ -88,11 +88,11 @@ func (c *checker) checkAutoClosing() {
 func (c *checker) checkAutoClosingState(path string, s State) {
 	switch {
 	case s.Phase != Resolved:
-		c.add(path, nil, "Only a state of the phase %q closes by itself, and %q is none.", Resolved, s.Key)
+		c.add(path, nil, i18n.T("workflow.autoClosePhase", "Only a status in the phase “{{.phase}}” can close automatically, and “{{.key}}” is not in that phase.", "phase", Resolved, "key", s.Key))
 	case s.ClosesAfterDays < 0 || s.ClosesAfterDays > closesAfterDaysMax:
-		c.add(path, nil, "A state closes by itself after 1 to %d days.", closesAfterDaysMax)
+		c.add(path, nil, i18n.T("workflow.autoCloseDays", "The time until automatic closure must be between 1 and {{.max}} days.", "max", closesAfterDaysMax))
 	case !slices.ContainsFunc(c.definition.Transitions, func(t Transition) bool { return t.From == s.Key && c.phase(t.To) == Closed }):
-		c.add(path, nil, "No step leads from %q to a closed state.", s.Key)
+		c.add(path, nil, i18n.T("workflow.autoCloseTransition", "There is no transition from “{{.key}}” to a closed status.", "key", s.Key))
 	}
 }
 
@@ -112,16 +112,16 @@ func (c *checker) checkTransitions() {
 	for i, t := range c.definition.Transitions {
 		path := fmt.Sprintf("transitions[%d]", i)
 		if !slices.Contains(c.keys, t.From) {
-			c.add(path+".from", c.keys, "There is no state %q.", t.From)
+			c.add(path+".from", c.keys, i18n.T("workflow.unknownState", "There is no status “{{.key}}”.", "key", t.From))
 		}
 		if !slices.Contains(c.keys, t.To) {
-			c.add(path+".to", c.keys, "There is no state %q.", t.To)
+			c.add(path+".to", c.keys, i18n.T("workflow.unknownState", "There is no status “{{.key}}”.", "key", t.To))
 		}
 		step := [2]string{t.From, t.To}
 		if t.From == t.To {
-			c.add(path+".to", nil, "The step leads from %q to itself.", t.From)
+			c.add(path+".to", nil, i18n.T("workflow.selfTransition", "The transition leads from “{{.key}}” to itself.", "key", t.From))
 		} else if seen[step] {
-			c.add(path, nil, "The step from %q to %q is defined twice.", t.From, t.To)
+			c.add(path, nil, i18n.T("workflow.duplicateTransition", "The transition from “{{.from}}” to “{{.to}}” is defined twice.", "from", t.From, "to", t.To))
 		}
 		seen[step] = true
 	}
@@ -139,8 +139,7 @@ func (c *checker) checkReachable() {
 	for i, s := range c.definition.States {
 		if !reached[s.Key] {
 			c.add(
-				fmt.Sprintf("states[%d].key", i), nil, "No record can reach the state %q: no step leads there from the initial state.",
-				s.Key,
+				fmt.Sprintf("states[%d].key", i), nil, i18n.T("workflow.unreachable", "The status “{{.key}}” cannot be reached from the initial status.", "key", s.Key),
 			)
 		}
 	}
@@ -158,8 +157,7 @@ func (c *checker) checkClosable() {
 	for i, s := range c.definition.States {
 		if !reaching[s.Key] {
 			c.add(
-				fmt.Sprintf("states[%d].key", i), nil, "There is no way out of the state %q: no steps lead from it to a closed state.",
-				s.Key,
+				fmt.Sprintf("states[%d].key", i), nil, i18n.T("workflow.deadEnd", "No closed status can be reached from the status “{{.key}}”.", "key", s.Key),
 			)
 		}
 	}

@@ -30,7 +30,7 @@ type Machine struct {
 
 // New returns the machine for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Machine, error) {
-	if err := finding.Error(Check(d), "workflow.New", i18n.Verbatim("The life cycle of "+d.Kind)); err != nil {
+	if err := finding.Error(Check(d), "workflow.New", i18n.T("workflow.invalid", "The workflow for {{.kind}} is not valid.", "kind", d.Kind)); err != nil {
 		return nil, err
 	}
 	m := &Machine{states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}
@@ -120,14 +120,13 @@ func (m *Machine) Allowed(from, to string) error {
 	}
 	steps := m.Next(from)
 	if len(steps) == 0 {
-		return fault.Newf(NotAllowed, "workflow.Allowed", "It is %s, which is final.", m.Label(from))
+		return fault.New(NotAllowed, "workflow.Allowed", i18n.T("workflow.final", "The status “{{.status}}” is final and cannot be changed.", "status", i18n.Term(m.Label(from))))
 	}
 	targets := make([]string, len(steps))
 	for i, t := range steps {
 		targets[i] = m.Label(t.To)
 	}
-	return fault.Newf(NotAllowed, "workflow.Allowed", "It is %s and cannot become %s from there; it can become %s.",
-		m.Label(from), m.Label(to), strings.Join(targets, ", "))
+	return fault.New(NotAllowed, "workflow.Allowed", i18n.T("workflow.notAllowed", "The status cannot change from “{{.from}}” to “{{.to}}”. Available statuses: {{.available}}.", "from", i18n.Term(m.Label(from)), "to", i18n.Term(m.Label(to)), "available", i18n.Join(", ", i18n.Each(i18n.Term, targets)...)))
 }
 
 // ShortestPath returns the shortest sequence of transitions between two states that a person with the roles may take, or nil if there
@@ -206,7 +205,7 @@ func (m *Machine) MayTake(from, to string, roles []string) error {
 			return nil
 		}
 	}
-	return fault.Newf(RoleMissing, "workflow.MayTake", "%q is a step for %s.", m.labelOf(t), strings.Join(t.Roles, ", "))
+	return fault.New(RoleMissing, "workflow.MayTake", i18n.T("workflow.roleRequired", "The transition “{{.transition}}” requires one of these roles: {{.roles}}.", "transition", i18n.Term(m.labelOf(t)), "roles", strings.Join(t.Roles, ", ")))
 }
 
 // IsDecision reports whether a transition approves or rejects the record's content, that is, whether it is restricted to certain roles.
@@ -273,7 +272,7 @@ func (m *Machine) Check(from, to string, roles []string, filled func(field strin
 		return err
 	}
 	if missing := m.Missing(from, to, filled); len(missing) > 0 {
-		return fault.Newf(FieldMissing, "workflow.Check", "%s needs %s.", m.Label(to), strings.Join(missing, ", "))
+		return fault.New(FieldMissing, "workflow.Check", i18n.T("workflow.fieldsRequired", "The status “{{.status}}” requires these fields: {{.fields}}.", "status", i18n.Term(m.Label(to)), "fields", strings.Join(missing, ", ")))
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 )
 
@@ -37,17 +38,17 @@ type planInput struct {
 
 // registerImportsAndExport registers the routes that upload, dry-run, run, cancel and poll an import, and the full JSON Lines export.
 func (s routes) registerImportsAndExport(router huma.API) {
-	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
+	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Start a file import", s.beginImport)
 	api.HandleChunk(
-		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk,
+		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Upload the next chunk of the file", s.importChunk,
 	)
 	api.Handle(
-		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport,
+		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Preview the import without changing anything", s.planImport,
 	)
-	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
-	api.Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
-	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
-	api.HandleExport(router, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
+	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
+	api.Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far", s.cancelImport)
+	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Get the progress of an import", s.getImport)
+	api.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
 }
 
 // withImport calls act and responds with the import's resulting state.
@@ -74,7 +75,7 @@ func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Bod
 // importChunk appends a chunk to an import's file. A chunk larger than limit.BlobChunkBytes is rejected.
 func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
-		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
+		return nil, fault.New(fault.Invalid, "api.importChunk", i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10))
 	}
 	return s.withImport("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }

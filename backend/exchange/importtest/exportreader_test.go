@@ -47,14 +47,14 @@ func TestExportIsReadInOrderWithoutDuplicates(t *testing.T) {
 		case item.Line != line:
 			t.Fatalf("item %d is line %d, want %d", n, item.Line, line)
 		case n == 300:
-			if item.Problem == "" {
+			if item.Problem.IsZero() {
 				t.Error("the line that is no record has no problem")
 			}
 		case n == 20 || n == 700:
-			if item.Skip == "" || item.Problem != "" {
+			if item.Skip.IsZero() || !item.Problem.IsZero() {
 				t.Errorf("item %d, which is here already, is not skipped: %+v", n, item)
 			}
-		case item.Record != ids[n] || item.Skip != "" || !item.IsNew:
+		case item.Record != ids[n] || !item.Skip.IsZero() || !item.IsNew:
 			t.Fatalf("item %d is %+v, want the new record %s", n, item, ids[n])
 		}
 	}

@@ -119,7 +119,7 @@ func TestBadLinesStopNothingElse(t *testing.T) {
 	}
 	lines := map[int]bool{}
 	for _, problem := range summary.Problems {
-		lines[problem.Line] = problem.Reason != ""
+		lines[problem.Line] = !problem.Reason.IsZero()
 	}
 	for line := 3; line <= 7; line++ {
 		if !lines[line] {

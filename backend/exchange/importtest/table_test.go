@@ -130,8 +130,8 @@ func TestAmbiguousNameIsReportedWithItsLine(t *testing.T) {
 	if len(drafts) != 1 || !valueIn(drafts[0], "caller").Equal(record.Ref(second)) {
 		t.Errorf("%d records were made", len(drafts))
 	}
-	if len(summary.Problems) != 1 || summary.Problems[0].Line != 2 || !strings.Contains(summary.Problems[0].Reason, "caller") ||
-		!strings.Contains(summary.Problems[0].Reason, "Jan Novák") {
+	if len(summary.Problems) != 1 || summary.Problems[0].Line != 2 || !strings.Contains(summary.Problems[0].Reason.String(), "caller") ||
+		!strings.Contains(summary.Problems[0].Reason.String(), "Jan Novák") {
 		t.Errorf("the problems are %+v", summary.Problems)
 	}
 }

@@ -48,7 +48,7 @@ func TestSpreadsheetNumberFormats(t *testing.T) {
 		}
 	}
 	items, _ := newTableFixture(t, nil).read(t, "Number,Title\n1.23457E+11,Printer\n1.23457E+11,Screen\n", exchange.TableMapping{})
-	if len(items) != 2 || !strings.Contains(items[0].Problem, "left out digits") || !strings.Contains(items[1].Problem, "left out digits") {
+	if len(items) != 2 || !strings.Contains(items[0].Problem.String(), "left out digits") || !strings.Contains(items[1].Problem.String(), "left out digits") {
 		t.Errorf("rounded numbers became\n%s", formatItems(items))
 	}
 }

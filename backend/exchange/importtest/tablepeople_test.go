@@ -108,7 +108,7 @@ func TestLossyCopyOfAListRemovesNothing(t *testing.T) {
 	l := newFakeSite(t)
 	id := l.importTable(t, list)[0].Record
 	for _, item := range l.importTable(t, worn) {
-		if item.Skip == "" {
+		if item.Skip.IsZero() {
 			t.Errorf("the poorer copy changes %+v", item.Mutations)
 		}
 	}

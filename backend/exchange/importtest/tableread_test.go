@@ -111,7 +111,7 @@ func formatItems(items []exchange.Item) string {
 	}
 	var out strings.Builder
 	for _, item := range items {
-		if item.Problem != "" || item.Skip != "" {
+		if !item.Problem.IsZero() || !item.Skip.IsZero() {
 			fmt.Fprintf(&out, "line %d: %s%s\n", item.Line, item.Problem, item.Skip)
 			continue
 		}

@@ -52,7 +52,7 @@ func (s *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
 		t.Fatalf("it asks %+v", layout.Questions)
 	}
 	for _, item := range items {
-		if item.Skip == "" {
+		if item.Skip.IsZero() {
 			s.edit(item.Mutations...)
 		}
 	}
@@ -85,7 +85,7 @@ func TestReimportAppliesChangedValues(t *testing.T) {
 		t.Fatalf("the third item is %+v", vpn)
 	}
 	for _, item := range l.importTable(t, listBefore) {
-		if item.Skip == "" {
+		if item.Skip.IsZero() {
 			t.Errorf("the same list changes %s: %+v", item.Title, item.Mutations)
 		}
 	}
@@ -93,7 +93,7 @@ func TestReimportAppliesChangedValues(t *testing.T) {
 		"7,VPN drops every hour,Resolved,No Agent,Network,vpn;home,2026-05-01 09:00,2026-05-03 12:00,2026-05-03 12:00,Lyon,", 1)
 	var changed []string
 	for _, item := range l.importTable(t, later) {
-		if item.Skip == "" {
+		if item.Skip.IsZero() {
 			changed = append(changed, item.Title)
 		}
 	}
@@ -170,7 +170,7 @@ func TestReimportKeepsLocalEdits(t *testing.T) {
 		),
 	)
 	got := items[len(items)-2]
-	if strings.Join(got.Kept, "|") != "status|title|tags" || got.Skip != "" {
+	if strings.Join(got.Kept, "|") != "status|title|tags" || !got.Skip.IsZero() {
 		t.Errorf("%q are told to stay, skipped: %q", got.Kept, got.Skip)
 	}
 	if got := l.shown(t, vpn, trait.FieldTitle) + "/" + l.shown(t, vpn, trait.FieldStatus) + "/" +
@@ -216,7 +216,7 @@ func TestATicketThatClosedByItselfStaysClosed(t *testing.T) {
 		},
 	)
 	for range 2 {
-		if again := l.importTable(t, list)[0]; again.Skip == "" || len(again.Kept) > 0 {
+		if again := l.importTable(t, list)[0]; again.Skip.IsZero() || len(again.Kept) > 0 {
 			t.Fatalf("the same list changes %v, and keeps %v", again.Mutations, again.Kept)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
@@ -18,10 +19,10 @@ func TestARowThatComesTwiceIsOneRecord(t *testing.T) {
 		items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 		fresh, skipped := 0, ""
 		for _, item := range items {
-			if item.Skip == "" && item.Problem == "" {
+			if item.Skip.IsZero() && item.Problem.IsZero() {
 				fresh++
 			}
-			skipped += item.Skip
+			skipped += item.Skip.String()
 		}
 		if fresh != want || !strings.Contains(skipped, "further up") {
 			t.Errorf("%d records are made of, skipped with %q\n%s", fresh, skipped, table)
@@ -39,17 +40,17 @@ func TestRejectedItemBecomesAProblemWithItsReason(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	refusing := exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
+	refusing := exchange.WithValidation(source, func(item *exchange.Item) (i18n.Text, error) {
 		if draft := item.Draft(space, record.ID{}); draft.Space == space && item.Kind == identity.Person {
-			return "Your roles do not allow it.", nil
+			return i18n.Verbatim("Your roles do not allow it."), nil
 		}
-		return "", nil
+		return i18n.Text{}, nil
 	})
 	summary, err := exchange.Plan(t.Context(), refusing, func(int) {})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if summary.ProblemCount != 1 || summary.Problems[0] != (exchange.LineProblem{Line: 2, Reason: "Your roles do not allow it."}) ||
+	if summary.ProblemCount != 1 || summary.Problems[0].Line != 2 || summary.Problems[0].Reason.String() != "Your roles do not allow it." ||
 		summary.Create[ticket.Incident] != 2 {
 		t.Errorf("the plan is %+v", summary)
 	}

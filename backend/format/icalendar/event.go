@@ -1,6 +1,7 @@
 package icalendar
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	ics "github.com/arran4/golang-ical"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // event is a VEVENT: a single event, the master of a series, or an override of occurrences of a series.
@@ -108,8 +110,8 @@ func (f *file) dateValues(e *event, component *ics.ComponentBase, name ics.Compo
 				}
 			}
 			if !valid {
-				return nil, fault.Newf(fault.Invalid, opRead,
-					"The event “%.80s” has a date that cannot be read (%s %.40s). Correct or remove that event.", e.summary, name, text)
+				return nil, fault.New(fault.Invalid, opRead,
+					i18n.T("icalendar.invalidDate", "The event “{{.event}}” has a date that cannot be read ({{.property}} {{.value}}). Correct or remove that event.", "event", fmt.Sprintf("%.80s", e.summary), "property", name, "value", fmt.Sprintf("%.40s", text)))
 			}
 			values = append(values, occurrence{event: e, start: start, length: length})
 		}

@@ -8,6 +8,7 @@ import (
 	ics "github.com/arran4/golang-ical"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 const (
@@ -36,19 +37,19 @@ type file struct {
 // parse reads a calendar. Dates are in zone, and so are times without a zone unless the calendar names its own default.
 func parse(text string, zone *time.Location) (*file, error) {
 	if len(text) > bytesMax {
-		return nil, fault.New(fault.Invalid, opRead, "This calendar file is larger than 4 MB. Export a shorter period.")
+		return nil, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooLarge", "This calendar file is larger than 4 MB. Export a shorter period."))
 	}
 	calendar, err := ics.ParseCalendarWithOptions(
 		strings.NewReader(strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))),
 		ics.WithUnknownPropertyHandler(ics.AcceptUnknownPropertyHandler),
 	)
 	if malformed, is := errors.AsType[*ics.MalformedError](err); is && malformed.Line > 1 {
-		return nil, fault.Newf(
-			fault.Invalid, opRead, "Line %d of this calendar file is not valid. Export the calendar again.", malformed.Line,
+		return nil, fault.New(
+			fault.Invalid, opRead, i18n.T("icalendar.invalidLine", "Line {{.line}} of this calendar file is not valid. Export the calendar again.", "line", malformed.Line),
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, opRead, "This is not a valid calendar file. Choose an iCalendar (.ics) file.")
+		return nil, fault.Wrap(err, fault.Invalid, opRead, i18n.T("icalendar.invalidFile", "This is not a valid calendar file. Choose an iCalendar (.ics) file."))
 	}
 	f := &file{calendar: calendar, dateZone: zone, defaultZone: zone, zones: map[string]*time.Location{}}
 	for _, property := range calendar.CalendarProperties {

@@ -7,6 +7,7 @@ import (
 	"github.com/teambition/rrule-go"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/sla"
 )
 
@@ -51,9 +52,9 @@ func ReadHolidays(text string, today sla.Date) (Holidays, error) {
 	}
 	switch {
 	case len(found.Days) == 0:
-		return Holidays{}, fault.New(fault.Invalid, opRead, "This calendar file has no all-day events.")
+		return Holidays{}, fault.New(fault.Invalid, opRead, i18n.T("icalendar.noAllDayEvents", "This calendar file has no all-day events."))
 	case len(found.Days) > holidaysMax:
-		return Holidays{}, fault.New(fault.Invalid, opRead, "This calendar file has more than 10,000 holidays. Export fewer of them.")
+		return Holidays{}, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooManyHolidays", "This calendar file has more than 10,000 holidays. Export fewer of them."))
 	}
 	return found, nil
 }

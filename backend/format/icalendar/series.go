@@ -3,11 +3,13 @@ package icalendar
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // series is an event with the overrides of its occurrences. A file may hold overrides alone, as an invitation to one occurrence does.
@@ -138,12 +140,11 @@ func (f *file) scheduled(s series, horizon time.Time) (map[time.Time]occurrence,
 	for _, text := range master.rules {
 		repeated, err := f.expandRule(text, master.start, horizon)
 		if errors.Is(err, errTooMany) {
-			return nil, fault.New(fault.Invalid, opRead, "The events in this file repeat more than 200,000 times. Export fewer of them.")
+			return nil, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooManyOccurrences", "The events in this file repeat more than 200,000 times. Export fewer of them."))
 		}
 		if err != nil {
-			return nil, fault.Newf(fault.Invalid, opRead,
-				"The event “%.80s” repeats more often than daily, or by a rule that cannot be read. Export its dates as single events.",
-				master.summary)
+			return nil, fault.New(fault.Invalid, opRead,
+				i18n.T("icalendar.unsupportedRule", "The event “{{.event}}” repeats more often than daily, or by a rule that cannot be read. Export its dates as single events.", "event", fmt.Sprintf("%.80s", master.summary)))
 		}
 		starts = append(starts, repeated...)
 	}

@@ -6,12 +6,14 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"holdfast/backend/core/i18n"
 )
 
 // openText opens a text file: delimited text such as CSV, or JSON.
 func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if size > FileBytesMax {
-		return nil, tooLargeError("The file", FileBytesMax)
+		return nil, tooLargeError(FileBytesMax)
 	}
 	t := &Table{Options: options}
 	if err := t.findEncoding(from); err != nil || t.Question != nil {
@@ -40,7 +42,7 @@ func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {
 			return invalidFileError(
-				"The encoding "+t.Encoding+" is not known. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", nil,
+				i18n.T("tabular.unknownEncoding", "The encoding {{.encoding}} is not supported. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", "encoding", t.Encoding), nil,
 			)
 		}
 		return nil
@@ -109,7 +111,7 @@ func (d *delimitedReader) next() (Row, error) {
 		if errors.Is(err, io.EOF) {
 			if state == quoted {
 				return Row{
-					Line: row.Line, Problem: "A quote that is opened here is never closed, so the rest of the file cannot be told apart.",
+					Line: row.Line, Problem: i18n.T("tabular.unclosedQuote", "A quotation mark in this line is never closed, so the rest of the file cannot be read."),
 				}, nil
 			}
 			if bytes == 0 {
@@ -123,7 +125,7 @@ func (d *delimitedReader) next() (Row, error) {
 		}
 		if bytes += size; bytes > RowBytesMax {
 			return Row{}, invalidFileError(
-				"A row is longer than 1 MB: probably a quote is opened in line "+itoa(row.Line)+" and never closed. Mend that line.", nil,
+				i18n.T("tabular.rowTooLong", "A row is longer than 1 MB, probably because a quotation mark in line {{.line}} is never closed. Correct that line.", "line", itoa(row.Line)), nil,
 			)
 		}
 		if r == '\n' {

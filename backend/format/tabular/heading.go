@@ -1,6 +1,10 @@
 package tabular
 
-import "strings"
+import (
+	"strings"
+
+	"holdfast/backend/core/i18n"
+)
 
 // headRows is how many rows are searched for the headings.
 const headRows = 25
@@ -52,7 +56,7 @@ func (t *Table) readHeadings(from rowReader) error {
 	}
 	at := headingAt(head)
 	if at < 0 {
-		return invalidFileError("The file has no heading line with the names of the columns.", nil)
+		return invalidFileError(i18n.T("tabular.noHeader", "The file has no header row with column names."), nil)
 	}
 	for _, row := range head[:at] {
 		if text := strings.TrimSpace(strings.Join(row.Cells, " ")); text != "" {
@@ -61,7 +65,7 @@ func (t *Table) readHeadings(from rowReader) error {
 	}
 	cells := head[at].Cells[:trimmedWidth(head[at].Cells)]
 	if len(cells) > ColumnsMax {
-		return invalidFileError("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
+		return invalidFileError(i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil)
 	}
 	for _, cell := range cells {
 		t.Headings = append(t.Headings, strings.Join(strings.Fields(cleanCell(cell)), " "))

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"holdfast/backend/core/i18n"
 )
 
 // listMemberNames are the names under which tools put the list of records inside a wrapper object.
@@ -70,11 +72,11 @@ func (t *Table) findColumns(from io.ReadSeeker, columns *objectColumns) error {
 		}
 		columns.assign(members, func(int, string) {})
 		if len(columns.headings) > ColumnsMax {
-			return invalidFileError("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
+			return invalidFileError(i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil)
 		}
 	}
 	if len(columns.headings) == 0 {
-		return invalidFileError("The file is JSON without a list of records. Save the list as CSV or XLSX, and choose that file.", nil)
+		return invalidFileError(i18n.T("tabular.jsonWithoutList", "The JSON file contains no list of records. Save the list as CSV or XLSX, and choose that file."), nil)
 	}
 	return nil
 }
@@ -184,9 +186,7 @@ func (o *objectReader) enterList() (bool, error) {
 // syntaxError wraps a JSON error in a message that names the line at which the decoder stopped.
 func (o *objectReader) syntaxError(err error) error {
 	return invalidFileError(
-		fmt.Sprintf(
-			"The file is no JSON any more behind line %d. Save it again, or mend that line.", o.text.lineAt(o.decoder.InputOffset()),
-		),
+		i18n.T("tabular.invalidJSON", "The file is not valid JSON after line {{.line}}. Save it again, or correct that line.", "line", o.text.lineAt(o.decoder.InputOffset())),
 		err,
 	)
 }
@@ -206,7 +206,7 @@ func (o *objectReader) readObject() (members []member, line int, err error) {
 	line = o.text.lineAt(o.decoder.InputOffset())
 	if token != json.Delim('{') {
 		return nil, line, invalidFileError(
-			fmt.Sprintf("In line %d stands no record. Save the list as CSV or XLSX, and choose that file.", line), nil,
+			i18n.T("tabular.notARecord", "Line {{.line}} does not contain a record. Save the list as CSV or XLSX, and choose that file.", "line", line), nil,
 		)
 	}
 	if members, err = o.readMembers(); err != nil {

@@ -112,7 +112,7 @@ func rateSeparator(text string, separator rune, cut bool) separatorFit {
 		if errors.Is(err, io.EOF) || err != nil {
 			break
 		}
-		if row.Problem == "" && !isBlankRow(row.Cells) {
+		if row.Problem.IsZero() && !isBlankRow(row.Cells) {
 			f.rows = append(f.rows, row)
 		}
 	}

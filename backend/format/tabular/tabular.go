@@ -5,7 +5,6 @@ package tabular
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"regexp"
 	"strings"
@@ -49,8 +48,8 @@ type Choice struct {
 type Row struct {
 	Line    int // first line in the file, counted from 1
 	Cells   []string
-	Problem string // why it cannot be read; there are no cells then
-	Ragged  bool   // trailing empty cells may be omitted, as in a workbook
+	Problem i18n.Text // why it cannot be read; there are no cells then
+	Ragged  bool      // trailing empty cells may be omitted, as in a workbook
 }
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
@@ -119,7 +118,7 @@ func rewind(from io.Seeker) error {
 func (t *Table) Next() (Row, error) {
 	for {
 		row, err := t.rows.next()
-		if err != nil || row.Problem != "" {
+		if err != nil || !row.Problem.IsZero() {
 			return row, err
 		}
 		if isBlankRow(row.Cells) {
@@ -157,7 +156,7 @@ func fitToWidth(row Row, width int) Row {
 	case len(row.Cells) == width:
 		return row
 	case filled > width, len(row.Cells) < width && filled > 1 && !row.Ragged:
-		return Row{Line: row.Line, Problem: fmt.Sprintf("The line has %d columns; the heading has %d.", len(row.Cells), width)}
+		return Row{Line: row.Line, Problem: i18n.T("tabular.columnCount", "The line has {{.columns}} columns, but the header row has {{.expected}}.", "columns", len(row.Cells), "expected", width)}
 	case len(row.Cells) > width:
 		row.Cells = row.Cells[:width]
 		return row
@@ -168,17 +167,15 @@ func fitToWidth(row Row, width int) Row {
 
 func isBlankRow(cells []string) bool { return trimmedWidth(cells) == 0 }
 
-// invalidFileError returns a fault.Invalid with the user-facing sentence and the cause err, which may be nil.
-func invalidFileError(sentence string, err error) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Message: i18n.Verbatim(sentence), Err: err}
+// invalidFileError returns a fault.Invalid with the user-facing message and the cause err, which may be nil.
+func invalidFileError(message i18n.Text, err error) error {
+	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Message: message, Err: err}
 }
 
 // tooLargeError returns the error for a file or workbook above its size limit.
-func tooLargeError(what string, bytesMax int64) error {
+func tooLargeError(bytesMax int64) error {
 	return invalidFileError(
-		fmt.Sprintf(
-			"%s is larger than the %d MB that an import reads. Split it into several files, each with the headings.", what, bytesMax>>20,
-		),
+		i18n.T("tabular.tooLarge", "The file is larger than the import limit of {{.limit}} MB. Split it into several files, each with the header row.", "limit", bytesMax>>20),
 		nil,
 	)
 }

@@ -40,7 +40,7 @@ func read(t *testing.T, content string) [][]string {
 		if errors.Is(err, io.EOF) {
 			return all
 		}
-		if err != nil || row.Problem != "" {
+		if err != nil || !row.Problem.IsZero() {
 			t.Fatal(err, row.Problem)
 		}
 		all = append(all, row.Cells)
@@ -182,8 +182,8 @@ func TestUnreadableRowsAreReportedWithTheirLine(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if row.Problem != "" {
-			problems = append(problems, strings.Repeat("|", row.Line)+row.Problem)
+		if !row.Problem.IsZero() {
+			problems = append(problems, strings.Repeat("|", row.Line)+row.Problem.String())
 		}
 	}
 	if len(problems) != 2 || !strings.HasPrefix(problems[0], "|||The line has 2 columns") ||
@@ -277,7 +277,7 @@ func FuzzOpen(f *testing.F) {
 			if err != nil {
 				return
 			}
-			if row.Problem == "" && len(row.Cells) != len(table.Headings) {
+			if row.Problem.IsZero() && len(row.Cells) != len(table.Headings) {
 				t.Fatalf("a row has %d cells below %d headings", len(row.Cells), len(table.Headings))
 			}
 		}

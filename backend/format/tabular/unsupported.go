@@ -7,27 +7,29 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"holdfast/backend/core/i18n"
 )
 
 // unsupportedFormats lists the magic numbers of files that are not tables, each with advice for the user.
 var unsupportedFormats = []struct {
 	begins []string
-	is     string
+	is     i18n.Text
 }{
 	{
 		[]string{"%PDF-"},
-		"The file is a PDF, which holds no table that can be read. Save the list as CSV or XLSX in the tool that it comes from.",
+		i18n.T("tabular.isPDF", "The file is a PDF, which cannot be imported. Export the list from its source as CSV or XLSX."),
 	},
 	{
 		[]string{"\x89PNG", "\xff\xd8\xff", "GIF8", "BM", "II*\x00", "MM\x00*", "RIFF"},
-		"The file is a picture. Save the list as CSV or XLSX in the tool that it comes from.",
+		i18n.T("tabular.isImage", "The file is an image. Export the list from its source as CSV or XLSX."),
 	},
 	{[]string{"\x1f\x8b", "7z\xbc\xaf\x27\x1c", "Rar!", "BZh", "\xfd7zXZ", "\x28\xb5\x2f\xfd"}, archiveMessage},
-	{[]string{"SQLite format 3"}, "The file is a database. Save the list as CSV or XLSX in the program that it belongs to."},
-	{[]string{"{\\rtf"}, "The file is a text document. Save the table in it as CSV or XLSX."},
+	{[]string{"SQLite format 3"}, i18n.T("tabular.isDatabase", "The file is a database. Export the list from its program as CSV or XLSX.")},
+	{[]string{"{\\rtf"}, i18n.T("tabular.isDocument", "The file is a text document. Save the table in it as CSV or XLSX.")},
 }
 
-const archiveMessage = "The file is packed. Unpack it, and choose the table in it."
+var archiveMessage = i18n.T("tabular.isArchive", "The file is a compressed archive. Extract it and choose the table file.")
 
 // markupPrefixes identify the HTML or XML files that some tools save with the extension .xls.
 var markupPrefixes = []string{"<html", "<!doctype", "<table", "<?xml", "<head", "<meta", "<style"}
@@ -44,7 +46,7 @@ func rejectUnsupported(start []byte) error {
 	text := strings.ToLower(strings.TrimLeft(strings.TrimPrefix(string(start), "\ufeff"), " \t\r\n"))
 	if slices.ContainsFunc(markupPrefixes, func(magic string) bool { return strings.HasPrefix(text, magic) }) {
 		return invalidFileError(
-			"The file is a web page or XML, whatever its name says. Open it in a spreadsheet and save it as XLSX or CSV.", nil,
+			i18n.T("tabular.isMarkup", "The file contains HTML or XML, regardless of its extension. Open it in a spreadsheet program and save it as XLSX or CSV."), nil,
 		)
 	}
 	return nil
@@ -67,10 +69,10 @@ func rejectCompoundFile(from io.Reader) error {
 		return err
 	}
 	if bytes.Contains(raw, encryptedPart) {
-		return invalidFileError("The workbook has a password. Open it, save it without one, and choose that file.", nil)
+		return invalidFileError(i18n.T("tabular.passwordProtected", "The workbook is password-protected. Save it without a password, and choose that file."), nil)
 	}
 	return invalidFileError(
-		"The file is a workbook of Excel before 2007 (.xls). Open it, save it as .xlsx or CSV, and choose that file.", nil,
+		i18n.T("tabular.isXLS", "The file is an Excel 97–2003 workbook (.xls). Save it as .xlsx or CSV, and choose that file."), nil,
 	)
 }
 
@@ -91,9 +93,9 @@ func rejectOtherArchive(from io.ReadSeeker, size int64) error {
 	case has("xl/"):
 		return nil
 	case has("META-INF/manifest.xml") && has("content.xml"):
-		return invalidFileError("The file is an OpenDocument table (.ods). Open it, save it as .xlsx or CSV, and choose that file.", nil)
+		return invalidFileError(i18n.T("tabular.isODS", "The file is an OpenDocument spreadsheet (.ods). Save it as .xlsx or CSV, and choose that file."), nil)
 	case has("word/"), has("ppt/"):
-		return invalidFileError("The file is a text document. Save the table in it as CSV or XLSX.", nil)
+		return invalidFileError(i18n.T("tabular.isDocument", "The file is a text document. Save the table in it as CSV or XLSX."), nil)
 	}
 	return invalidFileError(archiveMessage, nil)
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"holdfast/backend/core/i18n"
 )
 
 // unpackedBytesMax bounds the uncompressed size of a workbook. It is held in memory, because imported data is never written to a
@@ -18,12 +20,12 @@ const unpackedBytesMax = 256 << 20
 // openWorkbook opens the named sheet of a workbook, or the one that chooseSheet picks.
 func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	if size > WorkbookBytesMax {
-		return nil, tooLargeError("The workbook", WorkbookBytesMax)
+		return nil, tooLargeError(WorkbookBytesMax)
 	}
 	book, err := excelize.OpenReader(from, excelize.Options{UnzipSizeLimit: unpackedBytesMax, UnzipXMLSizeLimit: unpackedBytesMax})
 	if err != nil {
 		return nil, invalidFileError(
-			"The workbook cannot be read: it is damaged, has a password, or unpacks to more than 256 MB. Save the sheet as CSV and choose that file.",
+			i18n.T("tabular.workbookUnreadable", "The workbook cannot be read: it is damaged, has a password, or unpacks to more than 256 MB. Save the sheet as CSV and choose that file."),
 			err,
 		)
 	}
@@ -36,7 +38,7 @@ func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	}
 	sheet, err := openSheet(book, t.Sheet)
 	if err != nil {
-		return nil, invalidFileError("The workbook has no sheet "+t.Sheet+" that can be read.", err)
+		return nil, invalidFileError(i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err)
 	}
 	return t, t.readHeadings(sheet)
 }
@@ -110,18 +112,18 @@ func openSheet(book *excelize.File, name string) (*sheetReader, error) {
 func (s *sheetReader) next() (Row, error) {
 	if !s.shown.Next() || !s.raw.Next() {
 		if err := errors.Join(s.shown.Error(), s.raw.Error()); err != nil {
-			return Row{}, invalidFileError("The sheet is damaged below line "+itoa(s.line)+". Save it as CSV and choose that file.", err)
+			return Row{}, invalidFileError(i18n.T("tabular.sheetDamaged", "The sheet is damaged below line {{.line}}. Save it as CSV and choose that file.", "line", itoa(s.line)), err)
 		}
 		return Row{}, io.EOF
 	}
 	s.line++
 	shown, err := s.shown.Columns()
 	if err != nil {
-		return Row{Line: s.line, Problem: "The line cannot be read: " + err.Error() + "."}, nil
+		return Row{Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error())}, nil
 	}
 	raw, err := s.raw.Columns(excelize.Options{RawCellValue: true})
 	if err != nil {
-		return Row{Line: s.line, Problem: "The line cannot be read: " + err.Error() + "."}, nil
+		return Row{Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error())}, nil
 	}
 	// A sheet stores no cells after the last filled one.
 	cells := make([]string, max(len(shown), len(raw)))

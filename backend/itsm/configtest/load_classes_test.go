@@ -97,13 +97,13 @@ func TestInvalidClassesAreReported(t *testing.T) {
 		tree := starter(t)
 		tree["classes/drone.yaml"] = file
 		if _, problems := itsm.ConfigSchema().Load(tree); len(problems) != 1 || problems[0].File != "classes/drone.yaml" ||
-			!strings.Contains(problems[0].What, want) {
+			!strings.Contains(problems[0].What.String(), want) {
 			t.Errorf("%s\ngives %+v", file, problems)
 		}
 	}
 	tree := starter(t)
 	tree["classes/drone.yaml"] = "label: Drone\nrelations: [lands_on]\n"
-	if made := load(t, tree); len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What, "lands_on") {
+	if made := load(t, tree); len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What.String(), "lands_on") {
 		t.Errorf("%+v", made.Notices)
 	}
 }

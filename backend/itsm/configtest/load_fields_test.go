@@ -61,7 +61,7 @@ func TestFieldThatIsNeverShownIsANotice(t *testing.T) {
 	tree["fields/a.yaml"] = "kinds: [incident, asset]\nfields:\n  - {key: shelf, label: Shelf, type: text, shown_when: {category: [hardware]}}\n"
 	made := load(t, tree)
 	if len(made.Notices) != 1 || made.Notices[0].Line != 3 ||
-		made.Notices[0].What != `Asset has no field "category"; it never asks for Shelf there.` {
+		made.Notices[0].What.String() != `Asset has no field "category"; it never asks for Shelf there.` {
 		t.Errorf("notices %+v", made.Notices)
 	}
 }
@@ -77,7 +77,7 @@ fields:
 `
 	var told []string
 	for _, notice := range load(t, tree).Notices {
-		told = append(told, fmt.Sprintf("%d: %s (%s)", notice.Line, notice.What, strings.Join(notice.Allowed, " ")))
+		told = append(told, fmt.Sprintf("%d: %s (%s)", notice.Line, notice.What.String(), strings.Join(notice.Allowed, " ")))
 	}
 	if want := []string{
 		`4: area of Problem is never "nett"; that never asks for Vendor. (net srv)`,

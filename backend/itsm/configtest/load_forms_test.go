@@ -29,7 +29,7 @@ func TestInvalidFormsAreReported(t *testing.T) {
 		wrong["forms/laptop.yaml"] = content
 		_, problems := itsm.ConfigSchema().Load(wrong)
 		if !slices.ContainsFunc(problems, func(m config.Problem) bool {
-			return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml"
+			return strings.Contains(m.What.String(), said) && m.File == "forms/laptop.yaml"
 		}) {
 			t.Errorf("%s: %v", written, problems)
 		}

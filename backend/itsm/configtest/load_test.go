@@ -289,8 +289,8 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			if made != nil || len(problems) == 0 {
 				t.Fatal("it was accepted")
 			}
-			p := problems[max(0, slices.IndexFunc(problems, func(p config.Problem) bool { return strings.Contains(p.What, c.what) }))]
-			if p.File != c.file || !strings.Contains(p.What, c.what) || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
+			p := problems[max(0, slices.IndexFunc(problems, func(p config.Problem) bool { return strings.Contains(p.What.String(), c.what) }))]
+			if p.File != c.file || !strings.Contains(p.What.String(), c.what) || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
 				t.Errorf("got %+v", p)
 			}
 			if got := fmt.Sprintf("%d:%d", p.Line, p.Column); c.place != "" && got != c.place {
@@ -333,7 +333,7 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 		if len(made.Notices) != 1 {
 			t.Fatalf("%s: %+v", c.new, made.Notices)
 		}
-		if p := made.Notices[0]; p.File != c.file || p.What != c.what || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
+		if p := made.Notices[0]; p.File != c.file || p.What.String() != c.what || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
 			t.Errorf("%s: %+v", c.new, p)
 		}
 	}
@@ -374,7 +374,7 @@ func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	delete(tree, "rights/problems.yaml")
 	tree["roles.yaml"] = strings.Replace(tree["roles.yaml"], "may: [ticket.create]", "may: [ticket.create, problem.create]", 1)
 	made = load(t, tree)
-	if len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What, "rights/") {
+	if len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What.String(), "rights/") {
 		t.Errorf("nobody is told that old devices stop at it: %+v", made.Notices)
 	}
 }
@@ -426,7 +426,7 @@ func TestFilesThatAreMissing(t *testing.T) {
 	load(t, tree)
 	delete(tree, "roles.yaml")
 	_, problems := itsm.ConfigSchema().Load(tree)
-	if len(problems) != 1 || problems[0].File != "roles.yaml" || !strings.Contains(problems[0].What, "The file is missing.") {
+	if len(problems) != 1 || problems[0].File != "roles.yaml" || !strings.Contains(problems[0].What.String(), "The file is missing.") {
 		t.Errorf("%+v", problems)
 	}
 	if made, problems := itsm.ConfigSchema().Load(nil); made != nil || len(problems) != 6 {
@@ -458,7 +458,7 @@ func TestOnlyOneServiceLevelIsTheDefault(t *testing.T) {
 	tree := starter(t)
 	tree["sla/critical.yaml"] += "default: true\n"
 	_, problems := itsm.ConfigSchema().Load(tree)
-	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What, `"critical" is it already`) {
+	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What.String(), `"critical" is it already`) {
 		t.Errorf("%+v", problems)
 	}
 }
@@ -480,7 +480,7 @@ func TestAllProblemsAreReportedAtOnce(t *testing.T) {
 
 func TestSchemasDescribeEveryFileOfTheStarter(t *testing.T) {
 	for file := range starter(t) {
-		if s, ok := itsm.ConfigSchema().Describe(file); !ok || s.Means == "" {
+		if s, ok := itsm.ConfigSchema().Describe(file); !ok || s.Means.IsZero() {
 			t.Errorf("%s has no description", file)
 		}
 	}
@@ -547,7 +547,7 @@ func FuzzLoad(f *testing.F) {
 			t.Fatalf("neither or both: %v", problems)
 		}
 		for _, p := range problems {
-			if p.File == "" || p.Line < 1 || p.Column < 1 || p.What == "" {
+			if p.File == "" || p.Line < 1 || p.Column < 1 || p.What.String() == "" {
 				t.Fatalf("a problem without a place or words: %+v", p)
 			}
 		}

@@ -18,7 +18,7 @@ func formatProblems(mistakes []config.Problem, file string) []string {
 		if m.File != file {
 			continue
 		}
-		text := fmt.Sprintf("%d: %s", m.Line, m.What)
+		text := fmt.Sprintf("%d: %s", m.Line, m.What.String())
 		if m.Meant != "" {
 			text += " Did you mean " + m.Meant + "?"
 		}
@@ -78,7 +78,7 @@ func TestFollowOnProblemsAreSuppressed(t *testing.T) {
 		}
 		tree[c.file] = strings.Replace(tree[c.file], c.text, c.written, 1)
 		_, mistakes := itsm.ConfigSchema().Load(tree)
-		if len(mistakes) != 1 || mistakes[0].File != c.file || mistakes[0].What != c.want {
+		if len(mistakes) != 1 || mistakes[0].File != c.file || mistakes[0].What.String() != c.want {
 			t.Errorf("%s with %q: %+v", c.file, c.written, mistakes)
 		}
 	}

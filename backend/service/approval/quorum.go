@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Quorum is how many members of a group must approve, written as "any", "all", "2" or "50 %".
@@ -30,9 +31,9 @@ func ParseQuorum(text string) (Quorum, error) {
 	digits, isPercent := strings.CutSuffix(text, "%")
 	number, err := strconv.Atoi(strings.TrimSpace(digits))
 	if err != nil || number < 1 || isPercent && number > 100 {
-		return "", fault.Newf(
+		return "", fault.New(
 			fault.Invalid, "approval.ParseQuorum",
-			"%q does not say how many have to agree. Write any, all, a number such as 2, or a share such as 50 %%.", text,
+			i18n.T("approval.invalidQuorum", "“{{.text}}” is not a valid number of approvals. Use any, all, a number such as 2, or a percentage such as 50 %.", "text", text),
 		)
 	}
 	if isPercent {

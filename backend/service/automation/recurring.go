@@ -1,7 +1,6 @@
 package automation
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 	"github.com/teambition/rrule-go"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/sla"
 )
@@ -78,8 +78,8 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	}
 	frequency, known := periods[r.Every]
 	if !known {
-		return Schedule{}, fault.Newf(
-			fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every,
+		return Schedule{}, fault.New(
+			fault.Invalid, op, i18n.T("automation.invalidPeriod", "“{{.period}}” is not a valid interval. Use one of: {{.available}}.", "available", strings.Join(Periods(), ", "), "period", r.Every),
 		)
 	}
 	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: utcMidnight(from)}
@@ -90,7 +90,7 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	}
 	days, err := rrule.NewRRule(options)
 	if err != nil {
-		return Schedule{}, fault.Wrap(err, fault.Invalid, op, "These days cannot be reckoned.")
+		return Schedule{}, fault.Wrap(err, fault.Invalid, op, i18n.T("automation.scheduleFailed", "The schedule cannot be calculated for these days."))
 	}
 	return Schedule{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
 }
@@ -129,14 +129,27 @@ func addDay(o *rrule.ROption, every, day string) error {
 		date, _ := strconv.Atoi(day[3:])
 		o.Bymonth, o.Bymonthday = []int{month}, []int{date}
 	default:
-		return fault.New(fault.Invalid, "automation.addDay", fmt.Sprintf("%q is no day of a %s. %s", day, every, dayExamples[every]))
+		return fault.New(fault.Invalid, "automation.addDay", invalidDayMessage(every, day))
 	}
 	return nil
 }
 
-var dayExamples = map[string]string{
-	"day": "Leave days out, or say every: week.", "week": "Such as monday.", "month": "Such as 15, last, first monday or last friday.",
-	"year": "One such as 12-24.",
+// invalidDayMessage says which days a schedule with the given period accepts.
+func invalidDayMessage(every, day string) i18n.Text {
+	switch every {
+	case "week":
+		return i18n.T("automation.invalidWeekday", "“{{.day}}” is not a day of the week. Use a value such as monday.", "day", day)
+	case "month":
+		return i18n.T(
+			"automation.invalidMonthDay", "“{{.day}}” is not a day of the month. Use a value such as 15, last, first monday or last friday.",
+			"day", day,
+		)
+	case "year":
+		return i18n.T("automation.invalidYearDay", "“{{.day}}” is not a day of the year. Use a single date such as 12-24.", "day", day)
+	}
+	return i18n.T(
+		"automation.dailyWithDays", "A daily schedule cannot list days such as “{{.day}}”. Remove “days”, or use “every: week”.", "day", day,
+	)
 }
 
 // maxShiftDays is how far an occurrence on a closed day can move before it is dropped.

@@ -34,21 +34,21 @@ type validator struct {
 }
 
 // add records a defect at a path in the form definition.
-func (v *validator) add(path, format string, args ...any) {
-	v.findings = append(v.findings, finding.Finding{Path: path, What: i18n.Verbatim(fmt.Sprintf(format, args...))})
+func (v *validator) add(path string, what i18n.Text) {
+	v.findings = append(v.findings, finding.Finding{Path: path, What: what})
 }
 
 // checkQuestion reports a duplicate key, misplaced or missing choices, inverted bounds and an invalid condition. It then remembers the
 // question, so that later conditions may refer to it.
 func (v *validator) checkQuestion(path string, q *Question) {
 	if v.earlier[q.Key] != nil {
-		v.add(path+".key", "%q is asked twice.", q.Key)
+		v.add(path+".key", i18n.T("form.duplicateQuestion", "The question “{{.key}}” is defined twice.", "key", q.Key))
 	}
 	if (q.Type == Choice) != (len(q.Options) > 0) {
-		v.add(path+".choices", "Choices belong to a question of the type choice, and it needs some.")
+		v.add(path+".choices", i18n.T("form.choicesMismatch", "A question of the type “choice” must have choices, and other types cannot have any."))
 	}
 	if q.Max != 0 && q.Max < q.Min {
-		v.add(path+".max", "The largest number is smaller than the smallest.")
+		v.add(path+".max", i18n.T("form.maxBelowMin", "The maximum is less than the minimum."))
 	}
 	v.checkCondition(path, q.When)
 	v.earlier[q.Key] = q
@@ -59,12 +59,12 @@ func (v *validator) checkCondition(path string, when map[string][]string) {
 	for key, answers := range when {
 		other := v.earlier[key]
 		if other == nil {
-			v.add(path+".when", "No question before this one has the key %q.", key)
+			v.add(path+".when", i18n.T("form.unknownQuestion", "No earlier question has the key “{{.key}}”.", "key", key))
 			continue
 		}
 		for _, answer := range answers {
 			if other.Type == Choice && answer != Any && other.option(answer) == nil {
-				v.add(path+".when."+key, "%q is no answer to %q.", answer, other.Label)
+				v.add(path+".when."+key, i18n.T("form.unknownAnswer", "“{{.answer}}” is not a valid answer to “{{.question}}”.", "answer", answer, "question", other.Label))
 			}
 		}
 	}
@@ -73,11 +73,11 @@ func (v *validator) checkCondition(path string, when map[string][]string) {
 // checkTask checks a task against the keys of the earlier ones. Allowing only earlier prerequisites rules out cycles.
 func (v *validator) checkTask(path string, t *Task, before []string) {
 	if slices.Contains(before, t.Key) {
-		v.add(path+".key", "There are two tasks with the key %q.", t.Key)
+		v.add(path+".key", i18n.T("form.duplicateTask", "There are two tasks with the key “{{.key}}”.", "key", t.Key))
 	}
 	for i, key := range t.After {
 		if !slices.Contains(before, key) {
-			v.add(fmt.Sprintf("%s.after[%d]", path, i), "No task before this one has the key %q.", key)
+			v.add(fmt.Sprintf("%s.after[%d]", path, i), i18n.T("form.unknownTask", "No earlier task has the key “{{.key}}”.", "key", key))
 		}
 	}
 	v.checkCondition(path, t.When)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 const secondsPerDay = 24 * 60 * 60
@@ -86,7 +87,7 @@ func AlwaysOpen(zone *time.Location) *Calendar {
 func NewCalendar(r Rules) (*Calendar, error) {
 	const op = "sla.NewCalendar"
 	if r.Zone == nil {
-		return nil, fault.New(fault.Invalid, op, "The calendar needs a time zone, such as Europe/Berlin.")
+		return nil, fault.New(fault.Invalid, op, i18n.T("sla.zoneMissing", "The calendar needs a time zone, such as Europe/Berlin."))
 	}
 	c := &Calendar{rules: r, exceptions: map[Date]Exception{}}
 	for day := range r.Week {
@@ -98,7 +99,7 @@ func NewCalendar(r Rules) (*Calendar, error) {
 	}
 	for _, e := range r.Exceptions {
 		if _, twice := c.exceptions[e.Date]; twice {
-			return nil, fault.Newf(fault.Invalid, op, "The calendar says twice what is different on %s.", e.Date)
+			return nil, fault.New(fault.Invalid, op, i18n.T("sla.duplicateException", "The calendar has two exceptions for {{.date}}.", "date", e.Date))
 		}
 		sorted, err := sortWindows(e.Windows)
 		if err != nil {
@@ -108,11 +109,17 @@ func NewCalendar(r Rules) (*Calendar, error) {
 	}
 	if !c.isEverOpen() {
 		return nil, fault.New(
-			fault.Invalid, op, "The calendar is never open. Give at least one weekday a window that no yearly closure covers.",
+			fault.Invalid, op, i18n.T("sla.neverOpen", "The calendar is never open. Add business hours to at least one weekday that no annual closure covers."),
 		)
 	}
 	return c, nil
 }
+
+// The names of exceptions that have none of their own.
+const (
+	unnamedClosedDay = "closed"
+	unnamedOpenDay   = "other hours"
+)
 
 // exceptionName returns the name of an exception's day for explanations.
 func exceptionName(e Exception) string {
@@ -120,9 +127,9 @@ func exceptionName(e Exception) string {
 	case e.Name != "":
 		return e.Name
 	case len(e.Windows) == 0:
-		return "closed"
+		return unnamedClosedDay
 	}
-	return "other hours"
+	return unnamedOpenDay
 }
 
 // sortWindows sorts the windows of one day and rejects invalid or overlapping ones.
@@ -131,10 +138,10 @@ func sortWindows(windows []Window) ([]Window, error) {
 	slices.SortFunc(sorted, func(a, b Window) int { return a.Open - b.Open })
 	for i, w := range sorted {
 		if w.Open < 0 || w.Open >= secondsPerDay || w.Close <= w.Open || w.Close > w.Open+secondsPerDay {
-			return nil, fault.New(fault.Invalid, "sla.NewCalendar", "A window must open before it closes, and last a day at most.")
+			return nil, fault.New(fault.Invalid, "sla.NewCalendar", i18n.T("sla.invalidWindow", "Business hours must start before they end and last at most one day."))
 		}
 		if i > 0 && w.Open < sorted[i-1].Close {
-			return nil, fault.New(fault.Invalid, "sla.NewCalendar", "Two windows of one day overlap.")
+			return nil, fault.New(fault.Invalid, "sla.NewCalendar", i18n.T("sla.windowsOverlap", "Two time ranges on the same day overlap."))
 		}
 	}
 	return sorted, nil

@@ -1,9 +1,10 @@
 package sla
 
 import (
-	"fmt"
 	"strings"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 // maxUsedSpans limits the spans that an explanation lists.
@@ -77,39 +78,81 @@ func (e *Explanation) measurePauses(c *Calendar, end time.Time, stopped bool) {
 	}
 }
 
-// String formats the explanation in a few lines, with times in the calendar's zone.
-func (e Explanation) String() string {
-	const layout = "Mon 2006-01-02 15:04"
-	zone := e.Start.Location()
-	var b strings.Builder
+// String returns Text in English.
+func (e Explanation) String() string { return e.Text().String() }
+
+// Text formats the explanation in a few lines, with times in the calendar's zone.
+func (e Explanation) Text() i18n.Text {
+	when := func(at time.Time) i18n.Text { return withWeekday(at.In(e.Start.Location())) }
+	var lines []i18n.Text
+	add := func(line i18n.Text) { lines = append(lines, line) }
 	if !e.FixedDue.IsZero() {
-		fmt.Fprintf(
-			&b, "Due time set by hand: %s. %s\n", e.FixedDue.In(zone).Format(layout), strings.Join(strings.Fields(e.FixedReason), " "),
-		)
+		reason := strings.Join(strings.Fields(e.FixedReason), " ")
+		add(i18n.T("sla.explainManual", "Due time set manually: {{.due}}. {{.reason}}", "due", when(e.FixedDue), "reason", reason))
 	}
-	fmt.Fprintf(&b, "%s from %s by the calendar %s (%s).", e.Target, e.Start.Format(layout), e.Calendar, e.Zone)
+	add(i18n.T(
+		"sla.explainTarget", "{{.target}} from {{.start}}, calendar {{.calendar}} ({{.zone}}).",
+		"target", e.Target.Text(), "start", when(e.Start), "calendar", e.Calendar, "zone", e.Zone,
+	))
 	for _, s := range e.Used {
-		fmt.Fprintf(&b, "\nCounted: %s to %s.", s.From.In(zone).Format(layout), s.To.In(zone).Format(layout))
+		add(i18n.T("sla.explainCounted", "Counted: {{.from}} to {{.to}}.", "from", when(s.From), "to", when(s.To)))
 	}
 	if e.Omitted > 0 {
-		fmt.Fprintf(&b, "\nCounted: %d more windows.", e.Omitted)
+		add(i18n.N("sla.explainOmitted", e.Omitted, "Counted: {{.count}} more period.", "Counted: {{.count}} more periods."))
 	}
 	for _, s := range e.Skipped {
-		fmt.Fprintf(&b, "\nSpecial day: %s, %s.", s.Date, s.Name)
+		date := i18n.Date(s.Date.at(12*60*60, time.UTC))
+		add(i18n.T("sla.explainSpecialDay", "Special day: {{.date}}, {{.name}}.", "date", date, "name", s.Text()))
 	}
 	for _, p := range e.Pauses {
-		if p.Span.To.IsZero() && p.Open == 0 {
-			fmt.Fprintf(&b, "\nPaused since %s.", p.Span.From.In(zone).Format(layout))
-			continue
+		from := when(p.Span.From)
+		switch {
+		case !p.Span.To.IsZero():
+			add(i18n.T(
+				"sla.explainPaused", "Paused: {{.from}} to {{.to}}, {{.duration}} of business time.",
+				"from", from, "to", when(p.Span.To), "duration", p.Open,
+			))
+		case p.Open == 0:
+			add(i18n.T("sla.explainPausedSince", "Paused since {{.from}}.", "from", from))
+		default:
+			add(i18n.T(
+				"sla.explainPausedOngoing", "Paused since {{.from}}, {{.duration}} of business time so far.", "from", from, "duration", p.Open,
+			))
 		}
-		end := "still going on"
-		if !p.Span.To.IsZero() {
-			end = "until " + p.Span.To.In(zone).Format(layout)
-		}
-		fmt.Fprintf(&b, "\nPaused: %s %s, %s of open time.", p.Span.From.In(zone).Format(layout), end, p.Open.Round(time.Second))
 	}
 	if e.Policy != "" {
-		fmt.Fprintf(&b, "\nPolicy: %s.", e.Policy)
+		add(i18n.T("sla.explainPolicy", "Policy: {{.policy}}.", "policy", e.Policy))
 	}
-	return b.String()
+	return i18n.Join("\n", lines...)
+}
+
+// Text returns the day's name, translated if the calendar gives it none.
+func (s Skipped) Text() i18n.Text {
+	switch s.Name {
+	case unnamedClosedDay:
+		return i18n.T("sla.dayClosed", "closed")
+	case unnamedOpenDay:
+		return i18n.T("sla.dayOtherHours", "other hours")
+	}
+	return i18n.Verbatim(s.Name)
+}
+
+// withWeekday returns a time with its weekday, which explains most gaps in business hours.
+func withWeekday(at time.Time) i18n.Text {
+	switch at.Weekday() {
+	case time.Monday:
+		return i18n.T("sla.monday", "Mon {{.time}}", "time", at)
+	case time.Tuesday:
+		return i18n.T("sla.tuesday", "Tue {{.time}}", "time", at)
+	case time.Wednesday:
+		return i18n.T("sla.wednesday", "Wed {{.time}}", "time", at)
+	case time.Thursday:
+		return i18n.T("sla.thursday", "Thu {{.time}}", "time", at)
+	case time.Friday:
+		return i18n.T("sla.friday", "Fri {{.time}}", "time", at)
+	case time.Saturday:
+		return i18n.T("sla.saturday", "Sat {{.time}}", "time", at)
+	default:
+		return i18n.T("sla.sunday", "Sun {{.time}}", "time", at)
+	}
 }

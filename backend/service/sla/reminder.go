@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Reminder is an escalation step of a clock. It triggers at a percentage of the target, or at an offset from the due time.
@@ -37,7 +38,7 @@ func (r Reminder) String() string {
 
 // ParseReminder parses "75%", "30 minutes before" or "2 hours after".
 func ParseReminder(metric Metric, text string) (Reminder, error) {
-	invalid := fault.Newf(fault.Invalid, "sla.ParseReminder", "%q is not a step like 75%%, 30 minutes before or 2 hours after.", text)
+	invalid := fault.New(fault.Invalid, "sla.ParseReminder", i18n.T("sla.invalidReminder", "“{{.text}}” is not an escalation step such as 75%, 30 minutes before or 2 hours after.", "text", text))
 	if number, isPercent := strings.CutSuffix(strings.ReplaceAll(text, " ", ""), "%"); isPercent {
 		percent, err := strconv.Atoi(number)
 		if err != nil || percent < 1 || percent > 1000 {

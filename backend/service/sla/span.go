@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // horizonYears limits how far ahead a due time is searched for.
@@ -101,11 +102,10 @@ func (c *Calendar) OpenBetween(from, to time.Time) time.Duration {
 
 // neverDueError returns the error for a target that is not reached within horizonYears.
 func neverDueError() error {
-	return fault.Newf(
+	return fault.New(
 		fault.Invalid,
 		"sla.Due",
-		"This target would not be due within %d years. Give the calendar more open time or the target less.",
-		horizonYears,
+		i18n.T("sla.neverDue", "This target would not be due within {{.years}} years. Add business hours to the calendar or shorten the target.", "years", horizonYears),
 	)
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Unit is the unit of a target. It is always explicit, because "1 day" means different things to different people.
@@ -49,17 +50,32 @@ func (t Target) String() string {
 	return strconv.Itoa(t.Amount) + " " + unit
 }
 
+// Text returns the target as people read it.
+func (t Target) Text() i18n.Text {
+	switch {
+	case t.IsZero():
+		return i18n.T("sla.noTarget", "No target")
+	case t.Unit == Minutes:
+		return i18n.N("sla.minutes", t.Amount, "{{.count}} minute", "{{.count}} minutes")
+	case t.Unit == Hours:
+		return i18n.N("sla.hours", t.Amount, "{{.count}} hour", "{{.count}} hours")
+	case t.Unit == WorkingDays:
+		return i18n.N("sla.businessDays", t.Amount, "{{.count}} business day", "{{.count}} business days")
+	}
+	return i18n.N("sla.businessDaysEnd", t.Amount, "{{.count}} business day, end of day", "{{.count}} business days, end of day")
+}
+
 // ParseTarget parses "30 minutes", "4 hours", "2 working days" or "1 working day, end of day". A number without a unit is rejected.
 func ParseTarget(text string) (Target, error) {
 	const op = "sla.ParseTarget"
 	number, rest, _ := strings.Cut(strings.TrimSpace(text), " ")
 	amount, err := strconv.Atoi(number)
 	if err != nil || amount < 1 || amount > maxTargetAmount {
-		return Target{}, fault.Newf(fault.Invalid, op, "%q is not a target like \"4 hours\".", text)
+		return Target{}, fault.New(fault.Invalid, op, i18n.T("sla.invalidTarget", "“{{.text}}” is not a target like “4 hours”.", "text", text))
 	}
 	unit := strings.Join(strings.Fields(rest), " ")
 	if unit == "" {
-		return Target{}, fault.Newf(fault.Invalid, op, "The target %q has no unit.", text)
+		return Target{}, fault.New(fault.Invalid, op, i18n.T("sla.targetWithoutUnit", "The target “{{.text}}” has no unit.", "text", text))
 	}
 	for _, known := range Units() {
 		target := Target{amount, Unit(known)}
@@ -67,13 +83,13 @@ func ParseTarget(text string) (Target, error) {
 			return target, nil
 		}
 	}
-	return Target{}, fault.Newf(fault.Invalid, op, "The target %q has an unknown unit.", text)
+	return Target{}, fault.New(fault.Invalid, op, i18n.T("sla.unknownUnit", "The target “{{.text}}” has an unknown unit.", "text", text))
 }
 
 // validate rejects a target whose amount is out of range or whose unit is unknown.
 func (t Target) validate() error {
 	if t.Amount < 1 || t.Amount > maxTargetAmount || !slices.Contains(Units(), string(t.Unit)) {
-		return fault.Newf(fault.Invalid, "sla.Due", "%d %q is not a target.", t.Amount, t.Unit)
+		return fault.New(fault.Invalid, "sla.Due", i18n.T("sla.targetOutOfRange", "“{{.amount}} {{.unit}}” is not a valid target.", "amount", t.Amount, "unit", t.Unit))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	_ "time/tzdata" // Windows has no time zone database
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // zones caches locations by name, because loading one parses a file and every list request needs one.
@@ -19,7 +20,7 @@ func ZoneNamed(name string) (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
-		return nil, fault.Newf(fault.Invalid, "sla.ZoneNamed", "There is no time zone called %q. They are named like Europe/Berlin.", name)
+		return nil, fault.New(fault.Invalid, "sla.ZoneNamed", i18n.T("sla.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name))
 	}
 	zones.Store(name, zone)
 	return zone, nil

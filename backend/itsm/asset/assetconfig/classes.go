@@ -4,15 +4,17 @@ package assetconfig
 import (
 	"cmp"
 	"fmt"
-	"holdfast/backend/engine/config"
-	meaning "holdfast/backend/engine/link"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/asset"
 	"maps"
 	"path"
 	"reflect"
 	"slices"
 	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
+	meaning "holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 )
 
 const (
@@ -26,7 +28,7 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: classFiles,
-			Means:   "A class of assets, with what is known of each. The name of the file is its key.",
+			Means:   i18n.T("assetconfig.about", "An asset class and its attributes. The file name is the class's key."),
 			Shape:   classShape(),
 			Order:   110,
 		}},
@@ -100,7 +102,7 @@ type classFile struct {
 func loadClasses(l *config.Loader) []asset.Class {
 	tree, err := config.Starter()
 	if err != nil {
-		l.AddFileProblem(classFiles, "The classes that Holdfast comes with cannot be read.")
+		l.AddFileProblem(classFiles, i18n.T("assetconfig.builtInUnreadable", "The built-in asset classes cannot be read."))
 		return nil
 	}
 	maps.Copy(tree, l.Tree())
@@ -116,7 +118,7 @@ func loadClasses(l *config.Loader) []asset.Class {
 		contents[key], documents[key] = content, d
 		class := asset.Class{Key: key, Label: content.Label, Parent: content.Parent, Icon: content.Icon, Unused: content.Unused}
 		if content.Relations != nil {
-			class.Relations = append([]string{}, d.DropUnknown("relations", content.Relations, meaning.Relations(), "relation")...)
+			class.Relations = append([]string{}, d.DropUnknown("relations", content.Relations, meaning.Relations(), unknownRelation)...)
 		}
 		classes = append(classes, class)
 	}
@@ -148,9 +150,9 @@ func checkParent(d *config.Document, classes []asset.Class, class asset.Class) {
 	if class.Parent == "" {
 		return
 	}
-	if d.CheckAllowed("parent", class.Parent, keysOf(classes), "class") &&
+	if d.CheckAllowed("parent", class.Parent, keysOf(classes), config.UnknownClass) &&
 		slices.Contains(asset.WithSubclasses(classes, class.Key), class.Parent) {
-		d.AddProblem("parent", fmt.Sprintf("%q is itself a sort of %q.", class.Parent, class.Key), nil)
+		d.AddProblem("parent", i18n.T("assetconfig.parentCycle", "“{{.parent}}” cannot be the parent class, because it is a subclass of “{{.class}}”.", "parent", class.Parent, "class", class.Key), nil)
 	}
 }
 
@@ -175,7 +177,7 @@ func addAttribute(l *config.Loader, d *config.Document, classes []asset.Class, p
 	unconditional.ShownWhen = nil
 	if len(existing.ShownWhen) != 1 || existing.ShownWhen[0].Field != asset.FieldClass || !reflect.DeepEqual(unconditional, definition) {
 		d.AddProblem(
-			path+".key", fmt.Sprintf("%q means something else elsewhere. Say the same there and here, or take another key.", attribute.Key),
+			path+".key", i18n.T("assetconfig.attributeConflict", "“{{.key}}” is defined differently elsewhere. Use the same definition in both places, or choose another key.", "key", attribute.Key),
 			nil,
 		)
 		return
@@ -185,4 +187,9 @@ func addAttribute(l *config.Loader, d *config.Document, classes []asset.Class, p
 			existing.ShownWhen[0].Values = append(existing.ShownWhen[0].Values, key)
 		}
 	}
+}
+
+// unknownRelation is the config.UnknownMessage for a relationship type.
+func unknownRelation(key string) i18n.Text {
+	return i18n.T("assetconfig.unknownRelation", "There is no relationship type “{{.key}}”.", "key", key)
 }

@@ -3,14 +3,16 @@ package changeconfig
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/sla"
-	"slices"
-	"strings"
-	"time"
 )
 
 // periodShape describes the structure of the configuration file of a maintenance window or blackout.
@@ -67,13 +69,13 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		Key:  config.KeyOf(file), Label: content.Label, Blackout: content.Blackout,
 		Classes: content.Classes, Assets: content.Assets, Services: content.Services,
 	}
-	d.CheckAllAllowed("classes", content.Classes, assetconfig.ClassKeys(l.Configuration()), "class")
+	d.CheckAllAllowed("classes", content.Classes, assetconfig.ClassKeys(l.Configuration()), config.UnknownClass)
 	ways := slices.DeleteFunc([]bool{
 		content.Calendar != "", len(content.Times) > 0, content.Every != "",
 	}, func(given bool) bool { return !given })
 	switch {
 	case len(ways) != 1:
-		d.AddProblem("label", "Say when it is in one way: with every, with single times, or with a calendar.", nil)
+		d.AddProblem("label", i18n.T("changeconfig.oneSchedule", "Define the period in exactly one way: with “every”, “times” or “calendar”."), nil)
 		return change.Period{}, false
 	case content.Every != "":
 		period.Times = parseRecurrence(
@@ -83,7 +85,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 		if calendar == nil {
 			if !d.HasProblems() {
-				d.AddProblem("calendar", "This calendar is open all the time. Name one that says when changes are made.", l.CalendarKeys())
+				d.AddProblem("calendar", i18n.T("changeconfig.calendarAlwaysOpen", "This calendar is always open. Choose a calendar that defines the maintenance windows."), l.CalendarKeys())
 			}
 			return change.Period{}, false
 		}
@@ -99,7 +101,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 				to = to.AddDate(0, 0, 1)
 			}
 			if !d.HasProblems() && !from.Before(to) {
-				d.AddProblem(path+".to", "It ends before it begins.", nil)
+				d.AddProblem(path+".to", i18n.T("changeconfig.endBeforeStart", "The end must be after the start."), nil)
 			}
 			spans = append(spans, sla.Span{From: from, To: to})
 		}
@@ -114,10 +116,10 @@ func parseRecurrence(d *config.Document, when automation.Recurrence, hours strin
 	from, begins := config.ParseTimeOfDay(strings.TrimSpace(opens))
 	until, ends := config.ParseTimeOfDay(strings.TrimSpace(closes))
 	if !begins || !ends || from == config.SecondsPerDay {
-		d.AddProblem("hours", "Write the hours as 22:00-02:00.", nil)
+		d.AddProblem("hours", i18n.T("changeconfig.invalidHours", "Enter a time range such as 22:00-02:00."), nil)
 	}
 	if len(when.Days) == 0 && when.Every != "day" {
-		d.AddProblem("every", "Say on which days it is.", nil)
+		d.AddProblem("every", i18n.T("changeconfig.daysMissing", "Specify the days on which the period recurs."), nil)
 	}
 	if until <= from {
 		until += config.SecondsPerDay
@@ -138,7 +140,7 @@ func resolveZone(l *config.Loader, d *config.Document, name string) *time.Locati
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil {
-		d.AddProblem("zone", "This is no time zone. Write it as Europe/Berlin.", nil)
+		d.AddProblem("zone", i18n.T("changeconfig.invalidZone", "This is not a valid time zone. Use an IANA name such as Europe/Berlin."), nil)
 		return time.UTC
 	}
 	return zone
@@ -151,7 +153,7 @@ func parseDateOrTime(d *config.Document, path, text string, zone *time.Location)
 	}
 	at, err := time.ParseInLocation("2006-01-02 15:04", text, zone)
 	if err != nil {
-		d.AddProblem(path, "Write it as 2026-12-18, or as 2026-12-18 22:00.", nil)
+		d.AddProblem(path, i18n.T("changeconfig.invalidTime", "Enter a date such as 2026-12-18, or a date and time such as 2026-12-18 22:00."), nil)
 	}
 	return at, false
 }

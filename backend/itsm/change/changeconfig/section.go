@@ -4,6 +4,8 @@ package changeconfig
 
 import (
 	"fmt"
+
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/change"
 )
@@ -23,13 +25,13 @@ func Section() config.Section {
 		Files: []config.FileShape{
 			{
 				Pattern: rulesFile,
-				Means:   "How risky a change is, and who decides on it.",
+				Means:   i18n.T("changeconfig.aboutRules", "The risk assessment for changes, and who approves them."),
 				Shape:   rulesShape(),
 				Order:   290,
 			},
 			{
 				Pattern: periodFiles,
-				Means:   "When changes are made, or when none are.",
+				Means:   i18n.T("changeconfig.aboutPeriod", "A maintenance window or a change freeze."),
 				Shape:   periodShape(),
 				Order:   300,
 			},
@@ -123,10 +125,10 @@ func loadRules(l *config.Loader) *change.Rules {
 		keys[i] = question.Key
 		path := fmt.Sprintf("questions[%d]", i)
 		if len(question.Answers) != change.AnswersPerQuestion {
-			d.AddProblem(path+".answers", "A question has four answers, from the most harmless to the gravest.", nil)
+			d.AddProblem(path+".answers", i18n.T("changeconfig.answerCount", "A question must have four answers, from the lowest risk to the highest."), nil)
 		}
 		if question.Weight < 1 || question.Weight > maxQuestionWeight {
-			d.AddProblem(path+".weight", "A question counts from 1 to 10.", nil)
+			d.AddProblem(path+".weight", i18n.T("changeconfig.weightRange", "The weight of a question must be between 1 and 10."), nil)
 		}
 	}
 	d.CheckUniqueKeys("questions", keys)

@@ -2,9 +2,9 @@
 package continuityconfig
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/continuity/major"
-	"strconv"
 )
 
 const (
@@ -18,7 +18,7 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: majorIncidentsFile,
-			Means:   "Which incidents are proposed as major ones, and how often people hear of one.",
+			Means:   i18n.T("continuityconfig.about", "Which incidents are proposed as major incidents, and how often status updates are due."),
 			Shape:   rulesShape(),
 			Order:   240,
 		}},
@@ -55,7 +55,7 @@ func loadRules(l *config.Loader) *major.Rules {
 	}
 	defer l.Collect(d)
 	if rules.UpdateMinutes < 1 || rules.UpdateMinutes > major.MaxUpdateMinutes {
-		d.AddProblem("update_minutes", "People are told every 1 to "+strconv.Itoa(major.MaxUpdateMinutes)+" minutes.", nil)
+		d.AddProblem("update_minutes", i18n.T("continuityconfig.updateInterval", "The update interval must be between 1 and {{.max}} minutes.", "max", major.MaxUpdateMinutes), nil)
 	}
 	return &rules
 }

@@ -2,13 +2,14 @@
 package financeconfig
 
 import (
+	"maps"
+	"slices"
+
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/assetconfig"
 	"holdfast/backend/service/sla"
-	"maps"
-	"slices"
-	"strconv"
 )
 
 const (
@@ -25,7 +26,7 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: booksFile,
-			Means:   "How the value of assets is reckoned, when the fiscal year begins, and on which days letters are sent.",
+			Means:   i18n.T("financeconfig.about", "Asset depreciation, the start of the fiscal year, and the business days for sending notices."),
 			Shape:   booksShape(),
 			Order:   250,
 		}},
@@ -80,7 +81,7 @@ func loadBooks(l *config.Loader) Books {
 	if _, exists := tree[booksFile]; !exists {
 		var err error
 		if tree, err = config.Starter(); err != nil {
-			l.AddFileProblem(booksFile, "What new sites begin with cannot be read.")
+			l.AddFileProblem(booksFile, i18n.T("financeconfig.defaultsUnreadable", "The built-in finance settings cannot be read."))
 			return Books{}
 		}
 	}
@@ -100,7 +101,7 @@ func loadBooks(l *config.Loader) Books {
 	}
 	if begins := content.YearBegins; begins != nil {
 		if books.YearBegins = *begins; *begins < 1 || *begins > monthsPerYear {
-			d.AddProblem("year_begins", strconv.Itoa(*begins)+" is no month: January is 1, December 12.", nil)
+			d.AddProblem("year_begins", i18n.T("financeconfig.invalidMonth", "{{.month}} is not a month. Use 1 for January to 12 for December.", "month", *begins), nil)
 		}
 	}
 	calendars := l.Configuration().Calendars
@@ -109,7 +110,7 @@ func loadBooks(l *config.Loader) Books {
 			books.WorkDays = calendar
 		} else {
 			d.AddNoticeAt(
-				d.Locate("work_days"), "There is no calendar "+strconv.Quote(content.WorkDays)+", so every day counts.",
+				d.Locate("work_days"), i18n.T("financeconfig.unknownCalendar", "There is no calendar “{{.key}}”, so every day counts as a business day.", "key", content.WorkDays),
 				slices.Sorted(maps.Keys(calendars)),
 			)
 		}
@@ -118,10 +119,10 @@ func loadBooks(l *config.Loader) Books {
 	for _, key := range slices.Sorted(maps.Keys(content.WrittenOff)) {
 		at := d.Locate("written_off." + key)
 		if months := content.WrittenOff[key]; months < 0 || months > maxDepreciationMonths {
-			d.AddProblemAt(at, "Something is written off over 0 to "+strconv.Itoa(maxDepreciationMonths)+" months.", nil)
+			d.AddProblemAt(at, i18n.T("financeconfig.depreciationRange", "The depreciation period must be between 0 and {{.max}} months.", "max", maxDepreciationMonths), nil)
 		}
 		if !slices.Contains(classes, key) {
-			d.AddNoticeAt(at, "There is no class "+strconv.Quote(key)+" of assets. It is passed over.", classes)
+			d.AddNoticeAt(at, i18n.T("financeconfig.unknownClass", "There is no asset class “{{.key}}”. It is ignored.", "key", key), classes)
 		}
 	}
 	return books

@@ -4,7 +4,10 @@ package governanceconfig
 import (
 	"embed"
 	"errors"
+
 	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/governance"
 )
@@ -23,7 +26,7 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: frameworkFiles,
-			Means:   "Requirements that controls serve.",
+			Means:   i18n.T("governanceconfig.about", "A compliance framework: the requirements that controls are mapped to."),
 			Shape:   frameworkShape(),
 			Order:   180,
 		}},

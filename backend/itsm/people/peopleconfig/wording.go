@@ -2,10 +2,12 @@
 package peopleconfig
 
 import (
-	"holdfast/backend/engine/config"
-	"holdfast/backend/itsm/people/notification"
 	"maps"
 	"slices"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/itsm/people/notification"
 )
 
 const (
@@ -19,7 +21,7 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: wordingFile,
-			Means:   "What mails say, by language and occasion.",
+			Means:   i18n.T("peopleconfig.about", "Email templates, by language and event."),
 			Shape:   wordingShape(),
 			Order:   230,
 		}},
@@ -52,7 +54,7 @@ func loadWording(l *config.Loader) notification.Templates {
 	for _, language := range slices.Sorted(maps.Keys(wording)) {
 		for _, occasion := range slices.Sorted(maps.Keys(wording[language])) {
 			if problem := notification.ValidateTemplate(occasion, wording[language][occasion]); !problem.IsZero() {
-				d.AddProblem(language+"."+occasion, problem.String(), nil)
+				d.AddProblem(language+"."+occasion, problem, nil)
 			}
 		}
 	}

@@ -231,7 +231,7 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		view := SLAClock{
 			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status),
-			Explain: i18n.Verbatim(clock.Deadline.Explanation.String()),
+			Explain: clock.Deadline.Explanation.Text(),
 		}
 		if due := clock.Deadline.Due; !due.IsZero() {
 			view.Due = &due

@@ -2,6 +2,7 @@
 package ticketconfig
 
 import (
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/ticket"
 )
@@ -18,14 +19,14 @@ func Section() config.Section {
 		Files: []config.FileShape{
 			{
 				Pattern:  incidentWorkflowFile,
-				Means:    "The life cycle of incidents.",
+				Means:    i18n.T("ticketconfig.aboutIncident", "The incident workflow."),
 				Required: true,
 				Shape:    config.WorkflowShape(),
 				Order:    10,
 			},
 			{
 				Pattern:  requestWorkflowFile,
-				Means:    "The life cycle of requests.",
+				Means:    i18n.T("ticketconfig.aboutRequest", "The request workflow."),
 				Required: true,
 				Shape:    config.WorkflowShape(),
 				Order:    20,

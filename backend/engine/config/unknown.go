@@ -1,0 +1,57 @@
+package config
+
+import "holdfast/backend/core/i18n"
+
+// UnknownMessage returns the message for a key that refers to nothing. Each sort of key has its own, so that it is a whole sentence in
+// every language.
+type UnknownMessage func(key string) i18n.Text
+
+// UnknownCalendar is the UnknownMessage for a calendar.
+func UnknownCalendar(key string) i18n.Text {
+	return i18n.T("config.unknownCalendar", "There is no calendar “{{.key}}”.", "key", key)
+}
+
+// UnknownCategory is the UnknownMessage for a category.
+func UnknownCategory(key string) i18n.Text {
+	return i18n.T("config.unknownCategory", "There is no category “{{.key}}”.", "key", key)
+}
+
+// UnknownChoice is the UnknownMessage for a choice.
+func UnknownChoice(key string) i18n.Text {
+	return i18n.T("config.unknownChoice", "There is no choice “{{.key}}”.", "key", key)
+}
+
+// UnknownClass is the UnknownMessage for a class.
+func UnknownClass(key string) i18n.Text {
+	return i18n.T("config.unknownClass", "There is no class “{{.key}}”.", "key", key)
+}
+
+// UnknownField is the UnknownMessage for a field.
+func UnknownField(key string) i18n.Text {
+	return i18n.T("config.unknownField", "There is no field “{{.key}}”.", "key", key)
+}
+
+// UnknownKind is the UnknownMessage for a record type.
+func UnknownKind(key string) i18n.Text {
+	return i18n.T("config.unknownKind", "There is no record type “{{.key}}”.", "key", key)
+}
+
+// UnknownWorkflowKind is the UnknownMessage for a record type with a workflow.
+func UnknownWorkflowKind(key string) i18n.Text {
+	return i18n.T("config.unknownWorkflowKind", "There is no record type “{{.key}}” with a workflow.", "key", key)
+}
+
+// UnknownPriority is the UnknownMessage for a priority.
+func UnknownPriority(key string) i18n.Text {
+	return i18n.T("config.unknownPriority", "There is no priority “{{.key}}”.", "key", key)
+}
+
+// UnknownRole is the UnknownMessage for a role.
+func UnknownRole(key string) i18n.Text {
+	return i18n.T("config.unknownRole", "There is no role “{{.key}}”.", "key", key)
+}
+
+// UnknownState is the UnknownMessage for a status.
+func UnknownState(key string) i18n.Text {
+	return i18n.T("config.unknownState", "There is no status “{{.key}}”.", "key", key)
+}
