@@ -32,7 +32,8 @@ func run() int {
 	defer stop()
 	go heap.TuneGC(ctx)
 	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.SystemKeyring{},
-		Crash: setCrashOutput, Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
+		Language: command.UserLanguage(),
+		Crash:    setCrashOutput, Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
 }
 
 // setCrashOutput makes the runtime also write crash reports to a file.

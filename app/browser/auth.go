@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 )
 
 // cookiePrefix starts the name of the token cookie. The port is appended, because browsers share cookies across the ports of a host and
@@ -41,10 +42,10 @@ func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !g.isLocalHost(r.Host):
 		refuse(
 			w, r, http.StatusForbidden, "wrong_host",
-			"This address is only for programs on this computer. Open the address that Holdfast printed.",
+			i18n.T("browser.wrongHost", "This address only accepts connections from this computer. Open the address that Holdfast printed at startup."),
 		)
 	case !g.isSameOrigin(r):
-		refuse(w, r, http.StatusForbidden, "wrong_origin", "Another web page tried to use Holdfast. It was refused.")
+		refuse(w, r, http.StatusForbidden, "wrong_origin", i18n.T("browser.wrongOrigin", "A request from another website was blocked."))
 	case r.URL.Path == "/" && r.URL.Query().Get("token") != "":
 		g.exchangeTokenForCookie(w, r)
 	case !g.isAuthenticated(r):
@@ -53,7 +54,7 @@ func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			r,
 			http.StatusUnauthorized,
 			"token_missing",
-			"Holdfast does not know this browser. Open the address that Holdfast printed when it started; it carries the token.",
+			i18n.T("browser.tokenMissing", "This browser is not signed in to Holdfast. Open the address that Holdfast printed at startup, which includes the access token."),
 		)
 	default:
 		g.next.ServeHTTP(w, r)
@@ -99,7 +100,7 @@ func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Reques
 	if !g.isValidToken(r.URL.Query().Get("token")) {
 		refuse(
 			w, r, http.StatusUnauthorized, "token_wrong",
-			"This address belongs to an earlier start of Holdfast. Open the one that it printed now.",
+			i18n.T("browser.tokenExpired", "This address has expired because Holdfast was restarted. Open the address that it printed most recently."),
 		)
 		return
 	}
@@ -109,14 +110,15 @@ func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Reques
 }
 
 // refuse writes an error response: an HTML page for a browser that is opening a page, and problem JSON otherwise.
-func refuse(w http.ResponseWriter, r *http.Request, status int, code, sentence string) {
+func refuse(w http.ResponseWriter, r *http.Request, status int, code string, message i18n.Text) {
+	locale := i18n.For(r.Header.Get("Accept-Language"))
 	if wantsHTML(r) {
-		writeRefusalPage(w, r, status, code, sentence)
+		writeRefusalPage(w, locale, status, code, message)
 		return
 	}
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)
-	problem := api.Failure{Type: "about:blank", Title: http.StatusText(status), Status: status, Code: code, Detail: sentence}
+	problem := api.Failure{Type: "about:blank", Title: http.StatusText(status), Status: status, Code: code, Detail: locale.Text(message)}
 	// A failure means that the client has disconnected.
 	_ = json.NewEncoder(w).Encode(problem)
 }

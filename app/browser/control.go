@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Control serves the API to commands, through a socket that only the same user can open.
@@ -51,10 +52,10 @@ func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Contr
 	const op = "browser.ServeControl"
 	path, err := socketPath(folder)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions.")
+		return nil, fault.Wrap(err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."))
 	}
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions.")
+		return nil, fault.Wrap(err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."))
 	}
 	listener, err := net.Listen("unix", path)
 	if err != nil { // some systems and file systems have no Unix sockets; the application still works without
@@ -152,7 +153,7 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 			err,
 			fault.Unavailable,
 			op,
-			"Holdfast runs on "+folder+" already, but it does not answer. End it, then start it again; nothing that was saved is lost.",
+			i18n.T("browser.notResponding", "Holdfast is already running on {{.folder}} but is not responding. Quit it and start it again. No saved data is lost.", "folder", folder),
 		)
 	}
 	defer response.Body.Close()
@@ -160,8 +161,7 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 		return true, fault.New(
 			fault.InUse,
 			op,
-			"Holdfast runs on "+folder+
-				" already, without a window. Open the address that it printed in a browser, or end it and start again.",
+			i18n.T("browser.runningWithoutWindow", "Holdfast is already running on {{.folder}} without a window. Open the address that it printed in a browser, or quit it and start it again.", "folder", folder),
 		)
 	}
 	return true, nil

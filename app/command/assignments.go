@@ -3,7 +3,6 @@ package command
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -18,6 +17,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -30,7 +30,7 @@ import (
 // committed.
 func (e *environment) newCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "new KIND FIELD=VALUE…", Short: "Make a record", Args: atLeastOneArg("a kind of records"),
+		Use: "new KIND FIELD=VALUE…", Short: e.text(i18n.T("command.newShort", "Create a record")), Args: atLeastOneArg,
 		Example: `  holdfast new incident title="Printer jams" caller="Ana Lima" impact=3 urgency=2 channel=phone`,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
@@ -65,8 +65,8 @@ func (e *environment) newCommand() *cobra.Command {
 // committed.
 func (e *environment) changeCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "change NUMBER FIELD=VALUE…", Short: "Change a record: its fields, its state, or what its lists hold",
-		Args: atLeastOneArg("a record's number"),
+		Use: "change NUMBER FIELD=VALUE…", Short: e.text(i18n.T("command.changeShort", "Edit the fields, status, lists or links of a record")),
+		Args: atLeastOneArg,
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -80,7 +80,7 @@ func (e *environment) changeCommand() *cobra.Command {
 					return err
 				}
 				if len(args) == 1 {
-					return usageError{fmt.Errorf("say what to change, as field=value")}
+					return usageError{i18n.T("command.noAssignments", "Specify what to edit, as field=value.")}
 				}
 				links, typed, err := extractLinkEdits(c.Context(), conn, kind, found.ID, args[1:])
 				if err != nil {
@@ -128,11 +128,11 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	if err != nil {
 		return err
 	}
-	labels, err := fetchLocalizer(ctx, conn)
+	zone, err := conn.zone(ctx)
 	if err != nil {
 		return err
 	}
-	return e.print(now, func(w io.Writer) { writeRecord(w, &now, links, labels) })
+	return e.print(now, func(w printer) { writeRecord(w, &now, links, zone) })
 }
 
 // assignment is a parsed argument of the form field=value, field+=value or field-=value.
@@ -166,6 +166,9 @@ func findField(kind *api.KindDetail, word string) int {
 	if at < 0 && record.IsTitleAlias(strings.ToLower(word)) {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
+	if at < 0 && word != "" {
+		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return isTranslationOf(f.Label, word) })
+	}
 	return at
 }
 
@@ -181,16 +184,20 @@ func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated 
 	}
 	all := strings.Join(names, ", ")
 	if !separated {
-		return fault.Newf(fault.Invalid, op, "%q sets nothing. Write it as field=value; the fields of %s are %s.", typed, kind.Label, all)
+		return fault.New(fault.Invalid, op, i18n.T("command.notAnAssignment", "“{{.argument}}” is not an assignment. Write it as field=value. Fields of “{{.kind}}”: {{.fields}}.", "argument", typed, "kind", i18n.Term(kind.Label), "fields", all))
 	}
 	suggestion := finding.Nearest(name, names)
 	if label := finding.Nearest(name, slices.Sorted(maps.Keys(labels))); suggestion == "" && label != "" {
 		suggestion = labels[label]
 	}
 	if suggestion != "" {
-		suggestion = " Did you mean " + suggestion + "?"
+		return fault.New(fault.Invalid, op, i18n.T("command.similarField", "“{{.kind}}” has no field called “{{.name}}”. Did you mean {{.suggestion}}? Available fields: {{.fields}}.", "kind", i18n.Term(kind.Label), "name", name, "suggestion", suggestion, "fields", all))
 	}
-	return fault.Newf(fault.Invalid, op, "%s has no field called %q.%s There are: %s.", kind.Label, name, suggestion, all)
+	return fault.New(fault.Invalid, op, unknownFieldMessage(kind, name, names))
+}
+
+func unknownFieldMessage(kind *api.KindDetail, name string, available []string) i18n.Text {
+	return i18n.T("command.unknownField", "“{{.kind}}” has no field called “{{.name}}”. Available fields: {{.fields}}.", "kind", i18n.Term(kind.Label), "name", name, "fields", strings.Join(available, ", "))
 }
 
 // parseInitialFields converts assignments into the field values of a new record.
@@ -293,15 +300,14 @@ func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) er
 			now = field.Display
 		}
 	}
-	allowed := make([]string, 0, len(found.Next))
+	allowed := make([]i18n.Text, 0, len(found.Next))
 	for _, next := range found.Next {
 		if next.Allowed {
-			allowed = append(allowed, next.To+" ("+next.Label+")")
+			allowed = append(allowed, keyWithLabel(next.To, next.Label))
 		}
 	}
-	return fault.Newf(
-		fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To,
-		strings.Join(allowed, ", "),
+	return fault.New(
+		fault.Invalid, "command.step", i18n.T("command.unreachableStatus", "There is no transition from “{{.from}}” to {{.to}}. Available transitions: {{.available}}.", "from", i18n.Term(now), "to", step.To, "available", i18n.Join(", ", allowed...)),
 	)
 }
 
@@ -328,7 +334,7 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.
 	if len(typed) == 0 {
 		return err
 	}
-	return fault.New(fault.CodeOf(err), "command.step", fault.SentenceOf(err)+" Type it behind the state: "+strings.Join(typed, " "))
+	return fault.New(fault.CodeOf(err), "command.step", i18n.T("command.addAfterStatus", "{{.problem}} Add after the status: {{.arguments}}", "problem", fault.MessageOf(err), "arguments", strings.Join(typed, " ")))
 }
 
 // withRequiredFieldsHint adds example arguments for the missing fields to the error of a refused new record.
@@ -348,7 +354,7 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]a
 	if len(typed) == 0 {
 		return err
 	}
-	return fault.New(workflow.FieldMissing, "command.new", fault.SentenceOf(err)+" Add to the command: "+strings.Join(typed, " "))
+	return fault.New(workflow.FieldMissing, "command.new", i18n.T("command.addToCommand", "{{.problem}} Add to the command: {{.arguments}}", "problem", fault.MessageOf(err), "arguments", strings.Join(typed, " ")))
 }
 
 // exampleValues joins up to twelve choice keys with "|". It ends in an ellipsis if there are more, or none.
@@ -395,7 +401,7 @@ func operationFor(a *assignment, value any, found *api.RecordDetail) api.Mutatio
 func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word string) (any, error) {
 	const op = "command.value"
 	if field.ReadOnly {
-		return nil, fault.Newf(fault.Invalid, op, "%s follows from other fields. Change those.", field.Label)
+		return nil, fault.New(fault.Invalid, op, i18n.T("command.computedField", "“{{.field}}” is calculated from other fields. Edit those fields instead.", "field", i18n.Term(field.Label)))
 	}
 	if word == "" {
 		return nil, nil
@@ -413,14 +419,14 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 	case record.TypeInteger:
 		number, err := strconv.ParseInt(word, 10, 64)
 		if err != nil {
-			return nil, fault.Newf(fault.Invalid, op, "%s takes a whole number, not %q.", field.Label, word)
+			return nil, fault.New(fault.Invalid, op, i18n.T("command.notAnInteger", "“{{.field}}” must be a whole number, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word))
 		}
 		return number, nil
 	case record.TypeMoney:
-		cents, ok := parseAmount(word, supportedLanguage(systemLocale()))
+		cents, ok := parseAmount(word, conn.language)
 		if !ok {
-			return nil, fault.Newf(
-				fault.Invalid, op, "%s takes an amount without thousands separators, such as 1249.50, not %q.", field.Label, word,
+			return nil, fault.New(
+				fault.Invalid, op, i18n.T("command.notAnAmount", "“{{.field}}” must be an amount without thousands separators, such as 1249.50, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word),
 			)
 		}
 		return cents, nil
@@ -431,7 +437,7 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 		case "no", "false", "0":
 			return false, nil
 		}
-		return nil, fault.Newf(fault.Invalid, op, "%s takes yes or no, not %q.", field.Label, word)
+		return nil, fault.New(fault.Invalid, op, i18n.T("command.notYesOrNo", "“{{.field}}” must be yes or no, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word))
 	case record.TypeInstant:
 		zone, err := conn.zone(ctx)
 		if err != nil {
@@ -444,17 +450,15 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 
 // unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
 func unknownReferenceError(field *api.FieldMeta, word string) error {
-	subject, more := "nothing", ""
+	create := fmt.Sprintf("holdfast new %s title=%q", field.Target, word)
+	message := i18n.T("command.unknownReference", "{{.field}}: there is no record called “{{.name}}”. Create it first: {{.command}}", "field", i18n.Term(field.Label), "name", word, "command", create)
 	if field.Target == identity.Person {
-		subject = "nobody"
+		message = i18n.T("command.unknownPersonReference", "{{.field}}: there is no person called “{{.name}}”. Create the person first: {{.command}}", "field", i18n.Term(field.Label), "name", word, "command", create)
 	}
 	if field.Name == trait.FieldCaller {
-		more = fmt.Sprintf(", or note the name alone with %s=%q", trait.FieldCallerName, word)
+		message = i18n.Join("\n", message, i18n.T("command.requesterNameOnly", "Or record only the name: {{.argument}}", "argument", fmt.Sprintf("%s=%q", trait.FieldCallerName, word)))
 	}
-	sentence := fmt.Sprintf(
-		"%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, subject, word, field.Target, word, more,
-	)
-	return fault.New(fault.NotFound, "command.value", sentence)
+	return fault.New(fault.NotFound, "command.value", message)
 }
 
 // currentPersonID returns the id of the person who uses this device.
@@ -464,7 +468,7 @@ func currentPersonID(ctx context.Context, conn *client) (any, error) {
 		return nil, err
 	}
 	if me.Person == nil {
-		return nil, fault.New(fault.NotFound, "command.value", "Nobody works on this device, so “me” is nobody. Give a name.")
+		return nil, fault.New(fault.NotFound, "command.value", i18n.T("command.noCurrentUser", "This device has no user, so “me” cannot be used. Enter a name."))
 	}
 	return me.Person.ID, nil
 }
@@ -482,26 +486,34 @@ func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, 
 			return at.Format(time.RFC3339), nil
 		}
 	}
-	return nil, fault.Newf(
-		fault.Invalid, "command.value", "%s takes a date such as 2026-03-10 or 2026-03-10 14:00, not %q.", field.Label, word,
+	return nil, fault.New(
+		fault.Invalid, "command.value", i18n.T("command.notADate", "“{{.field}}” must be a date such as 2026-03-10 or 2026-03-10 14:00, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word),
 	)
 }
 
 // parseChoice returns the key of the choice with a key or label. Fields without fixed choices accept any text.
 func parseChoice(field *api.FieldMeta, word string) (any, error) {
-	words := make([]string, 0, len(field.Choices))
+	choices := make([]i18n.Text, 0, len(field.Choices))
 	for _, choice := range field.Choices {
 		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) {
 			return choice.Key, nil
 		}
-		words = append(words, choice.Key+" ("+choice.Label+")")
+		choices = append(choices, keyWithLabel(choice.Key, choice.Label))
 	}
-	if len(words) == 0 || field.Type != string(record.TypeChoice) {
+	if len(choices) == 0 || field.Type != string(record.TypeChoice) {
 		return word, nil
 	}
-	return nil, fault.Newf(
-		fault.Invalid, "command.value", "%s does not take %q. It takes: %s.", field.Label, word, strings.Join(words, ", "),
+	if at := slices.IndexFunc(field.Choices, func(c api.Choice) bool { return isTranslationOf(c.Label, word) }); at >= 0 {
+		return field.Choices[at].Key, nil
+	}
+	return nil, fault.New(
+		fault.Invalid, "command.value", i18n.T("command.invalidChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Valid values: {{.choices}}.", "field", i18n.Term(field.Label), "value", word, "choices", i18n.Join(", ", choices...)),
 	)
+}
+
+// keyWithLabel names a choice or status by the key that the user types and by its label.
+func keyWithLabel(key, label string) i18n.Text {
+	return i18n.T("command.keyWithLabel", "{{.key}} ({{.label}})", "key", key, "label", i18n.Term(label))
 }
 
 // resolveRecordID finds exactly one record by id, by current or former number, with or without leading zeros, or by its full title.
@@ -522,7 +534,7 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	case len(hits) == 1:
 		return hits[0].ID, nil
 	case len(hits) == 0:
-		return "", fault.Newf(fault.NotFound, "command.find", "Nothing here is called %q.", word)
+		return "", fault.New(fault.NotFound, "command.find", i18n.T("command.recordNotFound", "No record matches “{{.name}}”.", "name", word))
 	}
 	names := make([]string, 0, len(hits))
 	for _, hit := range hits[:min(len(hits), 5)] {
@@ -532,8 +544,8 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 		}
 		names = append(names, name)
 	}
-	return "", fault.Newf(
-		fault.Conflict, "command.find", "%q may mean several: %s. Give the whole number, title or id.", word, strings.Join(names, "; "),
+	return "", fault.New(
+		fault.Conflict, "command.find", i18n.T("command.ambiguousRecord", "“{{.name}}” matches several records: {{.matches}}. Enter the full number, title or ID.", "name", word, "matches", strings.Join(names, "; ")),
 	)
 }
 

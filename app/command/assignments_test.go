@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -43,10 +44,10 @@ func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 		kind.Fields = append(kind.Fields, api.FieldMeta{Name: name, Label: map[string]string{"resolution_text": "Resolution"}[name]})
 	}
 	for typed, want := range map[string]string{
-		"chanel=phone":    `no field called "chanel". Did you mean channel?`,
-		"resolutoin=Done": `no field called "resolutoin". Did you mean resolution_text?`,
-		"colour=red":      `no field called "colour". There are: title, channel, resolution_text.`,
-		"title":           `"title" sets nothing. Write it as field=value`,
+		"chanel=phone":    `no field called “chanel”. Did you mean channel?`,
+		"resolutoin=Done": `no field called “resolutoin”. Did you mean resolution_text?`,
+		"colour=red":      `no field called “colour”. Available fields: title, channel, resolution_text.`,
+		"title":           `“title” is not an assignment. Write it as field=value`,
 	} {
 		if _, err := parseAssignment(kind, typed); err == nil || !strings.Contains(fault.SentenceOf(err), want) {
 			t.Errorf("%s is refused with %v, want %q", typed, err, want)
@@ -68,14 +69,14 @@ func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 	step := func(to string) api.MutationRequest {
 		return api.MutationRequest{Op: "transition", Field: "status", To: to}
 	}
-	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).",
+	if want, err := "There is no transition from “New” to approved. Available transitions: in_progress (Start work).",
 		unreachableStateError(found, step("approved")); fault.SentenceOf(
 		err,
 	) != want {
 		t.Errorf("it says %v, want %q", err, want)
 	}
 	missing := withTransitionFieldsHint(
-		fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.MutationRequest{step("in_progress")},
+		fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), found, []api.MutationRequest{step("in_progress")},
 	)
 	if want := "resolution_code=solved|explained"; !strings.Contains(fault.SentenceOf(missing), want) {
 		t.Errorf("it asks for %q, want %q", fault.SentenceOf(missing), want)
@@ -133,7 +134,7 @@ func TestLinkTypeIsParsedOrDefaulted(t *testing.T) {
 func TestStructuredValueIsFormatted(t *testing.T) {
 	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC).UTC().Format(time.RFC3339)
 	value := map[string]any{"system": "glpi", "number": "3421", "made_sla": true, "steps": float64(12_000_000), "opened": opened}
-	if got, want := formatValue(value, time.UTC),
+	if got, want := formatValue(value, i18n.Locale{}, time.UTC),
 		"made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
 		t.Errorf("it reads %q, want %q", got, want)
 	}
@@ -156,7 +157,7 @@ func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 		{Name: "channel", Choices: []api.Choice{{Key: "phone"}, {Key: "email"}}},
 		{Name: "own_floor", Required: true, ShownWhen: []api.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
 	}
-	err := withRequiredFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), kind, map[string]any{"caller_name": "Mia"})
+	err := withRequiredFieldsHint(fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), kind, map[string]any{"caller_name": "Mia"})
 	if want := "It needs more. Add to the command: title=… channel=phone|email"; fault.SentenceOf(err) != want {
 		t.Errorf("it says %q, want %q", fault.SentenceOf(err), want)
 	}

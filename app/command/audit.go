@@ -2,33 +2,33 @@ package command
 
 import (
 	"bufio"
-	"fmt"
 	"io"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/audit"
 )
 
 // auditCommand builds "holdfast audit", whose subcommands export the committed history and verify an exported history or audit pack.
 func (e *environment) auditCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "audit", Short: "Export the agreed history, and verify an exported one", Args: noArgs,
+		Use: "audit", Short: e.text(i18n.T("command.auditShort", "Export or verify the audit history")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(
 		&cobra.Command{
-			Use: "export FILE", Short: "Write the agreed history with every hash and signature; - is standard output",
-			Args: oneArg("a file"),
+			Use: "export FILE", Short: e.text(i18n.T("command.auditExportShort", "Export the committed history with all hashes and signatures (- for standard output)")),
+			Args: oneArg,
 			RunE: func(c *cobra.Command, args []string) error {
 				return e.withClient(c.Context(), func(conn *client) error { return e.saveResponse(c.Context(), conn, "/audits", args[0]) })
 			},
 		},
 		&cobra.Command{
-			Use: "verify FILE", Short: "Check every hash and signature of an exported history or an audit pack; needs no data folder",
-			Args: oneArg("a file"),
+			Use: "verify FILE", Short: e.text(i18n.T("command.auditVerifyShort", "Verify all hashes and signatures of an exported history or audit pack (needs no data folder)")),
+			Args: oneArg,
 			RunE: func(_ *cobra.Command, args []string) error { return e.verifyAuditFile(args[0]) },
 		})
 	return c
@@ -38,34 +38,29 @@ func (e *environment) auditCommand() *cobra.Command {
 func (e *environment) verifyAuditFile(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
-		return fault.Wrap(err, fault.NotFound, "command.verify", "The file "+path+" cannot be read.")
+		return fault.Wrap(err, fault.NotFound, "command.verify", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 	}
 	defer file.Close()
 	report, err := verifyHistoryOrPack(bufio.NewReader(file))
 	if fault.Is(err, audit.Altered) {
-		fmt.Fprintln(e.Stderr, fault.SentenceOf(err))
+		e.stderr().println(fault.MessageOf(err))
 		return errFindings
 	}
 	if err != nil {
 		return err
 	}
-	return e.print(report, func(w io.Writer) {
-		fmt.Fprintf(
-			w,
-			"This is the history that was agreed in cluster %s, as exported on %s.\n\n",
-			report.Head.Cluster,
-			report.Head.Made.Local().Format("2006-01-02 15:04 MST"),
-		)
+	return e.print(report, func(w printer) {
+		w.println(i18n.T("command.auditVerified", "Verified: this is the committed history of cluster {{.cluster}}, exported on {{.at}}.\n", "cluster", report.Head.Cluster, "at", report.Head.Made.Local().Format("2006-01-02 15:04 MST")))
 		if report.SealedBy != "" {
-			fmt.Fprintf(w, "No byte of the pack was changed since device %s sealed it.\n", report.SealedBy)
+			w.println(i18n.T("command.auditPackIntact", "The audit pack has not been modified since device {{.device}} signed it.", "device", report.SealedBy))
 		}
 		for _, s := range report.Spaces {
-			fmt.Fprintf(w, "%s: %d entries, each one as it was agreed and signed, up to %s\n", s.Space, s.Commits, s.Chain)
+			w.println(i18n.N("command.auditSpace", s.Commits, "{{.space}}: {{.count}} entry verified, up to hash {{.hash}}", "{{.space}}: {{.count}} entries verified, up to hash {{.hash}}", "space", s.Space, "hash", s.Chain))
 			if s.Redacted > 0 {
-				fmt.Fprintf(w, "  The content of %d was removed; who removed what stands in the history.\n", s.Redacted)
+				w.printIndented(i18n.N("command.auditErased", s.Redacted, "The content of {{.count}} entry was erased permanently. The history shows who erased it.", "The content of {{.count}} entries was erased permanently. The history shows who erased what."))
 			}
 			if s.Unsigned > 0 {
-				fmt.Fprintf(w, "  The last %d wait for the rest of their signed batch.\n", s.Unsigned)
+				w.printIndented(i18n.N("command.auditUnsigned", s.Unsigned, "{{.count}} entry at the end belongs to a signed batch that is not complete yet.", "The last {{.count}} entries belong to a signed batch that is not complete yet."))
 			}
 		}
 	})

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"fmt"
-	"io"
 	"net/http"
 	"path/filepath"
 
@@ -12,38 +10,28 @@ import (
 	"holdfast/app/program"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // backupCommand builds "holdfast backup", which writes an encrypted backup of this device and verifies it with a trial restore.
 func (e *environment) backupCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "backup FILE", Short: "Write everything that this device holds into an encrypted file, and prove it", Args: oneArg("a file"),
-		Long: "Write everything that this device holds into an encrypted file, as of one instant, and prove the file by restoring it once into a folder that is removed again.\n" +
-			"It is encrypted to the cluster's recovery key. Holdfast may run meanwhile.",
+		Use: "backup FILE", Short: e.text(i18n.T("command.backupShort", "Create and verify an encrypted backup of this device")), Args: oneArg,
+		Long: e.text(i18n.T("command.backupLong", "Write a consistent snapshot of all data on this device to an encrypted file, and verify it with a test restore into a temporary folder.\nThe backup is encrypted with the cluster's recovery key. Holdfast can keep running during the backup.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			file, err := filepath.Abs(args[0])
 			if err != nil {
-				return fault.Wrap(err, fault.Invalid, "command.backup", "The path "+args[0]+" cannot be used.")
+				return fault.Wrap(err, fault.Invalid, "command.backup", i18n.T("command.invalidPath", "The path {{.path}} cannot be used.", "path", args[0]))
 			}
 			return e.withClient(c.Context(), func(conn *client) error {
 				var backup api.Backup
 				if err := conn.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &backup); err != nil {
 					return err
 				}
-				return e.print(backup, func(w io.Writer) {
-					fmt.Fprintf(
-						w,
-						"%s holds everything that this device has, with %s and %s, in %.1f MB. It was restored once to prove it.\n",
-						backup.File,
-						pluralise(backup.Files, "attached file", "attached files"),
-						pluralise(backup.Waiting, "change that waits", "changes that wait"),
-						float64(backup.Bytes)/1e6,
-					)
+				return e.print(backup, func(w printer) {
+					w.println(i18n.T("command.backupDone", "Backed up all data on this device to {{.file}} ({{.attachments}}, {{.edits}}, {{.size}} MB). The backup was verified with a test restore.", "file", backup.File, "attachments", attachmentCount(backup.Files), "edits", pendingEditCount(backup.Waiting), "size", w.megabytes(int64(backup.Bytes))))
 					if backup.DamagedFiles > 0 {
-						damaged := pluralise(backup.DamagedFiles, "damaged attachment", "damaged attachments")
-						fmt.Fprintf(
-							w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged,
-						)
+						w.println(i18n.N("command.backupDamaged", backup.DamagedFiles, "Warning: {{.count}} damaged attachment was left out. Back up again once another device has supplied an intact copy.", "Warning: {{.count}} damaged attachments were left out. Back up again once another device has supplied intact copies."))
 					}
 				})
 			})
@@ -56,10 +44,8 @@ func (e *environment) restoreCommand() *cobra.Command {
 	var key, device string
 	var encrypt, anyway bool
 	c := &cobra.Command{
-		Use: "restore FILE", Short: "Begin the cluster anew from a backup, in an empty data folder", Args: oneArg("a backup"),
-		Long: "Begin the cluster anew from a backup, in an empty data folder.\n\n" +
-			"The folder becomes a new device: the first node of a new generation, with all that the backup holds. What other devices hold beyond the backup comes in when they meet.\n" +
-			"Whether the folder is encrypted does not depend on the one that the backup was made of: say so with --encrypt.",
+		Use: "restore FILE", Short: e.text(i18n.T("command.restoreShort", "Restore the cluster from a backup into an empty data folder")), Args: oneArg,
+		Long: e.text(i18n.T("command.restoreLong", "Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			text, err := readRecoveryKey(key)
 			if err != nil {
@@ -73,22 +59,19 @@ func (e *environment) restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return e.print(done, func(w io.Writer) {
+			return e.print(done, func(w printer) {
 				printRecovered(w, &done)
-				fmt.Fprintln(w, "Whoever works on this device does so in the name of the person who made the backup.")
-				fmt.Fprintln(
-					w,
-					"Numbers that were given after the backup are given again; a ticket that another device still brings gets a new one.",
-				)
+				w.println(i18n.T("command.restoreUser", "Work on this device is recorded under the name of the person who made the backup."))
+				w.println(i18n.T("command.restoreNumbers", "Numbers assigned after the backup will be reused. Newer tickets that sync from other devices get new numbers."))
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
 	}
-	addEncryptFlag(c, &encrypt)
-	addDeviceNameFlag(c, &device)
-	addAnywayFlag(c, &anyway)
+	e.addEncryptFlag(c, &encrypt)
+	e.addDeviceNameFlag(c, &device)
+	e.addAnywayFlag(c, &anyway)
 	c.Flags().StringVar(
-		&key, "recovery-key", "", "the recovery key of the time of the backup, or the file that holds it; also "+recoveryKeyVariable,
+		&key, "recovery-key", "", e.text(i18n.T("command.restoreKeyFlag", "recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})", "variable", recoveryKeyVariable)),
 	)
 	return c
 }

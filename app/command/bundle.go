@@ -19,15 +19,15 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/bundle"
 )
 
 // bundleCommand builds "holdfast bundle", which groups the commands for offline bundles.
 func (e *environment) bundleCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "bundle", Short: "Carry work in files to devices that cannot be reached", Args: noArgs,
-		Long: "Carry work in files, on a stick for example, to devices that cannot be reached.\n" +
-			"A bundle is signed by this device and encrypted for the devices of its organisation; nobody else can read it. Reading it twice does no harm.",
+		Use: "bundle", Short: e.text(i18n.T("command.bundleShort", "Sync with unreachable devices through offline bundles")), Args: noArgs,
+		Long: e.text(i18n.T("command.bundleLong", "Sync with unreachable devices through offline bundles, for example on a USB drive.\nA bundle is signed by this device and encrypted so that only the devices of its organisation can read it. It is safe to import a bundle twice.")),
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(e.bundleExportCommand(), e.bundleImportCommand(), e.bundleInspectCommand(), e.bundleWaitingCommand())
@@ -44,33 +44,32 @@ type bundleFlags struct {
 func (e *environment) bundleExportCommand() *cobra.Command {
 	var flags bundleFlags
 	c := &cobra.Command{
-		Use: "export FILE", Short: "Write what waits to be shared, and what is agreed, into a file", Args: oneArg("a file"),
-		Long: "Write everything that waits to be agreed, whoever made it, and the agreed changes that its readers are not known to hold.\n" +
-			"With --part-size there may be several files: FILE.001, FILE.002 and so on. In a folder it gets a name by itself.",
+		Use: "export FILE", Short: e.text(i18n.T("command.bundleExportShort", "Export pending and committed edits to an offline bundle")), Args: oneArg,
+		Long: e.text(i18n.T("command.bundleExportLong", "Export all pending edits, whoever made them, and the committed edits that the recipients are not known to have.\nWith --part-size, the bundle may be split into FILE.001, FILE.002 and so on. If FILE is a folder, the bundle is named automatically.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			size, err := parseBytes(flags.partSize)
 			if err != nil {
-				return usageError{err}
+				return err
 			}
 			if size != 0 && size < bundle.PartBytesMin {
-				return usageError{fmt.Errorf("--part-size has to be at least 4MiB")}
+				return usageError{i18n.T("command.partSizeTooSmall", "--part-size must be at least 4MiB.")}
 			}
 			if !slices.Contains([]string{"lacking", "all", "none"}, flags.request.Commits) {
-				return usageError{fmt.Errorf("--commits is lacking, all or none, not %q", flags.request.Commits)}
+				return usageError{i18n.T("command.invalidCommits", "--commits must be lacking, all or none, not “{{.value}}”.", "value", flags.request.Commits)}
 			}
 			flags.request.PartBytes = size
 			return e.withClient(c.Context(), func(conn *client) error { return e.exportBundle(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().StringVar(
-		&flags.device, "for", "", "the name or id of the device that it is made for: it begins where that device was last known to be",
+		&flags.device, "for", "", e.text(i18n.T("command.bundleForFlag", "name or ID of the receiving device; the bundle starts at that device's last known state")),
 	)
 	c.Flags().StringVar(
-		&flags.request.Commits, "commits", "lacking", "agreed changes: those that readers are not known to hold (lacking), all, or none",
+		&flags.request.Commits, "commits", "lacking", e.text(i18n.T("command.bundleCommitsFlag", "committed edits to include: lacking (those the recipients are not known to have), all or none")),
 	)
-	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, "leave attached files out")
+	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, e.text(i18n.T("command.bundleNoFilesFlag", "leave out attachments")))
 	c.Flags().StringVar(
-		&flags.partSize, "part-size", "", "write parts of at most this size, such as 32MB; one file of any size when left out",
+		&flags.partSize, "part-size", "", e.text(i18n.T("command.bundlePartSizeFlag", "maximum size of each part, such as 32MB (default: one file of any size)")),
 	)
 	return c
 }
@@ -99,7 +98,7 @@ func parseBytes(text string) (int64, error) {
 		}
 		return n * unit.bytes, nil
 	}
-	return 0, fmt.Errorf("%q is not a size such as 32MB", text)
+	return 0, usageError{i18n.T("command.invalidSize", "“{{.value}}” is not a valid size. Enter a size such as 32MB.", "value", text)}
 }
 
 // exportResult is the JSON output of "bundle export".
@@ -130,7 +129,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 	for i := range paths {
 		paths[i] = bundle.PartName(path, i+1, len(paths))
 		if _, err := os.Lstat(paths[i]); err == nil {
-			return fault.Newf(fault.Conflict, "command.bundle", "There is a file %s already. Choose another name, or remove it.", paths[i])
+			return fault.New(fault.Conflict, "command.bundle", i18n.T("command.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", paths[i]))
 		}
 	}
 	for i, target := range paths {
@@ -138,7 +137,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 			return err
 		}
 	}
-	return e.print(exportResult{*j.Written, paths}, func(w io.Writer) { printExportResult(w, j.Written, paths) })
+	return e.print(exportResult{*j.Written, paths}, func(w printer) { printExportResult(w, j.Written, paths) })
 }
 
 // resolveDevice puts the id of the device that --for names into the request.
@@ -171,10 +170,10 @@ func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id str
 		case "done":
 			return j, nil
 		case "failed":
-			return j, fault.New(fault.Code(j.Problem.Code), j.Problem.Op, j.Problem.Detail)
+			return j, fault.New(fault.Code(j.Problem.Code), j.Problem.Op, i18n.Verbatim(j.Problem.Detail))
 		case "cancelled":
 			return j, fault.New(
-				fault.Unavailable, "command.bundle", "The bundle was cancelled. What was read so far stays; nothing else was changed.",
+				fault.Unavailable, "command.bundle", i18n.T("command.bundleCancelled", "The bundle operation was cancelled. Data imported so far is kept; nothing else was changed."),
 			)
 		}
 		select {
@@ -207,16 +206,15 @@ func savePart(ctx context.Context, conn *client, id string, number int, path str
 		err,
 		diskfile.Code(err),
 		"command.bundle",
-		"The part "+path+" could not be written: no room, or not allowed. Choose another place, or smaller parts.",
+		i18n.T("command.partNotWritten", "The part {{.path}} could not be written: the disk is full or access was denied. Choose another location or a smaller part size.", "path", path),
 	)
 }
 
 // bundleImportCommand builds "holdfast bundle import", which imports bundles or their parts in any order.
 func (e *environment) bundleImportCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "import FILE…", Short: "Read bundles, or parts of them in any order", Args: atLeastOneFile,
-		Long: "Read bundles, or parts of them in any order. FILE also stands for FILE.001, FILE.002 and so on, and a folder for the bundles that were written into it.\n" +
-			"Parts that come before others are missing are kept until those are read too. A damaged part is refused as a whole; the others are kept.",
+		Use: "import FILE…", Short: e.text(i18n.T("command.bundleImportShort", "Import offline bundles or their parts, in any order")), Args: atLeastOneArg,
+		Long: e.text(i18n.T("command.bundleImportLong", "Import offline bundles or their parts, in any order. FILE also matches FILE.001, FILE.002 and so on. For a folder, the bundles that were exported to it are imported.\nIf earlier parts are missing, later ones are kept until the rest is imported. A damaged part is rejected entirely; the other parts are kept.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error { return e.readBundles(c.Context(), conn, args, false) })
 		},
@@ -227,9 +225,8 @@ func (e *environment) bundleImportCommand() *cobra.Command {
 // only their unencrypted headers.
 func (e *environment) bundleInspectCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "inspect FILE…", Short: "Say what is in a bundle, and change nothing", Args: atLeastOneFile,
-		Long: "Say what is in a bundle, and change nothing. Who it is by and what is in it only a device of the organisation that it is encrypted for can tell;\n" +
-			"any other tells whether it is whole, and when and in which cluster it was made.",
+		Use: "inspect FILE…", Short: e.text(i18n.T("command.bundleInspectShort", "Show the contents of an offline bundle without importing it")), Args: atLeastOneArg,
+		Long: e.text(i18n.T("command.bundleInspectLong", "Show the contents of an offline bundle without importing it. Only devices of the organisation that it is encrypted for can see its author and contents.\nOther devices can only check that it is intact, and when and in which cluster it was created.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			if _, err := os.Stat(filepath.Join(e.data, "device", "membership.json")); errors.Is(err, fs.ErrNotExist) {
 				return e.inspectHeaders(c.Context(), args)
@@ -243,7 +240,7 @@ func (e *environment) bundleInspectCommand() *cobra.Command {
 func (e *environment) bundleWaitingCommand() *cobra.Command {
 	var forget string
 	c := &cobra.Command{
-		Use: "waiting", Short: "Show or forget bundles of which parts are missing", Args: noArgs,
+		Use: "waiting", Short: e.text(i18n.T("command.bundleWaitingShort", "List or discard incomplete offline bundles")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				method, path := http.MethodGet, "/bundles/waiting"
@@ -254,29 +251,18 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 				if err := conn.call(c.Context(), method, path, nil, &waiting); err != nil {
 					return err
 				}
-				return e.print(waiting, func(w io.Writer) {
+				return e.print(waiting, func(w printer) {
 					for i := range waiting.Bundles {
 						info := &waiting.Bundles[i]
-						fmt.Fprintf(
-							w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.FormatPartNumbers(info.Missing),
-							info.Parts,
-						)
+						w.println(i18n.T("command.incompleteBundle", "{{.bundle}} from {{.origin}}: missing {{.missing}} of {{.parts}}", "bundle", info.Bundle, "origin", describeOrigin(info), "missing", bundle.FormatPartNumbers(info.Missing), "parts", info.Parts))
 					}
 					if len(waiting.Bundles) == 0 {
-						fmt.Fprintln(w, "No bundle waits for parts.")
+						w.println(i18n.T("command.noIncompleteBundles", "There are no incomplete bundles."))
 					}
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&forget, "forget", "", "drop the parts of this bundle that wait for others")
+	c.Flags().StringVar(&forget, "forget", "", e.text(i18n.T("command.bundleForgetFlag", "ID of an incomplete bundle whose parts to discard")))
 	return c
-}
-
-// atLeastOneFile returns a usage error if a command has no arguments. It does not check that the files exist.
-func atLeastOneFile(c *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return usageError{fmt.Errorf("%s needs a file", c.Name())}
-	}
-	return nil
 }

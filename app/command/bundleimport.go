@@ -13,6 +13,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/sync/bundle"
 )
 
@@ -32,8 +33,8 @@ func expandPartFiles(args []string) ([]string, error) {
 		if err == nil {
 			inside, err := filepath.Glob(filepath.Join(escapeGlob(arg), "*"+bundleExtension+"*"))
 			if err != nil || len(inside) == 0 {
-				return nil, fault.Newf(
-					fault.NotFound, "command.bundle", "No bundle is in the folder %s. Name the file itself if it is called otherwise.", arg,
+				return nil, fault.New(
+					fault.NotFound, "command.bundle", i18n.T("command.noBundleInFolder", "The folder {{.folder}} contains no offline bundle. If the file was renamed, specify the file itself.", "folder", arg),
 				)
 			}
 			files = append(files, inside...)
@@ -41,8 +42,8 @@ func expandPartFiles(args []string) ([]string, error) {
 		}
 		parts, err := filepath.Glob(escapeGlob(arg) + ".[0-9]*[0-9][0-9]")
 		if err != nil || len(parts) == 0 {
-			return nil, fault.Newf(
-				fault.NotFound, "command.bundle", "There is no file %s, and there are no parts %s.001 and so on.", arg, arg,
+			return nil, fault.New(
+				fault.NotFound, "command.bundle", i18n.T("command.bundleNotFound", "Neither the file {{.path}} nor parts such as {{.path}}.001 exist.", "path", arg),
 			)
 		}
 		files = append(files, parts...)
@@ -79,7 +80,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	if j, err = e.waitForBundleJob(ctx, conn, j.ID); err != nil {
 		return err
 	}
-	if err := e.print(j.Read, func(w io.Writer) { printReadResult(w, j.Read, inspect) }); err != nil {
+	if err := e.print(j.Read, func(w printer) { printReadResult(w, j.Read, inspect) }); err != nil {
 		return err
 	}
 	return firstReadError(j.Read, inspect)
@@ -89,7 +90,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 func firstReadError(read *api.BundleReadResult, inspect bool) error {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", file.Name+": "+file.Trouble.Sentence.String())
+			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", withSubject(file.Name, file.Trouble.Sentence))
 		}
 	}
 	for i := range read.Bundles {
@@ -104,7 +105,7 @@ func firstReadError(read *api.BundleReadResult, inspect bool) error {
 func uploadBundleFile(ctx context.Context, conn *client, path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return "", fault.Wrap(err, fault.NotFound, "command.bundle", "The file "+path+" cannot be read.")
+		return "", fault.Wrap(err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 	}
 	defer file.Close()
 	info, err := file.Stat()
@@ -129,7 +130,7 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 		}
 		if err != nil {
 			return "", fault.Wrap(
-				err, fault.Unavailable, "command.bundle", "The file "+path+" cannot be read to its end. Is the stick still there?",
+				err, fault.Unavailable, "command.bundle", i18n.T("command.readInterrupted", "The file {{.path}} could not be read completely. Check that the USB drive is still connected.", "path", path),
 			)
 		}
 	}
@@ -161,22 +162,13 @@ func (e *environment) inspectHeaders(ctx context.Context, args []string) error {
 		views = append(views, view)
 		failure = errors.Join(failure, err)
 	}
-	printErr := e.print(map[string]any{"files": views}, func(w io.Writer) {
+	printErr := e.print(map[string]any{"files": views}, func(w printer) {
 		for _, v := range views {
 			if v.Trouble == nil {
-				fmt.Fprintf(
-					w,
-					"%s: part %d of %d of a bundle made %s by device %s of cluster %s. It is whole.\n",
-					v.Name,
-					v.Number,
-					v.Parts,
-					v.Made,
-					v.Device,
-					v.Cluster,
-				)
+				w.println(i18n.T("command.partIntact", "{{.file}}: part {{.number}} of {{.parts}} of a bundle created {{.at}} by device {{.device}} of cluster {{.cluster}}. The part is intact.", "file", v.Name, "number", v.Number, "parts", v.Parts, "at", v.Made, "device", v.Device, "cluster", v.Cluster))
 			}
 		}
-		fmt.Fprintln(w, "What is inside only a device that it is encrypted for can tell; this one belongs to no organisation.")
+		w.println(i18n.T("command.bundleContentsHidden", "The contents cannot be shown, because the bundle is encrypted and this device belongs to no organisation."))
 	})
 	return errors.Join(failure, printErr)
 }
@@ -187,13 +179,13 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	view := partHeader{Name: filepath.Base(path)}
 	file, err := os.Open(path)
 	if err != nil {
-		return view, fault.Wrap(err, fault.NotFound, "command.bundle", "The file "+path+" cannot be read.")
+		return view, fault.Wrap(err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 	}
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)
 	if err != nil {
 		view.Trouble = &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
-		return view, fault.Wrap(err, fault.CodeOf(err), "command.bundle", view.Name+": "+fault.SentenceOf(err))
+		return view, fault.Wrap(err, fault.CodeOf(err), "command.bundle", withSubject(view.Name, fault.MessageOf(err)))
 	}
 	view.Bundle, view.Number, view.Parts, view.Made = part.Bundle.String(), part.Number, part.Parts, part.Made.Format(timeFormat)
 	view.Cluster, view.Device, view.Bytes = part.Cluster, part.Device.String(), part.Bytes
@@ -203,73 +195,70 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
 // printExportResult prints the files that were written, their size and content, and how many devices can read them.
-func printExportResult(w io.Writer, written *api.BundleWriteResult, paths []string) {
+func printExportResult(w printer, written *api.BundleWriteResult, paths []string) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
 	}
-	where := paths[0]
+	where := i18n.Verbatim(paths[0])
 	if len(paths) > 1 {
-		where = fmt.Sprintf("%s to %s", paths[0], filepath.Base(paths[len(paths)-1]))
+		where = i18n.T("command.partRange", "{{.first}} to {{.last}}", "first", paths[0], "last", filepath.Base(paths[len(paths)-1]))
 	}
-	fmt.Fprintf(w, "Wrote %s (%s, %.1f MB).\n", where, pluralise(len(paths), "part", "parts"), float64(size)/1e6)
+	w.println(i18n.N("command.bundleWritten", len(paths), "Wrote {{.path}} ({{.count}} part, {{.size}} MB).", "Wrote {{.path}} ({{.count}} parts, {{.size}} MB).", "path", where, "size", w.megabytes(size)))
 	printSpaces(w, written.Spaces, written.Files)
 	if written.FilesAbsent > 0 {
-		fmt.Fprintf(w, "%s not on this device and not in it.\n", pluralise(written.FilesAbsent, "attached file is", "attached files are"))
+		w.println(i18n.N("command.attachmentsAbsent", written.FilesAbsent, "{{.count}} attachment is not on this device and was not included.", "{{.count}} attachments are not on this device and were not included."))
 	}
-	fmt.Fprintf(w, "%s can read it; nobody else can.\n", pluralise(written.Readers, "other device", "other devices"))
+	w.println(i18n.N("command.bundleReaders", written.Readers, "{{.count}} other device can read the bundle; nobody else can.", "{{.count}} other devices can read the bundle; nobody else can."))
 }
 
 // printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
-func printSpaces(w io.Writer, spaces []api.BundleSpace, files int) {
+func printSpaces(w printer, spaces []api.BundleSpace, files int) {
 	for _, s := range spaces {
-		fmt.Fprintf(w, "  %-12s %s", s.Space, pluralise(s.Tentative, "change that waits", "changes that wait"))
+		var committed i18n.Text
 		switch {
 		case s.Snapshot:
-			fmt.Fprintf(w, ", all that is agreed (up to %s)", s.To)
+			committed = i18n.T("command.bundleSnapshotUpTo", "all committed data (up to {{.last}})", "last", s.To)
 		case s.Committed > 0:
-			fmt.Fprintf(w, ", %s (%s to %s)", pluralise(s.Committed, "agreed change", "agreed changes"), s.From, s.To)
+			committed = i18n.N("command.bundleCommitted", s.Committed, "{{.count}} committed edit ({{.first}} to {{.last}})", "{{.count}} committed edits ({{.first}} to {{.last}})", "first", s.From, "last", s.To)
 		}
-		fmt.Fprintf(w, ", generation %s\n", s.Generation)
+		printSpaceLine(w, s.Space, pendingEditCount(s.Tentative), committed, i18n.T("command.bundleGeneration", "generation {{.generation}}", "generation", s.Generation))
 		if s.Incomplete {
-			fmt.Fprintf(w, "  %-12s older agreed changes are no longer kept one by one and are not in it\n", "")
+			printSpaceLine(w, "", i18n.T("command.bundleCompacted", "older committed edits are no longer stored individually and are not included"))
 		}
 	}
 	if files > 0 {
-		fmt.Fprintf(w, "  %s\n", pluralise(files, "attached file", "attached files"))
+		w.printIndented(attachmentCount(files))
 	}
 }
 
-// pluralise formats a count with the singular or plural noun.
-func pluralise(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
+// printSpaceLine prints the name of a space and a list of facts about it.
+func printSpaceLine(w printer, space string, facts ...i18n.Text) {
+	fmt.Fprintf(w, "  %-12s %s\n", space, w.text(i18n.Join(", ", facts...)))
 }
 
 // describeOrigin says who made a bundle, as far as that is known, and when.
-func describeOrigin(info *api.BundleInfo) string {
-	text := info.Device.Name
-	if text == "" {
-		text = "device " + info.Device.ID
+func describeOrigin(info *api.BundleInfo) i18n.Text {
+	author := i18n.Verbatim(info.Device.Name)
+	if author.IsZero() {
+		author = i18n.T("command.unnamedDevice", "device {{.id}}", "id", info.Device.ID)
 	}
 	if info.Person != nil && info.Person.Title != "" {
-		text = fmt.Sprintf("%s (%s)", info.Person.Title, text)
+		author = i18n.T("command.personOnDevice", "{{.person}} ({{.device}})", "person", info.Person.Title, "device", author)
 	}
-	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04 MST"))
+	return i18n.T("command.bundleOrigin", "{{.author}}, created {{.at}}", "author", author, "at", info.Made.Local().Format("2006-01-02 15:04 MST"))
 }
 
 // printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
-func printReadResult(w io.Writer, read *api.BundleReadResult, inspect bool) {
+func printReadResult(w printer, read *api.BundleReadResult, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			fmt.Fprintf(w, "%s was refused: %s\n", file.Name, file.Trouble.Sentence)
+			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected: {{.reason}}", "file", file.Name, "reason", file.Trouble.Sentence))
 		}
 	}
 	for i := range read.Bundles {
 		info := &read.Bundles[i]
-		fmt.Fprintf(w, "Bundle from %s, %s.\n", describeOrigin(info), pluralise(info.Parts, "part", "parts"))
+		w.println(i18n.N("command.bundleHeading", info.Parts, "Bundle from {{.origin}}, {{.count}} part.", "Bundle from {{.origin}}, {{.count}} parts.", "origin", describeOrigin(info)))
 		if inspect {
 			printInspection(w, info)
 			continue
@@ -279,59 +268,57 @@ func printReadResult(w io.Writer, read *api.BundleReadResult, inspect bool) {
 }
 
 // printInspection prints a bundle's content or why it cannot be read, the sections encrypted for others, and the missing parts.
-func printInspection(w io.Writer, info *api.BundleInfo) {
+func printInspection(w printer, info *api.BundleInfo) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
 	} else {
 		printSpaces(w, info.Spaces, info.Files)
 	}
 	if info.Closed > 0 {
-		fmt.Fprintf(w, "  %s for others\n", pluralise(info.Closed, "section is", "sections are"))
+		w.printIndented(i18n.N("command.closedSections", info.Closed, "{{.count}} section is encrypted for other devices", "{{.count}} sections are encrypted for other devices"))
 	}
 	printMissingParts(w, info)
 }
 
 // printMissingParts lists the missing and the present parts of an incomplete bundle. It prints nothing for a complete one.
-func printMissingParts(w io.Writer, info *api.BundleInfo) {
-	if len(info.Missing) > 0 {
-		fmt.Fprintf(
-			w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1],
-			bundle.FormatPartNumbers(info.Missing),
-		)
-		if present := slices.Clone(info.Here); len(present) > 0 {
-			fmt.Fprintf(w, " Here: %s.", bundle.FormatPartNumbers(present))
-		}
-		fmt.Fprintln(w)
+func printMissingParts(w printer, info *api.BundleInfo) {
+	if len(info.Missing) == 0 {
+		return
 	}
+	line := i18n.N("command.missingParts", len(info.Missing), "Missing: part {{.parts}}.", "Missing: parts {{.parts}}.", "parts", bundle.FormatPartNumbers(info.Missing))
+	if present := slices.Clone(info.Here); len(present) > 0 {
+		line = i18n.Join(" ", line, i18n.T("command.presentParts", "Received: {{.parts}}.", "parts", bundle.FormatPartNumbers(present)))
+	}
+	w.println(line)
 }
 
 // printImported prints what a bundle added, parked or skipped in each space, its new attachments and its missing parts.
-func printImported(w io.Writer, info *api.BundleInfo) {
+func printImported(w printer, info *api.BundleInfo) {
 	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedEdits(info) {
-		fmt.Fprintln(w, "Everything in it was here already. Nothing was changed.")
+		w.println(i18n.T("command.bundleKnown", "This device already has everything in the bundle. Nothing was changed."))
 	}
 	for i := range info.Taken {
 		t := &info.Taken[i]
-		fmt.Fprintf(w, "  %-12s %s", t.Space, pluralise(t.New, "new change that waits", "new changes that wait"))
+		facts := []i18n.Text{i18n.N("command.newPendingEdits", t.New, "{{.count}} new pending edit", "{{.count}} new pending edits")}
 		if t.Snapshot {
-			fmt.Fprint(w, ", all that is agreed")
+			facts = append(facts, i18n.T("command.bundleSnapshot", "all committed data"))
 		}
 		if t.CommittedNew > 0 {
-			fmt.Fprintf(w, ", %s", pluralise(t.CommittedNew, "new agreed change", "new agreed changes"))
+			facts = append(facts, i18n.N("command.newCommittedEdits", t.CommittedNew, "{{.count}} new committed edit", "{{.count}} new committed edits"))
 		}
 		if t.Parked > 0 {
-			fmt.Fprintf(w, ", %d set aside for a person", t.Parked)
+			facts = append(facts, i18n.T("command.bundleNotApplied", "{{.number}} not applied and kept for review", "number", t.Parked))
 		}
-		if left := t.Skipped + t.CommittedSkipped; left > 0 {
-			fmt.Fprintf(w, ", %d left out", left)
+		if skipped := t.Skipped + t.CommittedSkipped; skipped > 0 {
+			facts = append(facts, i18n.T("command.bundleSkipped", "{{.number}} skipped", "number", skipped))
 		}
-		fmt.Fprintln(w)
+		printSpaceLine(w, t.Space, facts...)
 		for _, why := range t.Why {
-			fmt.Fprintf(w, "  %-12s %s\n", "", why.Sentence)
+			printSpaceLine(w, "", why.Sentence)
 		}
 	}
 	if info.NewFiles > 0 {
-		fmt.Fprintf(w, "  %s\n", pluralise(info.NewFiles, "attached file", "attached files"))
+		w.printIndented(attachmentCount(info.NewFiles))
 	}
 	printMissingParts(w, info)
 }

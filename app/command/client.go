@@ -19,6 +19,7 @@ import (
 	"holdfast/app/browser"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 )
 
@@ -29,6 +30,9 @@ type client struct {
 	running bool // another process has the folder open
 	close   func() error
 
+	locale   i18n.Locale // of the responses
+	language i18n.Locale // in which the user types values, even with --json
+
 	mark    *api.EditMark // taken before the first write
 	records []string      // the ids of the records that the command changes; none: any record
 }
@@ -37,7 +41,9 @@ type client struct {
 // unless allowNew is true.
 func (e *environment) connect(ctx context.Context, allowNew bool) (*client, error) {
 	if transport, ok := browser.DialControl(ctx, e.data); ok {
-		return &client{http: &http.Client{Transport: transport}, running: true, close: func() error { return nil }}, nil
+		conn := e.newClient(transport, func() error { return nil })
+		conn.running = true
+		return conn, nil
 	}
 	if !allowNew && !hasSite(e.data) {
 		return nil, e.noSiteError()
@@ -46,7 +52,11 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	if err != nil {
 		return nil, err
 	}
-	return &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}, close: p.Close}, nil
+	return e.newClient(inProcessTransport{p.Handler()}, p.Close), nil
+}
+
+func (e *environment) newClient(transport http.RoundTripper, closeFunc func() error) *client {
+	return &client{http: &http.Client{Transport: transport}, close: closeFunc, locale: e.locale(), language: e.Language}
 }
 
 // noSiteError returns the error for a data folder that holds no site, with advice on what to do.
@@ -54,8 +64,7 @@ func (e *environment) noSiteError() error {
 	return fault.New(
 		api.CodeNotSetUp,
 		"command.connect",
-		"No site is in the data folder "+e.data+". If Holdfast keeps its data elsewhere on this computer, name that folder with --data; "+
-			"on a new device, start a site or join one with an invite first.",
+		i18n.T("command.noSite", "The data folder {{.folder}} contains no site. If your data is in another folder, specify it with --data. On a new device, first create a site or join one with an invitation.", "folder", e.data),
 	)
 }
 
@@ -92,8 +101,7 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 		return fault.New(desk.PersonInactive, "command.settled", result.Sentence)
 	}
 	if !result.Committed {
-		fmt.Fprintf(e.Stderr, "All is saved on this device. %s to be agreed still; new records have their numbers then. %s\n",
-			pluralise(result.Waiting, "change waits", "changes wait"), result.Sentence)
+		e.stderr().println(i18n.N("command.savedLocally", result.Waiting, "Saved on this device. {{.count}} edit is not synced yet; new records get their numbers after syncing. {{.status}}", "Saved on this device. {{.count}} edits are not synced yet; new records get their numbers after syncing. {{.status}}", "status", result.Sentence))
 	}
 	return nil
 }
@@ -122,7 +130,7 @@ func (c *client) call(ctx context.Context, method, path string, in, out any) err
 		return nil
 	}
 	if err := json.NewDecoder(response.Body).Decode(out); err != nil {
-		return fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")
+		return fault.Wrap(err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."))
 	}
 	return nil
 }
@@ -143,6 +151,9 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if !c.locale.IsZero() {
+		request.Header.Set("Accept-Language", c.locale.Tag())
+	}
 	if !c.wrote && method != http.MethodGet {
 		c.wrote = true
 		c.markEdits(ctx)
@@ -152,7 +163,7 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, ctx.Err()
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, "command.call", "Holdfast stopped answering. Start it again and repeat the command.")
+		return nil, fault.Wrap(err, fault.Unavailable, "command.call", i18n.T("command.notResponding", "Holdfast stopped responding. Restart it and run the command again."))
 	}
 	if response.StatusCode < http.StatusBadRequest {
 		return response, nil
@@ -162,17 +173,17 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	err = json.NewDecoder(response.Body).Decode(&problem)
 	if err != nil && response.StatusCode == http.StatusNotFound {
 		return nil, fault.Wrap(
-			err, fault.Unavailable, "command.call", "An older version of Holdfast still runs on this folder. Quit it and start it again.",
+			err, fault.Unavailable, "command.call", i18n.T("command.olderVersionRunning", "An older version of Holdfast is still running on this data folder. Quit it and start it again."),
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")
+		return nil, fault.Wrap(err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."))
 	}
 	for _, detail := range problem.Errors {
 		_, name, _ := strings.Cut(detail.Location, ".")
 		problem.Detail += fmt.Sprintf(" %s: %s.", cmp.Or(name, detail.Location), detail.Message)
 	}
-	return nil, fault.New(fault.Code(problem.Code), problem.Op, problem.Detail)
+	return nil, fault.New(fault.Code(problem.Code), problem.Op, i18n.Verbatim(problem.Detail))
 }
 
 // download writes the response to a GET request into a file, atomically.

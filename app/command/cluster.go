@@ -3,9 +3,7 @@ package command
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
@@ -19,6 +17,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/program"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 )
 
@@ -26,7 +25,7 @@ import (
 func (e *environment) inviteCommand() *cobra.Command {
 	request := api.InviteRequest{}
 	c := &cobra.Command{
-		Use: "invite", Short: "Invite a device or a node", Args: noArgs,
+		Use: "invite", Short: e.text(i18n.T("command.inviteShort", "Create an invitation for a desktop or node")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				var invite api.Invite
@@ -41,19 +40,19 @@ func (e *environment) inviteCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return e.print(invite, func(w io.Writer) {
-					fmt.Fprintf(w, "%s\n\nFor one %s, until %s.\n", invite.Text, invite.Role, formatWithZone(invite.Expires, zone))
+				return e.print(invite, func(w printer) {
+					w.println(i18n.T("command.invitation", "{{.invitation}}\n\nValid for one device with the role {{.role}}, until {{.expires}}.", "invitation", invite.Text, "role", invite.Role, "expires", formatWithZone(invite.Expires, zone)))
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&request.Role, "role", "desktop", "desktop or node")
-	c.Flags().StringVar(&request.Site, "site", "", "the code of the device's site; this device's own when left out")
+	c.Flags().StringVar(&request.Role, "role", "desktop", e.text(i18n.T("command.inviteRoleFlag", "role of the new device: desktop or node")))
+	c.Flags().StringVar(&request.Site, "site", "", e.text(i18n.T("command.inviteSiteFlag", "site code of the new device (default: this device's site)")))
 	c.Flags().StringVar(
 		&request.Person, "person", "",
-		"the person who will work on it, by name or id; left out: somebody new, who says the name on joining",
+		e.text(i18n.T("command.invitePersonFlag", "name or ID of the device's user (default: a new person, who enters their name when joining)")),
 	)
-	c.Flags().IntVar(&request.Hours, "hours", 24, "how long it can be used")
+	c.Flags().IntVar(&request.Hours, "hours", 24, e.text(i18n.T("command.inviteHoursFlag", "hours until the invitation expires")))
 	return c
 }
 
@@ -83,19 +82,17 @@ func (c *client) personID(ctx context.Context, nameOrID string) (string, error) 
 	}
 	switch {
 	case len(found) == 0 && len(similar) > 0:
-		return "", fault.Newf(
+		return "", fault.New(
 			fault.NotFound,
 			op,
-			"Nobody here is called %q. Did you mean %s? Leave --person out for somebody new.",
-			nameOrID,
-			strings.Join(similar, " or "),
+			i18n.T("command.similarPerson", "There is no person called “{{.name}}”. Did you mean {{.similar}}? To invite a new person, omit --person.", "name", nameOrID, "similar", i18n.Or(i18n.Each(i18n.Verbatim, similar)...)),
 		)
 	case len(found) == 0:
-		return "", fault.Newf(fault.NotFound, op, "Nobody here is called %q. Leave --person out for somebody new.", nameOrID)
+		return "", fault.New(fault.NotFound, op, i18n.T("command.unknownPerson", "There is no person called “{{.name}}”. To invite a new person, omit --person.", "name", nameOrID))
 	case len(found) == 1:
 		return found[0], nil
 	}
-	return "", fault.Newf(fault.Conflict, op, "Several people are called %q. Name one by id: %s.", nameOrID, strings.Join(found, ", "))
+	return "", fault.New(fault.Conflict, op, i18n.T("command.ambiguousPerson", "Several people are called “{{.name}}”. Specify one by ID: {{.ids}}.", "name", nameOrID, "ids", strings.Join(found, ", ")))
 }
 
 // membersCommand builds "holdfast members", which lists the nodes of the Raft cluster, after promoting, removing or readdressing one if
@@ -103,10 +100,10 @@ func (c *client) personID(ctx context.Context, nameOrID string) (string, error) 
 func (e *environment) membersCommand() *cobra.Command {
 	var promote, remove, move, address string
 	c := &cobra.Command{
-		Use: "members", Short: "Show, promote, move or remove the nodes that agree on the order of changes", Args: noArgs,
+		Use: "members", Short: e.text(i18n.T("command.membersShort", "List, promote, move or remove the cluster's sync nodes")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if (move == "") != (address == "") {
-				return usageError{errors.New("--node and --address go together")}
+				return usageError{i18n.T("command.nodeNeedsAddress", "--node and --address must be used together.")}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				if err := conn.resolveDevices(c.Context(), &move, &promote, &remove); err != nil {
@@ -125,25 +122,32 @@ func (e *environment) membersCommand() *cobra.Command {
 				if err := conn.call(c.Context(), method, path, in, &members); err != nil {
 					return err
 				}
-				return e.print(members, func(w io.Writer) { printMembers(w, members) })
+				return e.print(members, func(w printer) { printMembers(w, members) })
 			})
 		},
 	}
-	c.Flags().StringVar(&promote, "promote", "", "give the node of this name or id a vote")
-	c.Flags().StringVar(&move, "node", "", "the name or id of a node to change with --address")
-	c.Flags().StringVar(&address, "address", "", "host:port at which the node is reached from now on")
-	c.Flags().StringVar(&remove, "remove", "", "take the node of this name or id out of the group")
+	c.Flags().StringVar(&promote, "promote", "", e.text(i18n.T("command.promoteFlag", "name or ID of a node to promote to a voting member")))
+	c.Flags().StringVar(&move, "node", "", e.text(i18n.T("command.membersNodeFlag", "name or ID of the node whose address to change with --address")))
+	c.Flags().StringVar(&address, "address", "", e.text(i18n.T("command.addressFlag", "new address of the node, as host:port")))
+	c.Flags().StringVar(&remove, "remove", "", e.text(i18n.T("command.removeNodeFlag", "name or ID of a node to remove from the cluster")))
 	return c
 }
 
 // printMembers prints the nodes as a table, followed by any notice, such as that there is no leader.
-func printMembers(w io.Writer, members api.Members) {
+func printMembers(w printer, members api.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tNAME\tADDRESS\tVOTE\tLEADER\tREACHED")
+	fmt.Fprintln(table, w.headings(
+		i18n.T("command.columnID", "ID"),
+		i18n.T("command.columnName", "Name"),
+		i18n.T("command.columnAddress", "Address"),
+		i18n.T("command.columnVoter", "Voter"),
+		i18n.T("command.columnLeader", "Leader"),
+		i18n.T("command.columnReachable", "Reachable"),
+	))
 	for _, m := range members.Members {
 		fmt.Fprintf(
-			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.ObservedOnly),
-			reachedCell(&m, members.ObservedOnly),
+			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, w.text(yesNo(m.Voter)), w.text(leaderCell(&m, members.ObservedOnly)),
+			w.text(reachedCell(&m, members.ObservedOnly)),
 		)
 	}
 	// Flushing only fails if the terminal does.
@@ -152,9 +156,9 @@ func printMembers(w io.Writer, members api.Members) {
 	case !members.Outside.IsZero():
 		fmt.Fprintln(w, members.Outside)
 	case members.ObservedOnly:
-		fmt.Fprintln(w, "This is a desktop, which is in touch with one node at a time. A node tells more.")
+		w.println(i18n.T("command.membersFromDesktop", "This device is a desktop, which connects to one node at a time. Run this command on a node for details."))
 	case !slices.ContainsFunc(members.Members, func(m api.Member) bool { return m.Leader }):
-		fmt.Fprintln(w, "No node leads at the moment. If it stays so for a minute, most of the nodes do not answer, and nothing is agreed.")
+		w.println(i18n.T("command.noLeader", "The cluster has no leader at the moment. If this lasts for a minute, a majority of the nodes is unreachable and no edits can be committed."))
 	}
 	if !members.Warning.IsZero() {
 		fmt.Fprintln(w, members.Warning)
@@ -162,35 +166,28 @@ func printMembers(w io.Writer, members api.Members) {
 }
 
 // leaderCell returns the text of the LEADER column. A desktop does not know which node leads.
-func leaderCell(m *api.Member, fromDesktop bool) string {
+func leaderCell(m *api.Member, fromDesktop bool) i18n.Text {
 	if fromDesktop {
-		return "ask a node"
+		return i18n.T("command.askNode", "ask a node")
 	}
 	return yesNo(m.Leader)
 }
 
-// reachedCell returns the text of the REACHED column: yes or no, or whom to ask if this device does not know.
-func reachedCell(m *api.Member, fromDesktop bool) string {
+// reachedCell returns the text of the REACHABLE column: yes or no, or whom to ask if this device does not know.
+func reachedCell(m *api.Member, fromDesktop bool) i18n.Text {
 	switch {
 	case m.Unknown && fromDesktop:
-		return "ask a node"
+		return i18n.T("command.askNode", "ask a node")
 	case m.Unknown:
-		return "ask the leader"
+		return i18n.T("command.askLeader", "ask the leader")
 	}
 	return yesNo(m.Healthy)
-}
-
-func yesNo(is bool) string {
-	if is {
-		return "yes"
-	}
-	return "no"
 }
 
 // statusCommand builds "holdfast status", which prints this device's sync state, spaces, peers and record counts.
 func (e *environment) statusCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "status", Short: "Show how this device is doing", Args: noArgs,
+		Use: "status", Short: e.text(i18n.T("command.statusShort", "Show the sync status and health of this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				var status api.Status
@@ -201,29 +198,18 @@ func (e *environment) statusCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return e.print(status, func(w io.Writer) { printStatus(w, &status, zone) })
+				return e.print(status, func(w printer) { printStatus(w, &status, zone) })
 			})
 		},
 	}
 }
 
 // printStatus prints the sync summary, the last backup and the failing health checks, then tables of spaces, peers and record counts.
-func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
-	fmt.Fprintf(w, "This is %s, of %s, at site %s.\n", status.Device.Name, status.Cluster.Name, status.Device.Site)
-	fmt.Fprintf(
-		w,
-		"%s\n%s to be agreed, %s a decision.\n",
-		status.Sentence,
-		pluralise(status.Waiting, "change waits", "changes wait"),
-		pluralise(status.Decisions, "thing needs", "things need"),
-	)
+func printStatus(w printer, status *api.Status, zone *time.Location) {
+	w.println(i18n.T("command.statusDevice", "Device {{.device}}, cluster {{.cluster}}, site {{.site}}.", "device", status.Device.Name, "cluster", status.Cluster.Name, "site", status.Device.Site))
+	w.println(i18n.T("command.statusSummary", "{{.status}}\nEdits not synced yet: {{.pending}}. Sync conflicts: {{.conflicts}}.", "status", status.Sentence, "pending", status.Waiting, "conflicts", status.Decisions))
 	if status.Backup != nil { // on a node, a health check reports a missing backup
-		fmt.Fprintf(
-			w,
-			"The last backup of this device was made and proven on %s: %s\n",
-			formatWithZone(status.Backup.At, zone),
-			status.Backup.File,
-		)
+		w.println(i18n.T("command.lastBackup", "Last verified backup of this device: {{.at}}, {{.file}}", "at", formatWithZone(status.Backup.At, zone), "file", status.Backup.File))
 	}
 	for _, check := range status.Checks {
 		if !check.OK {
@@ -232,19 +218,34 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 	}
 	fmt.Fprintln(w)
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "SPACE\tGENERATION\tCOMMIT\tWAITING\tDIGEST")
+	fmt.Fprintln(table, w.headings(
+		i18n.T("command.columnSpace", "Space"),
+		i18n.T("command.columnGeneration", "Generation"),
+		i18n.T("command.columnCommit", "Commit"),
+		i18n.T("command.columnPending", "Pending"),
+		i18n.T("command.columnDigest", "Digest"),
+	))
 	for _, s := range status.Spaces {
 		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%.16s\n", s.Space, s.Generation, s.Commit, s.Pending, s.Digest)
 	}
-	fmt.Fprintln(table, "\nPEER\tROLE\tADDRESS\tCONNECTED\tLAST EXCHANGE")
+	fmt.Fprintln(table, "\n"+w.headings(
+		i18n.T("command.columnPeer", "Peer"),
+		i18n.T("command.columnRole", "Role"),
+		i18n.T("command.columnAddress", "Address"),
+		i18n.T("command.columnConnected", "Connected"),
+		i18n.T("command.columnLastSync", "Last sync"),
+	))
 	for _, p := range status.Peers {
-		last := "never"
+		last := w.text(i18n.T("command.never", "never"))
 		if p.LastExchange != nil {
 			last = p.LastExchange.In(zone).Format("2006-01-02 15:04:05 MST")
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, yesNo(p.Connected), last)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, w.text(yesNo(p.Connected)), last)
 	}
-	fmt.Fprintln(table, "\nRECORDS\tCOUNT")
+	fmt.Fprintln(table, "\n"+w.headings(
+		i18n.T("command.columnRecords", "Records"),
+		i18n.T("command.columnCount", "Count"),
+	))
 	kinds := make([]string, 0, len(status.Records))
 	for kind := range status.Records {
 		kinds = append(kinds, kind)
@@ -260,7 +261,7 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 // doctorCommand builds "holdfast doctor", which runs all checks of this device's data and exits with ExitFindings if any fails.
 func (e *environment) doctorCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "doctor", Short: "Read and check everything on this device", Args: noArgs,
+		Use: "doctor", Short: e.text(i18n.T("command.doctorShort", "Check all data on this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				var report api.DoctorReport
@@ -268,7 +269,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 					return err
 				}
 				unhealthy := slices.ContainsFunc(report.Checks, func(check api.Check) bool { return !check.OK })
-				err := e.print(report, func(w io.Writer) {
+				err := e.print(report, func(w printer) {
 					for _, check := range report.Checks {
 						fmt.Fprintf(w, "%-8s %-4s %s\n", check.Name, map[bool]string{true: "ok", false: "BAD"}[check.OK], check.Sentence)
 					}
@@ -284,9 +285,9 @@ func (e *environment) doctorCommand() *cobra.Command {
 
 func (e *environment) versionCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "version", Short: "Show the version", Args: noArgs,
+		Use: "version", Short: e.text(i18n.T("command.versionShort", "Show the version")), Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
-			return e.print(map[string]string{"version": e.Version}, func(w io.Writer) { fmt.Fprintln(w, "holdfast", e.Version) })
+			return e.print(map[string]string{"version": e.Version}, func(w printer) { fmt.Fprintln(w, "holdfast", e.Version) })
 		},
 	}
 }
@@ -294,7 +295,7 @@ func (e *environment) versionCommand() *cobra.Command {
 // openapiCommand builds "holdfast openapi", which prints the OpenAPI document without opening a data folder.
 func (e *environment) openapiCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "openapi", Short: "Print the description of the API", Args: noArgs,
+		Use: "openapi", Short: e.text(i18n.T("command.openapiShort", "Print the OpenAPI description of the API")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			conn := &client{
 				http: &http.Client{

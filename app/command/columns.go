@@ -7,13 +7,16 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
 // column is a field that a list prints.
 type column struct {
-	name, label string
-	dateOnly    bool
+	name     string
+	label    i18n.Text
+	choice   bool // its values are labels
+	dateOnly bool
 }
 
 // The columns that are not record fields.
@@ -28,7 +31,7 @@ const (
 
 // selectColumns resolves the column names that the user chose, or returns the default columns for the kind.
 func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
-	known := []column{{name: columnNumber, label: "Number"}}
+	known := []column{{name: columnNumber, label: i18n.T("command.columnNumber", "Number")}}
 	add := func(c column) {
 		if !slices.ContainsFunc(known, func(k column) bool { return k.name == c.name }) {
 			known = append(known, c)
@@ -36,15 +39,15 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 	}
 	for _, field := range kind.Fields {
 		if field.Rule != string(record.RuleList) {
-			add(column{name: field.Name, label: field.Label, dateOnly: field.Day})
+			add(column{name: field.Name, label: i18n.Term(field.Label), choice: hasLabelValues(field.Type, field.Rule), dateOnly: field.Day})
 		}
 	}
 	if findColumn(known, columnDue) == nil { // some kinds have a due date field of their own
-		add(column{name: columnDue, label: "Due"})
+		add(column{name: columnDue, label: i18n.T("command.columnDue", "Due")})
 	}
 	for _, c := range []column{
-		{name: columnCreated, label: "Created"}, {name: columnChanged, label: "Changed"},
-		{name: columnKind, label: "Kind"}, {name: columnSite, label: "Site"},
+		{name: columnCreated, label: i18n.T("command.columnCreated", "Created")}, {name: columnChanged, label: i18n.T("command.columnChanged", "Changed")},
+		{name: columnKind, label: i18n.T("command.columnKind", "Record type")}, {name: columnSite, label: i18n.T("command.columnSite", "Site")},
 	} {
 		add(c)
 	}
@@ -66,9 +69,7 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 			for _, c := range known {
 				names = append(names, c.name)
 			}
-			return nil, fault.Newf(
-				fault.Invalid, "command.list", "%s has no field called %q. There are: %s.", kind.Label, word, strings.Join(names, ", "),
-			)
+			return nil, fault.New(fault.Invalid, "command.list", unknownFieldMessage(kind, word, names))
 		}
 		columns = append(columns, *found)
 	}
@@ -83,7 +84,7 @@ func findColumn(known []column, word string) *column {
 			return &known[at]
 		}
 	}
-	if at := slices.IndexFunc(known, func(c column) bool { return strings.EqualFold(c.label, word) }); at >= 0 {
+	if at := slices.IndexFunc(known, func(c column) bool { return strings.EqualFold(c.label.String(), word) }); at >= 0 {
 		return &known[at]
 	}
 	return nil
@@ -115,4 +116,9 @@ func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 		return r.Site
 	}
 	return r.Display[c.name]
+}
+
+// hasLabelValues reports whether a field's values are shown as labels, which are translated, rather than as what somebody typed.
+func hasLabelValues(fieldType, rule string) bool {
+	return fieldType == string(record.TypeChoice) || rule == string(record.RuleState)
 }

@@ -3,7 +3,6 @@ package command
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -11,21 +10,22 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"holdfast/backend/core/i18n"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
 // coverageCommand builds "holdfast coverage", which lists the entries of ITIL, COBIT or ISO 27001 with what covers each.
 func (e *environment) coverageCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each",
-		Args: oneArg("a framework: itil, cobit or iso27001"),
+		Use: "coverage itil|cobit|iso27001", Short: e.text(i18n.T("command.coverageShort", "Show how each entry of a framework is covered")),
+		Args: oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				var coverage governanceapi.FrameworkCoverage
 				if err := conn.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
 					return err
 				}
-				return e.print(coverage, func(w io.Writer) { writeCoverage(w, &coverage) })
+				return e.print(coverage, func(w printer) { writeCoverage(w, &coverage) })
 			})
 		},
 	}
@@ -33,7 +33,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 
 // writeCoverage prints a row for each framework entry with the record kinds, controls and evidence that cover it, then the counts by
 // tier.
-func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
+func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	for _, entry := range coverage.Entries {
@@ -46,7 +46,7 @@ func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
 		}
 		fmt.Fprintf(
 			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title,
-			cmp.Or(strings.Join(coveredBy, "; "), "no control yet"),
+			cmp.Or(strings.Join(coveredBy, "; "), w.text(i18n.T("command.noControl", "no control yet"))),
 		)
 	}
 	var counts []string

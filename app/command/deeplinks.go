@@ -31,7 +31,7 @@ func (e *environment) openWindowWith(ctx context.Context, options WindowOptions,
 	screen, bundle := parseLaunchArgument(argument)
 	if bundle != "" {
 		if err := e.withClient(ctx, func(conn *client) error { return e.readBundles(ctx, conn, []string{bundle}, false) }); err != nil {
-			e.showStartupError(err, "", options)
+			e.showStartupError(err, options)
 		}
 	}
 	options.Screen = screen

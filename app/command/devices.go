@@ -2,9 +2,7 @@ package command
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
@@ -16,6 +14,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -27,27 +26,25 @@ func (e *environment) devicesCommand() *cobra.Command {
 	var revocation api.RevokeDeviceRequest
 	var sites []string
 	c := &cobra.Command{
-		Use: "devices", Short: "Show the devices of the cluster, name one, say for which sites it is, shut one out, or let it in again",
+		Use: "devices", Short: e.text(i18n.T("command.devicesShort", "List, rename, revoke or reinstate devices, or assign them to sites")),
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if revoke != "" && revocation.Why == "" {
-				return usageError{errors.New("--shut-out needs --why, so that others understand it later")}
+				return usageError{i18n.T("command.revokeNeedsReason", "--shut-out requires a reason. Add --why.")}
 			}
 			if !slices.Contains([]string{identity.Left, identity.Compromised}, revocation.As) {
-				return usageError{fmt.Errorf("--as is left, also for a device that is only mislaid, or compromised, not %s", revocation.As)}
+				return usageError{i18n.T("command.invalidRevocation", "--as must be left (also for a mislaid device) or compromised, not “{{.value}}”.", "value", revocation.As)}
 			}
 			if (change == "") != (name == "" && len(sites) == 0) || change != "" && revoke != "" {
 				return usageError{
-					errors.New(
-						"--device goes with --name, or with --sites: the site where the device stands, then those whose data it receives as well",
-					),
+					i18n.T("command.deviceFlagUsage", "Use --device with either --name or --sites. --sites lists the device's own site first, then the other sites whose data it receives."),
 				}
 			}
 			if name != "" && len(sites) > 0 {
-				return usageError{errors.New("--name and --sites are two changes: say one after the other")}
+				return usageError{i18n.T("command.nameWithSites", "--name and --sites cannot be combined. Run the command once for each.")}
 			}
 			if reinstate != "" && (revoke != "" || change != "") {
-				return usageError{errors.New("--let-in is a change of its own: say one after the other")}
+				return usageError{i18n.T("command.reinstateAlone", "--let-in cannot be combined with --shut-out or --device. Run the command once for each.")}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				if err := conn.resolveDevices(c.Context(), &revoke, &change); err != nil {
@@ -82,29 +79,38 @@ func (e *environment) devicesCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return e.print(devices, func(w io.Writer) { printDevices(w, &devices, zone) })
+				return e.print(devices, func(w printer) { printDevices(w, &devices, zone) })
 			})
 		},
 	}
-	c.Flags().StringVar(&revoke, "shut-out", "", "the name or id of a device to shut out of the cluster")
+	c.Flags().StringVar(&revoke, "shut-out", "", e.text(i18n.T("command.revokeFlag", "name or ID of a device to revoke")))
 	c.Flags().StringVar(
-		&reinstate, "let-in", "", "the name or id of a device that was shut out and takes part again, as one that was mislaid",
+		&reinstate, "let-in", "", e.text(i18n.T("command.reinstateFlag", "name or ID of a revoked device to reinstate, such as a mislaid one that was found")),
 	)
-	c.Flags().StringVar(&change, "device", "", "the name or id of a device to change with --name or --sites")
-	c.Flags().StringVar(&name, "name", "", "what the device is called from now on")
-	c.Flags().StringSliceVar(&sites, "sites", nil, "the codes of the sites that the device is for, the one where it stands first")
+	c.Flags().StringVar(&change, "device", "", e.text(i18n.T("command.devicesDeviceFlag", "name or ID of the device to edit with --name or --sites")))
+	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.devicesNameFlag", "new name of the device")))
+	c.Flags().StringSliceVar(&sites, "sites", nil, e.text(i18n.T("command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first")))
 	c.Flags().StringVar(
-		&revocation.As, "as", "left", "left: its changes that are not agreed yet go to review; compromised: they are kept apart",
+		&revocation.As, "as", "left", e.text(i18n.T("command.revokeAsFlag", "left: the device's uncommitted edits are held for review; compromised: they are quarantined")),
 	)
-	c.Flags().StringVar(&revocation.Why, "why", "", "why it is shut out")
-	c.Flags().BoolVar(&revocation.Wipe, "wipe", false, "remove its data the next time it reaches a node")
+	c.Flags().StringVar(&revocation.Why, "why", "", e.text(i18n.T("command.revokeWhyFlag", "reason for revoking the device")))
+	c.Flags().BoolVar(&revocation.Wipe, "wipe", false, e.text(i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node")))
 	return c
 }
 
 // printDevices prints a table of the devices with their role, person, sites, enrolment time, revocation and version.
-func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
+func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tNAME\tROLE\tPERSON\tSITES\tJOINED\tSHUT OUT\tVERSION")
+	fmt.Fprintln(table, w.headings(
+		i18n.T("command.columnID", "ID"),
+		i18n.T("command.columnName", "Name"),
+		i18n.T("command.columnRole", "Role"),
+		i18n.T("command.columnPerson", "Person"),
+		i18n.T("command.columnSites", "Sites"),
+		i18n.T("command.columnJoined", "Joined"),
+		i18n.T("command.columnRevoked", "Revoked"),
+		i18n.T("command.columnVersion", "Version"),
+	))
 	for _, d := range devices.Devices {
 		person := ""
 		if d.Person != nil {
@@ -115,7 +121,7 @@ func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
 		case out != "" && d.RevokedAs != "":
 			out = d.RevokedAs + ": " + out
 		case out == "" && d.LeftBehind != "":
-			out = "no, but generation " + d.LeftBehind + " began without it"
+			out = w.text(i18n.T("command.leftBehind", "no, but not part of generation {{.generation}}", "generation", d.LeftBehind))
 		}
 		fmt.Fprintf(
 			table,
@@ -161,13 +167,13 @@ func (c *client) deviceID(ctx context.Context, nameOrID string, revoked bool) (s
 		return "", err
 	}
 	var preferred, others []string
-	hint := ""
+	var hint i18n.Text
 	for i := range all.Devices {
 		device := &all.Devices[i]
 		switch {
 		case !strings.EqualFold(device.Name, strings.TrimSpace(nameOrID)):
 			if identity.SimilarNames(device.Name, nameOrID) {
-				hint = " Did you mean " + device.Name + "?"
+				hint = i18n.T("command.didYouMean", "Did you mean {{.suggestion}}?", "suggestion", device.Name)
 			}
 		case revoked == (device.Revoked != ""):
 			preferred = append(preferred, device.ID)
@@ -177,11 +183,11 @@ func (c *client) deviceID(ctx context.Context, nameOrID string, revoked bool) (s
 	}
 	switch found := append(preferred, others...); {
 	case len(found) == 0:
-		return "", fault.Newf(fault.NotFound, op, "There is no device %q.%s holdfast devices shows their names and ids.", nameOrID, hint)
+		return "", fault.New(fault.NotFound, op, i18n.Join(" ", i18n.T("command.unknownDevice", "There is no device called “{{.name}}”. Run “holdfast devices” to list names and IDs.", "name", nameOrID), hint))
 	case len(preferred) == 1 || len(found) == 1:
 		return found[0], nil
 	}
-	return "", fault.Newf(
-		fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", nameOrID,
+	return "", fault.New(
+		fault.Conflict, op, i18n.T("command.ambiguousDevice", "Several devices are called “{{.name}}”. Specify the ID instead, which “holdfast devices” shows.", "name", nameOrID),
 	)
 }

@@ -2,19 +2,19 @@ package command
 
 import (
 	"fmt"
-	"io"
 	"net/http"
 
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 )
 
 // diagnosticsCommand builds "holdfast diagnostics", which prints a support report without personal data, even if the data folder cannot
 // be opened.
 func (e *environment) diagnosticsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "diagnostics", Short: "Print how this device is doing without personal data, to read and then send to whoever helps",
+		Use: "diagnostics", Short: e.text(i18n.T("command.diagnosticsShort", "Print diagnostics without personal data, to review and send to support")),
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
@@ -27,7 +27,7 @@ func (e *environment) diagnosticsCommand() *cobra.Command {
 			if err != nil { // diagnostics matter most when the folder cannot be opened
 				found = api.Diagnose(e.Version, e.data, nil, err)
 			}
-			return e.print(found, func(w io.Writer) { fmt.Fprint(w, found.Text) })
+			return e.print(found, func(w printer) { fmt.Fprint(w, found.Text) })
 		},
 	}
 }

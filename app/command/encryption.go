@@ -2,8 +2,6 @@ package command
 
 import (
 	"crypto/rand"
-	"fmt"
-	"io"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -11,6 +9,7 @@ import (
 	"holdfast/app/datafolder"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // The environment variables that unlock an encrypted data folder. The passphrase is not a flag, because other users of the computer can
@@ -22,9 +21,7 @@ const (
 )
 
 // recoveryCodeOnlyNotice warns that a folder that was opened with its recovery code will need the code again.
-const recoveryCodeOnlyNotice = "This computer has no keyring that Holdfast can use, so the data folder needs its recovery code at the next start, too. " +
-	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + passphraseAgainVariable +
-	" beside the code."
+var recoveryCodeOnlyNotice = i18n.T("command.recoveryCodeOnly", "This computer has no keyring that Holdfast can use, so the data folder will need its recovery code again at the next start. To use a passphrase instead, set it in both {{.variable}} and {{.confirmation}} when you enter the code.", "variable", passphraseVariable, "confirmation", passphraseAgainVariable)
 
 // keys collects what may unlock the data folder: the keyring, the passphrase variables, and the recovery code from its flag or else its
 // variable.
@@ -39,27 +36,25 @@ func (e *environment) keys() datafolder.Keys {
 }
 
 // addEncryptFlag defines --encrypt, which encrypts a new data folder.
-func addEncryptFlag(c *cobra.Command, encrypt *bool) {
+func (e *environment) addEncryptFlag(c *cobra.Command, encrypt *bool) {
 	c.Flags().BoolVar(
-		encrypt, "encrypt", false, "encrypt the data folder, with this computer's keyring or with the passphrase in "+passphraseVariable,
+		encrypt, "encrypt", false, e.text(i18n.T("command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable", passphraseVariable)),
 	)
 }
 
 // printRecoveryCode prints a recovery code with instructions, unless it is empty.
-func printRecoveryCode(w io.Writer, code string) {
+func printRecoveryCode(w printer, code string) {
 	if code == "" {
 		return
 	}
-	fmt.Fprintf(w, "The data folder is encrypted. Its recovery code is\n\n    %s\n\n"+
-		"Write it down and keep it away from this computer: it is not shown again, and nothing else opens the folder when keyring or passphrase are lost.\n",
-		code)
+	w.println(i18n.T("command.recoveryCode", "The data folder is encrypted. Its recovery code is\n\n    {{.code}}\n\nWrite it down and keep it away from this computer. It is not shown again, and it is the only way to unlock the folder if the keyring or passphrase is lost.", "code", code))
 }
 
 // recoveryCommand builds "holdfast recovery", which replaces the recovery code of an encrypted data folder and prints the new one.
 func (e *environment) recoveryCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "recovery", Short: "Make a new recovery code for an encrypted data folder", Args: noArgs,
-		Long: "Make a new recovery code for an encrypted data folder. The old one does not open it any more.",
+		Use: "recovery", Short: e.text(i18n.T("command.recoveryShort", "Create a new recovery code for an encrypted data folder")), Args: noArgs,
+		Long: e.text(i18n.T("command.recoveryLong", "Create a new recovery code for an encrypted data folder. The previous code stops working.")),
 		RunE: func(*cobra.Command, []string) error {
 			exists, err := vault.Exists(e.data)
 			if err != nil {
@@ -69,8 +64,7 @@ func (e *environment) recoveryCommand() *cobra.Command {
 				return fault.New(
 					fault.NotFound,
 					"command.recovery",
-					"The data folder "+e.data+
-						" is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.",
+					i18n.T("command.notEncrypted", "The data folder {{.folder}} is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.", "folder", e.data),
 				)
 			}
 			keys := e.keys()
@@ -80,7 +74,7 @@ func (e *environment) recoveryCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return e.print(map[string]string{"recovery": code}, func(w io.Writer) { printRecoveryCode(w, code) })
+			return e.print(map[string]string{"recovery": code}, func(w printer) { printRecoveryCode(w, code) })
 		},
 	}
 }

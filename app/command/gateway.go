@@ -11,6 +11,7 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/app/portal"
 	"holdfast/app/program"
+	"holdfast/backend/core/i18n"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
 )
 
@@ -21,28 +22,29 @@ type gatewayFlags struct {
 
 // gatewayEndpoints lists the gateway's secret endpoints, with the text that is printed before each URL.
 var gatewayEndpoints = []struct {
-	name, purpose string
-	serve         func(*program.Program) http.Handler
+	name    string
+	purpose i18n.Text
+	serve   func(*program.Program) http.Handler
 }{
-	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.ImportInventories) }},
-	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler {
+	{"inventory", i18n.T("command.gatewayInventory", "Inventory agents:"), func(p *program.Program) http.Handler { return gateway.Agents(p.ImportInventories) }},
+	{"changes.ics", i18n.T("command.gatewayChanges", "Change calendar feed:"), func(p *program.Program) http.Handler {
 		return gateway.ChangeCalendar(p.Handler())
 	}},
-	{"on-call.ics", "Calendars subscribe to who is on call at", func(p *program.Program) http.Handler {
+	{"on-call.ics", i18n.T("command.gatewayOnCall", "On-call calendar feed:"), func(p *program.Program) http.Handler {
 		return gateway.Calendar(p.Handler(), peopleapi.OnCallCalendarPath)
 	}},
 }
 
-// addTo defines --gateway, --gateway-certificate and --inventories on a command.
-func (g *gatewayFlags) addTo(c *cobra.Command) {
+// addGatewayFlags defines --gateway, --gateway-certificate and --inventories on a command.
+func (e *environment) addGatewayFlags(c *cobra.Command, g *gatewayFlags) {
 	c.Flags().StringVar(
 		&g.address, "gateway", "",
-		"host:port at which other programs, such as GLPI's agent, reach this device; their addresses are printed",
+		e.text(i18n.T("command.gatewayFlag", "host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup")),
 	)
 	c.Flags().StringVar(
-		&g.certificate, "gateway-certificate", "", "a PEM file with certificate and key, with which the gateway speaks HTTPS",
+		&g.certificate, "gateway-certificate", "", e.text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
 	)
-	c.Flags().StringVar(&g.inventories, "inventories", "", "a folder from which inventories of GLPI's agent are taken in by themselves")
+	c.Flags().StringVar(&g.inventories, "inventories", "", e.text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")))
 }
 
 // serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts and the portal.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/impact"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
@@ -22,8 +22,8 @@ func (e *environment) impactCommand() *cobra.Command {
 	var needs bool
 	var depth int
 	c := &cobra.Command{
-		Use: "impact NUMBER", Short: "What breaks if an asset or a service fails, or what it needs",
-		Args:    oneArg("a record's number, or its name"),
+		Use: "impact NUMBER", Short: e.text(i18n.T("command.impactShort", "Show what is affected if an asset or service fails, or what it depends on")),
+		Args:    oneArg,
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
@@ -35,8 +35,8 @@ func (e *environment) impactCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&needs, "needs", false, "what it needs to work, instead of what breaks without it")
-	c.Flags().IntVar(&depth, "depth", 5, "how many steps away, at most "+strconv.Itoa(impact.DepthMax))
+	c.Flags().BoolVar(&needs, "needs", false, e.text(i18n.T("command.needsFlag", "show what the record depends on, instead of what depends on it")))
+	c.Flags().IntVar(&depth, "depth", 5, e.text(i18n.T("command.depthFlag", "number of dependency levels to follow, at most {{.maximum}}", "maximum", strconv.Itoa(impact.DepthMax))))
 	return c
 }
 
@@ -51,11 +51,11 @@ func (e *environment) printImpact(ctx context.Context, conn *client, word string
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
 		return err
 	}
-	return e.print(graph, func(w io.Writer) { writeImpact(w, &graph) })
+	return e.print(graph, func(w printer) { writeImpact(w, &graph) })
 }
 
 // writeImpact writes the dependency graph as an indented tree, expanding each record only once.
-func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
+func writeImpact(w printer, graph *assetapi.ImpactView) {
 	nodes := map[string]*assetapi.ImpactNode{}
 	reached := map[string]bool{}
 	for i := range graph.Nodes {
@@ -69,35 +69,35 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 				continue
 			}
 			next := nodes[edge.To]
-			line := strings.Repeat("  ", indent+1) + edge.Label + " " + numberAndTitle(next.Record)
+			line := strings.Repeat("  ", indent+1) + w.locale.Term(edge.Label) + " " + numberAndTitle(next.Record)
 			switch {
 			case edge.Cycle:
-				fmt.Fprintln(w, line+" (a circle)")
+				w.println(i18n.T("command.impactCycle", "{{.record}} (circular dependency)", "record", line))
 			case reached[edge.To]:
-				fmt.Fprintln(w, line+" (see above)")
+				w.println(i18n.T("command.impactSeeAbove", "{{.record}} (see above)", "record", line))
 			default:
-				fmt.Fprintln(w, line+describeOpenWork(next))
+				fmt.Fprintln(w, line+describeOpenWork(w, next))
 				write(next, indent+1)
 			}
 		}
 	}
 	for i := range graph.Nodes {
 		if node := &graph.Nodes[i]; node.Steps == 0 {
-			fmt.Fprintln(w, numberAndTitle(node.Record)+describeOpenWork(node))
+			fmt.Fprintln(w, numberAndTitle(node.Record)+describeOpenWork(w, node))
 			write(node, 0)
 		}
 	}
 	for _, kind := range graph.Kinds {
-		fmt.Fprintf(w, "%s: %d\n", kind.Label, kind.Count)
+		fmt.Fprintf(w, "%s: %d\n", w.locale.Term(kind.Label), kind.Count)
 	}
 	if graph.Total == 0 && len(graph.Nodes) > 0 {
-		fmt.Fprintln(w, "Nothing is linked that way.")
+		w.println(i18n.T("command.impactNone", "There are no dependencies in this direction."))
 	}
 	if len(graph.Nodes) == 0 {
-		fmt.Fprintln(w, "It is about no asset and no service.")
+		w.println(i18n.T("command.impactUnlinked", "The record is not linked to any asset or service."))
 	}
 	if graph.Further {
-		fmt.Fprintln(w, "There is more further away; see --depth.")
+		w.println(i18n.T("command.impactFurther", "There are more dependencies at deeper levels. Increase --depth to show them."))
 	}
 }
 
@@ -106,7 +106,7 @@ func numberAndTitle(summary api.RecordSummary) string {
 }
 
 // describeOpenWork lists in brackets the work in progress on a record, or returns "" if there is none.
-func describeOpenWork(node *assetapi.ImpactNode) string {
+func describeOpenWork(w printer, node *assetapi.ImpactNode) string {
 	if node.WorkCount == 0 {
 		return ""
 	}
@@ -115,7 +115,7 @@ func describeOpenWork(node *assetapi.ImpactNode) string {
 		words = append(words, numberAndTitle(summary))
 	}
 	if more := node.WorkCount - len(node.Work); more > 0 {
-		words = append(words, strconv.Itoa(more)+" more")
+		words = append(words, w.text(i18n.T("command.impactMore", "{{.number}} more", "number", more)))
 	}
 	return " [" + strings.Join(words, "; ") + "]"
 }

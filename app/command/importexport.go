@@ -18,6 +18,8 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 )
 
 // chunkBytes is how much of a file is uploaded in one request.
@@ -34,7 +36,7 @@ type importFlags struct {
 func (e *environment) importCommand() *cobra.Command {
 	var flags importFlags
 	c := &cobra.Command{
-		Use: "import FILE", Short: "Import records of any kind from a table, an incident log or a whole export", Args: oneArg("a file"),
+		Use: "import FILE", Short: e.text(i18n.T("command.importShort", "Import records from a table, an incident log or a full export")), Args: oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error { return e.importFile(c.Context(), conn, args[0], flags) })
 		},
@@ -42,20 +44,20 @@ func (e *environment) importCommand() *cobra.Command {
 	c.Flags().
 		StringVar(
 			&flags.as, "as", api.ImportAuto,
-			"what FILE is, where it is not what it looks like: jsonl (an export of Holdfast), csv (a table or workbook, one record a line) or servicenow-log (a log of incidents with their steps)",
+			e.text(i18n.T("command.importAsFlag", "format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row) or servicenow-log (an incident event log)")),
 		)
 	c.Flags().StringVar(
-		&flags.kind, "kind", "", "what each line of a table becomes, where the headings do not tell: incident, problem, service, person…",
+		&flags.kind, "kind", "", e.text(i18n.T("command.importKindFlag", "record type of the rows, if the headings do not show it: incident, problem, service, person…")),
 	)
-	c.Flags().StringVar(&flags.mapping, "mapping", "", "a mapping file; left out, Holdfast proposes one and uses it")
+	c.Flags().StringVar(&flags.mapping, "mapping", "", e.text(i18n.T("command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)")))
 	c.Flags().StringToStringVar(
-		&flags.answers, "answer", nil, "an answer to a question that the dry run asks, such as dates=day-first or zone=Europe/Berlin",
+		&flags.answers, "answer", nil, e.text(i18n.T("command.importAnswerFlag", "answer to a question from the dry run, such as dates=day-first or zone=Europe/Berlin")),
 	)
 	c.Flags().StringToStringVar(
-		&flags.columns, "column", nil, "what a column goes into, such as 'Ticket subject=title'; 'Colour=' leaves it out",
+		&flags.columns, "column", nil, e.text(i18n.T("command.importColumnFlag", "map a column to a field, such as 'Ticket subject=title'; 'Colour=' skips the column")),
 	)
-	c.Flags().StringToStringVar(&flags.words, "word", nil, "what a word of the file stands for in a field, such as status:parked=on_hold")
-	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, "say what would be done, and do nothing")
+	c.Flags().StringToStringVar(&flags.words, "word", nil, e.text(i18n.T("command.importWordFlag", "map a value in the file to a field's choice, such as status:parked=on_hold")))
+	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, e.text(i18n.T("command.dryRunFlag", "preview the import without changing anything")))
 	return c
 }
 
@@ -70,7 +72,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if flags.mapping != "" {
 		raw, err := os.ReadFile(flags.mapping)
 		if err != nil {
-			return fault.Wrap(err, fault.NotFound, "command.import", "The mapping file cannot be read.")
+			return fault.Wrap(err, fault.NotFound, "command.import", i18n.T("command.mappingUnreadable", "The mapping file cannot be read."))
 		}
 		mapping = string(raw)
 	}
@@ -89,10 +91,10 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		return withTitleHint(err, x.Table)
 	}
 	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
-		err := e.print(x, func(w io.Writer) {
+		err := e.print(x, func(w printer) {
 			printProposal(w, x.Table)
 			if question == nil {
-				printPlan(w, "Would create", x.Plan)
+				printPlan(w, i18n.T("command.importWouldCreate", "Would create"), x.Plan)
 			}
 		})
 		if err != nil {
@@ -109,7 +111,10 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
-	if err := e.print(x, func(w io.Writer) { printPlan(w, "Created", x.Result); printUnmappedColumns(w, x.Table) }); err != nil {
+	if err := e.print(x, func(w printer) {
+		printPlan(w, i18n.T("command.importCreated", "Created"), x.Result)
+		printUnmappedColumns(w, x.Table)
+	}); err != nil {
 		return err
 	}
 	return failedLinesError(x.Result)
@@ -122,7 +127,7 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 		field, word, found := strings.Cut(fieldAndWord, ":")
 		if !found {
 			return nil, usageError{
-				fmt.Errorf("--word takes field:word=key, such as status:parked=on_hold, and not %s=%s", fieldAndWord, key),
+				i18n.T("command.invalidWordFlag", "--word must have the form field:word=key, such as status:parked=on_hold, not {{.word}}={{.key}}.", "word", fieldAndWord, "key", key),
 			}
 		}
 		if words[field] == nil {
@@ -133,13 +138,14 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 	return words, nil
 }
 
-// withTitleHint adds the helpful flags to the error that no column holds the records' titles.
+// withTitleHint adds the helpful flags to the error for a table in which no column is mapped to the title.
 func withTitleHint(err error, table *api.ImportTable) error {
-	if table == nil || len(table.Columns) == 0 || !strings.HasPrefix(fault.SentenceOf(err), "No column holds") {
+	isTitle := func(column api.ImportColumn) bool { return record.IsTitleAlias(column.Field) }
+	if !fault.Is(err, fault.Invalid) || table == nil || len(table.Columns) == 0 || slices.ContainsFunc(table.Columns, isTitle) {
 		return err
 	}
-	help := fmt.Sprintf(" For example with --column '%s=title', or with --kind service where each line is one.", table.Columns[0].Name)
-	return fault.New(fault.CodeOf(err), "command.import", fault.SentenceOf(err)+help)
+	help := i18n.T("command.titleHint", "To map a column to the title, use for example --column '{{.column}}=title'. If each row is a service, use --kind service.", "column", table.Columns[0].Name)
+	return fault.New(fault.CodeOf(err), "command.import", i18n.Join(" ", fault.MessageOf(err), help))
 }
 
 // failedLinesError returns an error if any lines could not be imported, so that scripts notice.
@@ -147,11 +153,10 @@ func failedLinesError(plan *api.ImportPlan) error {
 	if plan == nil || plan.Failed == 0 {
 		return nil
 	}
-	return fault.Newf(
+	return fault.New(
 		fault.Invalid,
 		"command.import",
-		"Lines that cannot be imported: %d. The reasons stand above. Mend them and import the file again: what is here already is skipped.",
-		plan.Failed,
+		i18n.T("command.failedLines", "Lines that cannot be imported: {{.lines}}. The reasons are listed above. Correct the lines and import the file again; existing records are skipped.", "lines", plan.Failed),
 	)
 }
 
@@ -179,7 +184,7 @@ func uploadImport(ctx context.Context, conn *client, path string, flags importFl
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return x, nil
 		}
-		line.show(time.Now(), "Reading %s: %d of %d MB", request.Name, (int64(number)*chunkBytes)>>20, info.Size()>>20)
+		line.show(time.Now(), i18n.T("command.uploadProgress", "Reading {{.file}}: {{.done}} of {{.total}} MB", "file", request.Name, "done", (int64(number)*chunkBytes)>>20, "total", info.Size()>>20))
 		if err != nil {
 			return x, err
 		}
@@ -203,14 +208,14 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 		case state:
 			return x, nil
 		case "failed":
-			return x, fault.New(fault.Code(x.Problem.Code), x.Problem.Op, x.Problem.Detail)
+			return x, fault.New(fault.Code(x.Problem.Code), x.Problem.Op, i18n.Verbatim(x.Problem.Detail))
 		case "cancelled":
 			return x, fault.New(
 				fault.Unavailable, "command.import",
-				"The import was cancelled. What was imported so far stays; running it again completes it.",
+				i18n.T("command.importCancelled", "The import was cancelled. Records imported so far are kept. Run the import again to complete it."),
 			)
 		}
-		line.show(time.Now(), "%s", describeProgress(&x))
+		line.show(time.Now(), describeProgress(&x))
 		select {
 		case <-ctx.Done():
 			return x, ctx.Err()
@@ -221,78 +226,76 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 
 // describeProgress describes how far an import is. A table is read once before its rows are checked, and their total is unknown until
 // then.
-func describeProgress(x *api.Import) string {
-	activity := "Importing"
-	if x.State == "planning" {
-		activity = "Checking"
-	}
+func describeProgress(x *api.Import) i18n.Text {
 	switch {
+	case x.Total > 0 && x.State == "planning":
+		return i18n.T("command.checkProgress", "Checking {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done", min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate))
 	case x.Total > 0:
-		return fmt.Sprintf("%s %s: %d of %d (%.0f a second)", activity, x.Name, min(x.Done, x.Total), x.Total, x.Rate)
+		return i18n.T("command.importProgress", "Importing {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done", min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate))
 	case x.Done > 0:
-		return fmt.Sprintf("Reading %s: %d rows", x.Name, x.Done)
+		return i18n.N("command.readProgress", x.Done, "Reading {{.file}}: {{.count}} row", "Reading {{.file}}: {{.count}} rows", "file", x.Name)
 	}
-	return "Reading " + x.Name
+	return i18n.T("command.reading", "Reading {{.file}}", "file", x.Name)
 }
 
 // printPlan prints the counts, matches, differences, warnings and errors of an import plan or result. verb labels the new records, as
 // in "Would create".
-func printPlan(w io.Writer, verb string, plan *api.ImportPlan) {
+func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 	if len(plan.Create) == 0 && plan.Change+plan.Skip+plan.Failed == 0 {
-		fmt.Fprintln(w, "The file has no rows, so there is nothing to import.")
+		w.println(i18n.T("command.importEmpty", "The file has no rows, so there is nothing to import."))
 		return
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
-		fmt.Fprintf(w, "%s: %d %s\n", verb, plan.Create[kind], kind)
+		fmt.Fprintf(w, "%s: %d %s\n", w.text(verb), plan.Create[kind], kind)
 	}
-	fmt.Fprintf(w, "Changed: %d, skipped: %d, steps of history: %d\n", plan.Change, plan.Skip, plan.Steps)
+	w.println(i18n.T("command.importCounts", "Changed: {{.changed}}, skipped: {{.skipped}}, history entries: {{.history}}", "changed", plan.Change, "skipped", plan.Skip, "history", plan.Steps))
 	for _, reason := range slices.Sorted(maps.Keys(plan.Reasons)) {
-		fmt.Fprintf(w, "Skipped %d: %s\n", plan.Reasons[reason], reason)
+		w.println(i18n.T("command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", reason))
 	}
 	printMatches(w, plan.Matches)
 	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
-		fmt.Fprintf(w, "Without %s: %d\n", field, plan.MissingFields[field])
+		w.println(i18n.T("command.importMissingField", "Without {{.field}}: {{.number}}", "field", field, "number", plan.MissingFields[field]))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.LeftOut)) {
 		for _, what := range slices.Sorted(maps.Keys(plan.LeftOut[kind])) {
-			fmt.Fprintf(w, "Left out of %d %s: %s\n", plan.LeftOut[kind][what], kind, what)
+			w.println(i18n.T("command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind", kind, "what", what))
 		}
 	}
 	for _, field := range slices.Sorted(maps.Keys(plan.Kept)) {
-		fmt.Fprintf(w, "Kept as changed here, %s: %d\n", field, plan.Kept[field])
+		w.println(i18n.T("command.importKept", "Edited in Holdfast and not overwritten, {{.field}}: {{.number}}", "field", field, "number", plan.Kept[field]))
 	}
 	for _, difference := range plan.Differences {
-		sentence := "%s, %s: from %q to %q\n"
-		if difference.Kept {
-			sentence = "%s, %s: %q stays, the file says %q\n"
-		}
 		if difference.Day {
 			difference.Here, _, _ = strings.Cut(difference.Here, "T")
 			difference.There, _, _ = strings.Cut(difference.There, "T")
 		}
-		fmt.Fprintf(w, sentence, difference.Record.Title, difference.Label, difference.Here, difference.There)
+		if difference.Kept {
+			w.println(i18n.T("command.differenceKept", "{{.record}}, {{.field}}: “{{.current}}” is kept, the file has “{{.imported}}”", "record", difference.Record.Title, "field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There))
+		} else {
+			w.println(i18n.T("command.difference", "{{.record}}, {{.field}}: from “{{.current}}” to “{{.imported}}”", "record", difference.Record.Title, "field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There))
+		}
 	}
 	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {
-		fmt.Fprintf(w, "More differences: %d\n", more)
+		w.println(i18n.T("command.importMoreDifferences", "More differences: {{.number}}", "number", more))
 	}
 	printWarnings(w, plan.Warnings)
 	for _, bad := range plan.Errors {
-		fmt.Fprintf(w, "Line %d: %s\n", bad.Line, bad.Reason)
+		w.println(i18n.T("command.importLineError", "Line {{.line}}: {{.reason}}", "line", bad.Line, "reason", bad.Reason))
 	}
 }
 
 // printMatches counts the names that match existing records exactly, and lists those that are spelled differently.
-func printMatches(w io.Writer, matches []api.ImportMatch) {
+func printMatches(w printer, matches []api.ImportMatch) {
 	same := map[string]int{}
 	for _, match := range matches {
 		if name, _, _ := strings.Cut(match.Name, " <"); name == match.Title {
 			same[match.Kind]++
 			continue
 		}
-		fmt.Fprintf(w, "Line %d: the %s %q is here already as %s\n", match.Line, match.Kind, match.Name, match.Title)
+		w.println(i18n.T("command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing {{.kind}} {{.title}}", "line", match.Line, "kind", match.Kind, "name", match.Name, "title", match.Title))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(same)) {
-		fmt.Fprintf(w, "Here already by name: %d %s\n", same[kind], kind)
+		w.println(i18n.T("command.importMatchedByName", "Matched by name: {{.number}} {{.kind}}", "number", same[kind], "kind", kind))
 	}
 }
 
@@ -300,14 +303,14 @@ func printMatches(w io.Writer, matches []api.ImportMatch) {
 func (e *environment) exportCommand() *cobra.Command {
 	var files bool
 	c := &cobra.Command{
-		Use: "export FILE", Short: "Write all records and attached files as JSON Lines; - is standard output", Args: oneArg("a file"),
+		Use: "export FILE", Short: e.text(i18n.T("command.exportShort", "Export all records and attachments as JSON Lines (- for standard output)")), Args: oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0])
 			})
 		},
 	}
-	c.Flags().BoolVar(&files, "files", true, "with the content of attached files; --files=false writes the records alone")
+	c.Flags().BoolVar(&files, "files", true, e.text(i18n.T("command.exportFilesFlag", "include the content of attachments; --files=false exports only the records")))
 	return c
 }
 
@@ -323,7 +326,7 @@ func (e *environment) saveResponse(ctx context.Context, conn *client, operation,
 	if path != "-" {
 		file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 		if err != nil {
-			return fault.Wrap(err, fault.ReadOnly, op, "The file "+path+" cannot be written.")
+			return fault.Wrap(err, fault.ReadOnly, op, i18n.T("command.unwritableFile", "The file {{.path}} cannot be written.", "path", path))
 		}
 		defer closeInto(file.Close, &err)
 		out = file
@@ -334,15 +337,15 @@ func (e *environment) saveResponse(ctx context.Context, conn *client, operation,
 				err,
 				fault.DiskFull,
 				op,
-				"The disk that holds "+path+" is full, so the file is not whole. Free some space, or choose another place, and try again.",
+				i18n.T("command.exportDiskFull", "The file {{.path}} is incomplete because the disk is full. Free up space or choose another location, and try again.", "path", path),
 			)
 		}
 		return fault.Wrap(
-			err, fault.Unavailable, op, "The file is not whole: it cannot be written further, or Holdfast stopped. Try again.",
+			err, fault.Unavailable, op, i18n.T("command.exportIncomplete", "The file is incomplete: writing failed, or Holdfast stopped. Try again."),
 		)
 	}
 	if path != "-" && !e.asJSON {
-		fmt.Fprintf(e.Stdout, "Wrote %s.\n", path)
+		e.stdout().println(i18n.T("command.fileWritten", "Wrote {{.path}}.", "path", path))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 )
 
 // openImport opens a file for import. It refuses anything but a non-empty regular file, and says what to do instead.
@@ -27,11 +28,11 @@ func openImport(path string) (*os.File, os.FileInfo, error) {
 	case err != nil:
 		return nil, nil, err
 	case info.IsDir():
-		return nil, nil, fault.Newf(fault.Invalid, op, "%s is a folder. Name one file in it.%s", path, exampleFileHint(path))
+		return nil, nil, fault.New(fault.Invalid, op, i18n.Join(" ", i18n.T("command.isFolder", "{{.path}} is a folder. Specify a file in it.", "path", path), exampleFileHint(path)))
 	case info.Mode().IsRegular():
-		return nil, nil, fault.Newf(fault.Invalid, op, "The file %s is empty. Save the list again, or choose another file.", path)
+		return nil, nil, fault.New(fault.Invalid, op, i18n.T("command.emptyFile", "The file {{.path}} is empty. Save the list again, or choose another file.", "path", path))
 	}
-	return nil, nil, fault.Newf(fault.Invalid, op, "%s is no file. Save the list in one, and name that.", path)
+	return nil, nil, fault.New(fault.Invalid, op, i18n.T("command.notRegularFile", "{{.path}} is not a regular file. Save the list to a file and import that.", "path", path))
 }
 
 // openError explains why a file cannot be opened, and suggests a similar name if it does not exist.
@@ -44,13 +45,13 @@ func openError(path string, err error) error {
 			folder = whole
 		}
 		if meant := finding.Nearest(filepath.Base(path), listFiles(folder)); meant != "" {
-			return fault.Newf(fault.NotFound, op, "There is no file %s in %s. Did you mean %s?", filepath.Base(path), folder, meant)
+			return fault.New(fault.NotFound, op, i18n.T("command.similarFile", "There is no file {{.name}} in {{.folder}}. Did you mean {{.suggestion}}?", "name", filepath.Base(path), "folder", folder, "suggestion", meant))
 		}
-		return fault.Newf(fault.NotFound, op, "There is no file %s in %s. Check the name and the folder.", filepath.Base(path), folder)
+		return fault.New(fault.NotFound, op, i18n.T("command.fileNotFound", "There is no file {{.name}} in {{.folder}}. Check the name and the folder.", "name", filepath.Base(path), "folder", folder))
 	case errors.Is(err, fs.ErrPermission):
-		return fault.Wrap(err, fault.Forbidden, op, "You may not read the file "+path+". Have its owner allow it, or copy it.")
+		return fault.Wrap(err, fault.Forbidden, op, i18n.T("command.fileForbidden", "You do not have permission to read the file {{.path}}. Ask its owner for access or for a copy.", "path", path))
 	}
-	return fault.Wrap(err, fault.NotFound, op, "The file "+path+" cannot be read.")
+	return fault.Wrap(err, fault.NotFound, op, i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 }
 
 // listFiles returns the names of the files in a folder, or none if it cannot be read.
@@ -65,13 +66,13 @@ func listFiles(folder string) []string {
 	return names
 }
 
-// exampleFileHint returns a sentence that names an importable file in a folder, or "".
-func exampleFileHint(folder string) string {
+// exampleFileHint returns a sentence that names an importable file in a folder, if there is one.
+func exampleFileHint(folder string) i18n.Text {
 	for _, name := range listFiles(folder) {
 		switch filepath.Ext(name) {
 		case ".csv", ".xlsx", ".jsonl", ".json", ".txt":
-			return " For example " + filepath.Join(folder, name) + "."
+			return i18n.T("command.exampleFile", "For example {{.path}}.", "path", filepath.Join(folder, name))
 		}
 	}
-	return ""
+	return i18n.Text{}
 }

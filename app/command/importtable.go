@@ -2,12 +2,12 @@ package command
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // unansweredQuestionError returns an error for the first question that must be answered before a table can be imported, or nil.
@@ -17,17 +17,14 @@ func unansweredQuestionError(table *api.ImportTable) error {
 	}
 	for _, question := range table.Questions {
 		if question.Answer == "" && question.About == "kind" {
-			return fault.Newf(fault.Invalid, "command.import",
-				"The headings do not show which kind of record the rows are. Name the kind, for example with --kind %s.",
-				question.Choices[0].Key)
+			return fault.New(fault.Invalid, "command.import",
+				i18n.T("command.importKindUnclear", "The headings do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind", question.Choices[0].Key))
 		}
 		if question.Answer == "" {
-			return fault.Newf(
+			return fault.New(
 				fault.Invalid,
 				"command.import",
-				"The file can be read in more than one way. Say which is meant, for example with --answer '%s=%s'.",
-				question.About,
-				question.Choices[0].Key,
+				i18n.T("command.importAmbiguous", "The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.", "question", question.About, "answer", question.Choices[0].Key),
 			)
 		}
 	}
@@ -35,37 +32,37 @@ func unansweredQuestionError(table *api.ImportTable) error {
 }
 
 // printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
-func printProposal(w io.Writer, table *api.ImportTable) {
+func printProposal(w printer, table *api.ImportTable) {
 	if table == nil {
 		return
 	}
 	if table.Kind != "" { // the kind is unknown until the file can be read
-		fmt.Fprintf(w, "Each line becomes one record of kind %s.\n", table.Kind)
+		w.println(i18n.T("command.importRowKind", "Each row is imported as a record of type {{.kind}}.", "kind", table.Kind))
 	}
 	for _, column := range table.Columns {
 		into := column.Field
 		if column.Name == table.Key && into == "" {
-			into = "the number in the former tool"
+			into = w.text(i18n.T("command.columnFormerNumber", "number in the previous tool"))
 		}
 		if into == "" && table.Kind != "" {
-			into = "left out"
+			into = w.text(i18n.T("command.columnSkipped", "not imported"))
 		}
 		if column.Due {
-			into = "left out: reckoned here"
+			into = w.text(i18n.T("command.columnCalculated", "not imported: calculated"))
 		}
 		fmt.Fprintf(w, "  %-28s %-30s %s\n", column.Name, into, strings.Join(column.Samples, " | "))
 	}
 	for _, word := range table.Words {
 		fmt.Fprintf(
-			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, describeValueMapping(table, &word), word.Count,
+			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(table, &word)), word.Count,
 		)
 	}
 	for _, question := range table.Questions {
-		fmt.Fprintf(w, "Question: %s", question.About)
-		if question.Answer != "" {
-			fmt.Fprintf(w, " (taken as %s)", question.Answer)
+		if question.Answer == "" {
+			w.println(i18n.T("command.question", "Question: {{.question}}", "question", question.About))
+		} else {
+			w.println(i18n.T("command.answeredQuestion", "Question: {{.question}} (using {{.answer}})", "question", question.About, "answer", question.Answer))
 		}
-		fmt.Fprintln(w)
 		for _, choice := range question.Choices {
 			fmt.Fprintf(w, "  --answer '%s=%s'   %s\n", question.About, choice.Key, choice.Sample)
 		}
@@ -73,41 +70,47 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 }
 
 // describeValueMapping says how a value in the file is imported.
-func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) string {
+func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) i18n.Text {
 	switch {
 	case word.Key != "":
-		return word.Key
+		return i18n.Verbatim(word.Key)
 	case word.Kept:
-		return "kept as it is, a " + word.Field + " of the site"
+		return i18n.T("command.valueKept", "kept as a new value of {{.field}}", "field", word.Field)
 	case word.Known:
-		return "nothing"
+		return i18n.T("command.valueEmpty", "left empty")
 	case word.Field == "ticket_kind":
-		return table.Kind + ", as this word says nothing else"
+		return i18n.T("command.valueDefaultKind", "{{.kind}} (the value names no other record type)", "kind", table.Kind)
 	case word.Field == "status":
-		return fmt.Sprintf("unknown, so these lines are refused; --word '%s:%s=…' says what it stands for", word.Field, word.Word)
+		return i18n.T("command.valueUnknownStatus", "unknown, so these rows are rejected; map it with --word '{{.field}}:{{.word}}=…'", "field", word.Field, "word", word.Word)
 	}
-	return "unknown, and left out"
+	return i18n.T("command.valueUnknown", "unknown, not imported")
 }
 
-// warningFormats are format strings that take the column and the number of rows.
-var warningFormats = map[string]string{
-	"unused_text": "The column %q holds text that is not imported (rows: %d). To keep it, map it to a field with --column.",
-	"unreadable":  "The column %q has values that could not be read and are not imported (rows: %d). Correct them, or map them with --word.",
-	"placeholder": "The column %q has placeholders, which identify no device and are not imported (rows: %d).",
-	"shared_tag":  "The value of %q already belongs to another device and is not imported (rows: %d). Check the asset tag in the BIOS.",
-	"duplicate_name": "The column %q repeats names (rows: %d). Rows that differ in no imported column are skipped. " +
-		"Give different records different names.",
+// describeWarning explains a warning about a column. A cause that only a newer release knows is shown as it is.
+func describeWarning(warning api.ImportWarning) i18n.Text {
+	switch warning.Cause {
+	case "unused_text":
+		return i18n.T("command.warningUnusedText", "The column “{{.column}}” contains text that is not imported (rows: {{.rows}}). To keep it, map it to a field with --column.", "column", warning.Column, "rows", warning.Count)
+	case "unreadable":
+		return i18n.T("command.warningUnreadable", "The column “{{.column}}” has values that could not be read and are not imported (rows: {{.rows}}). Correct them, or map them with --word.", "column", warning.Column, "rows", warning.Count)
+	case "placeholder":
+		return i18n.T("command.warningPlaceholder", "The column “{{.column}}” has placeholders, which identify no device and are not imported (rows: {{.rows}}).", "column", warning.Column, "rows", warning.Count)
+	case "shared_tag":
+		return i18n.T("command.warningSharedTag", "The value of “{{.column}}” already belongs to another device and is not imported (rows: {{.rows}}). Check the asset tag in the BIOS.", "column", warning.Column, "rows", warning.Count)
+	case "duplicate_name":
+		return i18n.T("command.warningDuplicateName", "The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that differ in no imported column are skipped. Give different records different names.", "column", warning.Column, "rows", warning.Count)
+	}
+	return withSubject(warning.Column, i18n.Verbatim(warning.Cause))
 }
 
-func printWarnings(w io.Writer, warnings []api.ImportWarning) {
+func printWarnings(w printer, warnings []api.ImportWarning) {
 	for _, warning := range warnings {
-		sentence := fmt.Sprintf(warningFormats[warning.Cause], warning.Column, warning.Count)
-		fmt.Fprintf(w, "Warning: %s First in line %d: %q\n", sentence, warning.Line, warning.Sample)
+		w.println(i18n.T("command.importWarning", "Warning: {{.warning}} First in line {{.line}}: “{{.sample}}”", "warning", describeWarning(warning), "line", warning.Line, "sample", warning.Sample))
 	}
 }
 
 // printUnmappedColumns lists the columns that have data but were not imported.
-func printUnmappedColumns(w io.Writer, table *api.ImportTable) {
+func printUnmappedColumns(w printer, table *api.ImportTable) {
 	if table == nil {
 		return
 	}
@@ -122,9 +125,9 @@ func printUnmappedColumns(w io.Writer, table *api.ImportTable) {
 		}
 	}
 	if len(names) > 0 {
-		fmt.Fprintf(w, "Columns left out: %s\n", strings.Join(names, ", "))
+		w.println(i18n.T("command.columnsSkipped", "Columns not imported: {{.columns}}", "columns", strings.Join(names, ", ")))
 	}
 	if len(due) > 0 {
-		fmt.Fprintf(w, "Left out: %s. When a ticket is due, Holdfast reckons from its priority and service.\n", strings.Join(due, ", "))
+		w.println(i18n.T("command.dueColumnsSkipped", "Not imported: {{.columns}}. Holdfast calculates due dates from each ticket's priority and service.", "columns", strings.Join(due, ", ")))
 	}
 }

@@ -1,12 +1,54 @@
 package command
 
-import "strings"
+import (
+	"os"
+	"slices"
+	"strings"
 
-// supportedLanguage maps a locale such as de_AT.UTF-8 or de-CH to "de" or "en", the languages in which a site can be created.
-func supportedLanguage(locale string) string {
-	primary, _, _ := strings.Cut(strings.NewReplacer("_", "-", ".", "-").Replace(strings.ToLower(locale)), "-")
-	if primary == "de" {
-		return primary
+	"holdfast/backend/core/i18n"
+)
+
+// languageVariable names the environment variable that overrides the system's language.
+const languageVariable = "HOLDFAST_LANGUAGE"
+
+// defaultLanguage is used if Holdfast is not translated into the user's language.
+const defaultLanguage = "en"
+
+// UserLanguage returns the language that HOLDFAST_LANGUAGE names, or else the system's, or else English.
+func UserLanguage() i18n.Locale {
+	return i18n.For(os.Getenv(languageVariable), systemLocale(), defaultLanguage)
+}
+
+// locale returns the language of the output. JSON and CSV are for scripts, so they do not depend on the user's language.
+func (e *environment) locale() i18n.Locale {
+	if e.asJSON || e.asCSV {
+		return i18n.Locale{}
 	}
-	return "en"
+	return e.Language
+}
+
+func (e *environment) text(text i18n.Text) string { return e.locale().Text(text) }
+
+// languageTags returns the languages in which a site can be created.
+func languageTags() []string {
+	var tags []string
+	for _, language := range i18n.Languages() {
+		tags = append(tags, language.Tag)
+	}
+	return tags
+}
+
+func languageChoices() i18n.Text { return i18n.Or(i18n.Each(i18n.Verbatim, languageTags())...) }
+
+// defaultSiteLanguage returns the language of a site that is created without --language.
+func (e *environment) defaultSiteLanguage() string {
+	if tag := e.Language.Tag(); slices.Contains(languageTags(), tag) {
+		return tag
+	}
+	return defaultLanguage
+}
+
+// isTranslationOf reports whether a word is a label in any language, so that people can type a label as it was shown to them.
+func isTranslationOf(label, word string) bool {
+	return slices.ContainsFunc(languageTags(), func(tag string) bool { return strings.EqualFold(i18n.For(tag).Term(label), word) })
 }

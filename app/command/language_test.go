@@ -1,13 +1,77 @@
 package command
 
-import "testing"
+import (
+	"io"
+	"net/http"
+	"runtime"
+	"strings"
+	"testing"
 
-func TestSupportedLanguage(t *testing.T) {
-	for locale, want := range map[string]string{
-		"de_AT.UTF-8": "de", "de-CH": "de", "DE": "de", "en_GB.UTF-8": "en", "fr_FR": "en", "C.UTF-8": "en", "": "en", "den_CA": "en",
+	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
+)
+
+func TestSiteLanguageDefaultsToTheUsers(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows does not take the system's language from the environment")
+	}
+	for variables, want := range map[[2]string]string{
+		{"", "de_AT.UTF-8"}: "de", {"", "de-CH"}: "de", {"", "DE"}: "de", {"", "en_GB.UTF-8"}: "en", {"", "fr_FR"}: "en",
+		{"", "C.UTF-8"}: "en", {"", ""}: "en", {"", "den_CA"}: "en",
+		{"en", "de_DE.UTF-8"}: "en", {"de", "en_GB.UTF-8"}: "de", {"fr", "de_DE.UTF-8"}: "de", {i18n.PseudoTag, ""}: "en",
 	} {
-		if got := supportedLanguage(locale); got != want {
-			t.Errorf("%q begins a site in %q, want %q", locale, got, want)
+		t.Setenv(languageVariable, variables[0])
+		for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
+			t.Setenv(name, variables[1])
 		}
+		e := &environment{Program: Program{Language: UserLanguage()}}
+		if got := e.defaultSiteLanguage(); got != want {
+			t.Errorf("%q gives %q, want %q", variables, got, want)
+		}
+	}
+}
+
+func TestHelpAndErrorsAreTranslatedExceptForScripts(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"--help":               "Befehle:",
+		"help list":            "(Standard: -changedAt)",
+		"list --colour":        "Es gibt keine Option --colour.",
+		"list --limit":         "--limit benötigt einen Wert.",
+		"list --limit x":       "„x“ ist kein gültiger Wert für --limit",
+		"bundle export":        "Aufruf: holdfast bundle export FILE",
+		"list incident":        "enthält keinen Standort",
+		"list incident --json": "contains no site",
+		"list incident --csv":  "contains no site",
+		"report backlog --csv": "contains no site",
+	} {
+		var out strings.Builder
+		args := append([]string{"--data", t.TempDir()}, strings.Fields(line)...)
+		Execute(t.Context(), Program{Stdout: &out, Stderr: &out, Language: i18n.For("de")}, args)
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("holdfast %s prints %q, want %q", line, out.String(), want)
+		}
+	}
+}
+
+func TestRequestsCarryTheLanguageExceptForScripts(t *testing.T) {
+	t.Parallel()
+	echo := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.WriteString(w, `"`+r.Header.Get("Accept-Language")+`"`)
+	})
+	german := Program{Language: i18n.For("de")}
+	for e, want := range map[*environment]string{{Program: german}: "de", {Program: german, asJSON: true}: "", {Program: german, asCSV: true}: ""} {
+		var got string
+		if err := e.newClient(inProcessTransport{echo}, nil).call(t.Context(), http.MethodGet, "/", nil, &got); err != nil || got != want {
+			t.Errorf("with --json=%t --csv=%t the language is %q, %v; want %q", e.asJSON, e.asCSV, got, err, want)
+		}
+	}
+}
+
+func TestAChoiceIsFoundByItsTranslatedLabel(t *testing.T) {
+	t.Parallel()
+	field := &api.FieldMeta{Type: "choice", Choices: []api.Choice{{Key: "new", Label: "New"}, {Key: "resolved", Label: "Resolved"}}}
+	if key, err := parseChoice(field, "gelöst"); err != nil || key != "resolved" {
+		t.Errorf("got %v, %v", key, err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 )
@@ -64,7 +65,7 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 		}
 	}
 	if len(removals) == 0 {
-		return nil, fault.Newf(fault.NotFound, "command.link", "It has no such link with %s.", word)
+		return nil, fault.New(fault.NotFound, "command.link", i18n.T("command.linkNotFound", "The record has no such link to {{.other}}.", "other", word))
 	}
 	return removals, nil
 }
@@ -74,6 +75,11 @@ func splitLinkType(typed string) (linkType, word string) {
 	before, after, separated := strings.Cut(typed, ":")
 	for _, meaning := range link.Types() {
 		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label)) {
+			return meaning.Key, strings.TrimSpace(after)
+		}
+	}
+	for _, meaning := range link.Types() {
+		if separated && isTranslationOf(meaning.Label, before) {
 			return meaning.Key, strings.TrimSpace(after)
 		}
 	}

@@ -2,13 +2,13 @@ package command
 
 import (
 	"context"
-	"errors"
 	"net/http"
 
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -17,18 +17,18 @@ func (e *environment) mergeCommand() *cobra.Command {
 	var into string
 	var undo bool
 	c := &cobra.Command{
-		Use: "merge NUMBER… --into NUMBER", Short: "Have tickets of the same matter go on in one of them, or separate them again",
-		Args:    atLeastOneArg("a ticket's number"),
+		Use: "merge NUMBER… --into NUMBER", Short: e.text(i18n.T("command.mergeShort", "Merge tickets into another ticket, or undo a merge")),
+		Args:    atLeastOneArg,
 		Example: "  holdfast merge INC-LYO-00042 INC-LYO-00043 --into INC-LYO-00040\n  holdfast merge INC-LYO-00042 --undo",
 		RunE: func(c *cobra.Command, args []string) error {
 			if undo == (into != "") {
-				return usageError{errors.New("say with --into in which ticket they go on, or --undo")}
+				return usageError{i18n.T("command.mergeUsage", "Specify either --into with the ticket to merge into, or --undo.")}
 			}
 			return e.withClient(c.Context(), func(conn *client) error { return e.merge(c.Context(), conn, args, into) })
 		},
 	}
-	c.Flags().StringVar(&into, "into", "", "the ticket in which they go on")
-	c.Flags().BoolVar(&undo, "undo", false, "separate them from the ticket in which they went on")
+	c.Flags().StringVar(&into, "into", "", e.text(i18n.T("command.mergeIntoFlag", "ticket to merge into")))
+	c.Flags().BoolVar(&undo, "undo", false, e.text(i18n.T("command.mergeUndoFlag", "separate the tickets from the ticket that they were merged into")))
 	return c
 }
 
@@ -66,7 +66,7 @@ func (e *environment) merge(ctx context.Context, conn *client, words []string, i
 		}
 		if done.Refused > 0 {
 			rejection := done.Reasons[0]
-			return fault.New(fault.Code(rejection.Code), "command.merge", rejection.Records[0].Number+": "+rejection.Sentence.String())
+			return fault.New(fault.Code(rejection.Code), "command.merge", withSubject(rejection.Records[0].Number, rejection.Sentence))
 		}
 	}
 	conn.records = ids

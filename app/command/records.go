@@ -19,6 +19,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -34,32 +35,31 @@ type listFlags struct {
 	filters, columns []string
 	text, sort       string
 	limit            int
-	csv              bool
 }
 
 // listCommand builds "holdfast list", which prints the records of a kind as a table, CSV or JSON.
 func (e *environment) listCommand() *cobra.Command {
 	var flags listFlags
 	c := &cobra.Command{
-		Use: "list KIND", Short: "List records of a kind, such as incident, request, service or person", Args: oneArg("a kind of records"),
+		Use: "list KIND", Short: e.text(i18n.T("command.listShort", "List records of one type, such as incident, request, service or person")), Args: oneArg,
 		Example: "  holdfast list incident --filter status:open --filter assignee:me\n  holdfast list service --csv --columns title,stage,owner",
 		RunE: func(c *cobra.Command, args []string) error {
-			if !c.Flags().Changed("limit") && !flags.csv && !e.asJSON {
+			if !c.Flags().Changed("limit") && !e.asCSV && !e.asJSON {
 				flags.limit = defaultRowLimit
 			}
 			return e.withClient(c.Context(), func(conn *client) error { return e.listRecords(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().StringArrayVar(
-		&flags.filters, "filter", nil, "field:value, such as status:open, assignee:me or team:Network; give it again for more",
+		&flags.filters, "filter", nil, e.text(i18n.T("command.filterFlag", "filter as field:value, such as status:open, assignee:me or team:Network; can be repeated")),
 	)
-	c.Flags().StringSliceVar(&flags.columns, "columns", nil, "the fields to print, separated by commas")
-	c.Flags().StringVar(&flags.text, "search", "", "only what a search for this finds")
-	c.Flags().StringVar(&flags.sort, "sort", "-changedAt", "the field to sort by, with - before it for descending")
+	c.Flags().StringSliceVar(&flags.columns, "columns", nil, e.text(i18n.T("command.columnsFlag", "fields to print, separated by commas")))
+	c.Flags().StringVar(&flags.text, "search", "", e.text(i18n.T("command.searchFlag", "only list records that match this search")))
+	c.Flags().StringVar(&flags.sort, "sort", "-changedAt", e.text(i18n.T("command.sortFlag", "field to sort by; prefix it with - for descending order")))
 	c.Flags().IntVar(
-		&flags.limit, "limit", 0, "how many records to print; 0: all. Without it people see the first 50, and --csv and --json have all",
+		&flags.limit, "limit", 0, e.text(i18n.T("command.limitFlag", "maximum number of records, or 0 for all (default: 50; all with --csv or --json)")),
 	)
-	c.Flags().BoolVar(&flags.csv, "csv", false, "print CSV")
+	c.Flags().BoolVar(&e.asCSV, "csv", false, e.text(i18n.T("command.csvFlag", "print CSV")))
 	return c
 }
 
@@ -82,27 +82,24 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 	if err != nil {
 		return err
 	}
-	labels, err := fetchLocalizer(ctx, conn)
+	zone, err := conn.zone(ctx)
 	if err != nil {
 		return err
 	}
 	if !e.asJSON && len(list.Records) > 0 { // not on standard output, where scripts take each line for a record
-		defer fmt.Fprintf(e.Stderr, "Times are in %s.\n", labels.zone)
+		defer e.stderr().println(i18n.T("command.timesInZone", "Times are in {{.zone}}.", "zone", zone))
 	}
-	if flags.csv {
+	if e.asCSV {
 		if len(flags.columns) == 0 && kind.Prefix == "" {
-			columns = append(columns, column{name: columnKind, label: "Kind"}) // without numbers, an import could not tell the kind
+			columns = append(columns, column{name: columnKind, label: i18n.T("command.columnKind", "Record type")}) // without numbers, an import could not tell the kind
 		}
-		return writeCSV(e.Stdout, columns, list.Records, labels.zone)
+		return writeCSV(e.Stdout, columns, list.Records, zone)
 	}
-	for i := range columns {
-		columns[i].label = labels.fieldLabel(columns[i].name, columns[i].label)
-	}
-	if err := e.print(list, func(w io.Writer) { writeTable(w, columns, list.Records, labels.zone) }); err != nil {
+	if err := e.print(list, func(w printer) { writeTable(w, columns, list.Records, zone) }); err != nil {
 		return err
 	}
 	if left := list.Total - len(list.Records); left > 0 {
-		fmt.Fprintf(e.Stderr, "%d of %d are shown. --limit 0 prints all.\n", len(list.Records), list.Total)
+		e.stderr().println(i18n.T("command.listTruncated", "Showing {{.shown}} of {{.total}}. Use --limit 0 to show all.", "shown", len(list.Records), "total", list.Total))
 	}
 	return nil
 }
@@ -152,8 +149,11 @@ func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, 
 		}
 		names = append(names, kind.Name)
 	}
-	return nil, fault.Newf(
-		fault.Invalid, "command.kind", "There is no kind of record called %q. There are: %s.", word, strings.Join(names, ", "),
+	if at := slices.IndexFunc(all.Kinds, func(kind api.KindDetail) bool { return isTranslationOf(kind.Label, word) }); at >= 0 {
+		return &all.Kinds[at], nil
+	}
+	return nil, fault.New(
+		fault.Invalid, "command.kind", i18n.T("command.unknownKind", "There is no record type called “{{.name}}”. Available types: {{.kinds}}.", "name", word, "kinds", strings.Join(names, ", ")),
 	)
 }
 
@@ -169,7 +169,7 @@ func pluralKindName(kind string) string {
 }
 
 // writeTable prints records in aligned columns under upper-case labels, with times in zone.
-func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) {
+func writeTable(w printer, columns []column, records []api.RecordRow, zone *time.Location) {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer out.Flush()
 	line := func(text func(column) string) {
@@ -183,9 +183,15 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *ti
 		}
 		fmt.Fprintln(out, strings.Join(cells, "\t"))
 	}
-	line(func(c column) string { return strings.ToUpper(c.label) })
+	line(func(c column) string { return strings.ToUpper(w.text(c.label)) })
 	for i := range records {
-		line(func(c column) string { return formatCell(&records[i], c, zone) })
+		line(func(c column) string {
+			cell := formatCell(&records[i], c, zone)
+			if c.choice {
+				return w.locale.Term(cell)
+			}
+			return cell
+		})
 	}
 }
 
@@ -218,7 +224,7 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 // showCommand builds "holdfast show", which prints one record with its fields, links and conversation.
 func (e *environment) showCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "show NUMBER", Short: "Show one record with all its fields", Args: oneArg("a record's number"),
+		Use: "show NUMBER", Short: e.text(i18n.T("command.showShort", "Show a record with all its fields")), Args: oneArg,
 		Example: "  holdfast show INC-LYO-00042\n  holdfast show 42",
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
@@ -230,11 +236,11 @@ func (e *environment) showCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				labels, err := fetchLocalizer(c.Context(), conn)
+				zone, err := conn.zone(c.Context())
 				if err != nil {
 					return err
 				}
-				return e.print(found, func(w io.Writer) { writeRecord(w, found, links, labels) })
+				return e.print(found, func(w printer) { writeRecord(w, found, links, zone) })
 			})
 		},
 	}
@@ -251,23 +257,20 @@ func findRecord(ctx context.Context, conn *client, word, kind string) (*api.Reco
 }
 
 // formatValue formats a JSON value as text, including nested ones such as the details imported from another tool.
-func formatValue(value any, zone *time.Location) string {
+func formatValue(value any, locale i18n.Locale, zone *time.Location) string {
 	switch value := value.(type) {
 	case bool:
-		if value {
-			return "yes"
-		}
-		return "no"
+		return locale.Text(yesNo(value))
 	case map[string]any:
 		parts := make([]string, 0, len(value))
 		for _, name := range slices.Sorted(maps.Keys(value)) {
-			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+formatValue(value[name], zone))
+			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+formatValue(value[name], locale, zone))
 		}
 		return strings.Join(parts, ", ")
 	case []any:
 		parts := make([]string, 0, len(value))
 		for _, part := range value {
-			parts = append(parts, formatValue(part, zone))
+			parts = append(parts, formatValue(part, locale, zone))
 		}
 		return strings.Join(parts, ", ")
 	case float64:
@@ -287,20 +290,23 @@ func fetchLinks(ctx context.Context, conn *client, id string) ([]api.LinkView, e
 
 // writeRecord prints a record's number and title, its non-empty fields, links, possible duplicates, conversation and allowed
 // transitions.
-func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, labels localizer) {
+func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone *time.Location) {
 	number := found.Provisional
 	if found.Number != nil {
 		number = *found.Number
 	}
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	opened := formatMinute(&found.CreatedAt, labels.zone)
+	opened := formatMinute(&found.CreatedAt, zone)
 	if found.CreatedBy != nil && opened != "" {
-		opened += " " + labels.translate("by") + " " + found.CreatedBy.Title
+		opened = w.text(i18n.T("command.openedBy", "{{.at}} by {{.person}}", "at", opened, "person", found.CreatedBy.Title))
 	}
-	for _, at := range []struct{ label, moment string }{{"Opened", opened}, {"Changed", formatMinute(&found.ChangedAt, labels.zone)}} {
+	for _, at := range []struct {
+		label  i18n.Text
+		moment string
+	}{{i18n.T("command.recordOpened", "Opened"), opened}, {i18n.T("command.columnChanged", "Changed"), formatMinute(&found.ChangedAt, zone)}} {
 		if at.moment != "" {
-			fmt.Fprintf(out, "  %s\t%s\n", labels.translate(at.label), at.moment)
+			fmt.Fprintf(out, "  %s\t%s\n", w.text(at.label), at.moment)
 		}
 	}
 	for _, field := range found.Fields {
@@ -309,12 +315,14 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, lab
 		}
 		words := field.Display
 		if _, flag := field.Value.(bool); flag || words == "" && field.Value != nil {
-			words = labels.translate(formatValue(field.Value, labels.zone))
+			words = formatValue(field.Value, w.locale, zone)
+		} else if hasLabelValues(field.Type, field.Rule) {
+			words = w.locale.Term(words)
 		}
 		if field.Day {
-			words = formatDate(words, time.DateOnly, labels.zone)
+			words = formatDate(words, time.DateOnly, zone)
 		} else if field.Type == string(record.TypeInstant) {
-			words = formatDateOrMinute(words, labels.zone)
+			words = formatDateOrMinute(words, zone)
 		}
 		if field.Type == string(record.TypeMarkdown) {
 			words = markdown.Unescape(words)
@@ -322,21 +330,21 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, lab
 		if members, set := field.Value.([]any); words == "" || set && len(members) == 0 {
 			continue
 		}
-		fmt.Fprintf(out, "  %s\t%s\n", labels.fieldLabel(field.Name, field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))
+		fmt.Fprintf(out, "  %s\t%s\n", w.locale.Term(field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))
 	}
 	for _, link := range links {
 		fmt.Fprintf(
 			out,
 			"  %s\t%s %s\n",
-			labels.fieldLabel(record.FieldLinks, "Links"),
-			labels.translate(link.Label),
+			w.text(i18n.T("command.recordLinks", "Links")),
+			w.locale.Term(link.Label),
 			strings.TrimSpace(cmp.Or(link.Record.Number, link.Record.Provisional)+" "+link.Record.Title),
 		)
 	}
 	for _, other := range found.DuplicateOf {
-		fmt.Fprintf(out, "  %s\t%s\n", labels.translate("May be a duplicate of"), strings.TrimSpace(other.Number+" "+other.Title))
+		fmt.Fprintf(out, "  %s\t%s\n", w.text(i18n.T("command.recordDuplicateOf", "Possible duplicate of")), strings.TrimSpace(other.Number+" "+other.Title))
 	}
-	fmt.Fprintf(out, "  %s\t%s\n", labels.translate("Times shown in"), labels.zone)
+	fmt.Fprintf(out, "  %s\t%s\n", w.text(i18n.T("command.recordZone", "Time zone")), zone)
 	out.Flush()
 	for _, entry := range found.Conversation {
 		by := "Holdfast"
@@ -346,15 +354,26 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, lab
 		fmt.Fprintf(
 			w,
 			"  %s, %s, %s: %s\n",
-			formatMinute(&entry.At, labels.zone),
+			formatMinute(&entry.At, zone),
 			by,
-			labels.translate(entry.Kind),
+			w.text(entryKindLabel(entry.Kind)),
 			strings.ReplaceAll(markdown.Unescape(entry.Text), "\n", "\n    "),
 		)
 	}
 	for _, step := range found.Next {
 		if step.Allowed {
-			fmt.Fprintf(w, "  %s: %s (%s)\n", labels.translate("next"), step.Label, step.To)
+			w.printIndented(i18n.T("command.nextTransition", "next: {{.label}} ({{.status}})", "label", i18n.Term(step.Label), "status", step.To))
 		}
 	}
+}
+
+// entryKindLabel names the kind of an entry in a record's conversation.
+func entryKindLabel(kind string) i18n.Text {
+	switch kind {
+	case "reply":
+		return i18n.T("command.entryReply", "reply")
+	case "note":
+		return i18n.T("command.entryNote", "internal note")
+	}
+	return i18n.Verbatim(kind)
 }

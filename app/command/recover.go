@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/http"
 	"os"
@@ -31,10 +30,8 @@ func (e *environment) recoverCommand() *cobra.Command {
 	var key string
 	var incomplete, anyway bool
 	c := &cobra.Command{
-		Use: "recover", Short: "Begin the cluster anew on this device, when most of its nodes are lost for good", Args: noArgs,
-		Long: "Begin the cluster anew on this device, when most of its nodes are lost for good.\n\n" +
-			"This device becomes the first node of a new generation, with all that it holds. The nodes of the lost group take no part any more, should they come back; what they\n" +
-			"and the other devices hold beyond it is brought in when they meet. Holdfast must not run on the data folder meanwhile.",
+		Use: "recover", Short: e.text(i18n.T("command.recoverShort", "Recover the cluster on this device after permanently losing a majority of its nodes")), Args: noArgs,
+		Long: e.text(i18n.T("command.recoverLong", "Recover the cluster on this device after permanently losing a majority of its nodes.\n\nThis device becomes the first node of a new generation, with all its data. Former nodes that come back are no longer members.\nNewer data on them and on other devices is added when they sync. Quit Holdfast on this data folder first.")),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
 				return e.noSiteError()
@@ -51,20 +48,20 @@ func (e *environment) recoverCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return e.print(done, func(w io.Writer) { printRecovered(w, &done) })
+			return e.print(done, func(w printer) { printRecovered(w, &done) })
 		},
 	}
-	c.Flags().StringVar(&key, "recovery-key", "", "the cluster's recovery key, or the file that holds it; also "+recoveryKeyVariable)
+	c.Flags().StringVar(&key, "recovery-key", "", e.text(i18n.T("command.recoverKeyFlag", "the cluster's recovery key, or a file that contains it (or set {{.variable}})", "variable", recoveryKeyVariable)))
 	c.Flags().BoolVar(
-		&incomplete, "incomplete", false, "go on although the database of this folder was damaged and may lack what other devices hold",
+		&incomplete, "incomplete", false, e.text(i18n.T("command.incompleteFlag", "continue even if this folder's database was damaged and may lack data that other devices have")),
 	)
-	addAnywayFlag(c, &anyway)
+	e.addAnywayFlag(c, &anyway)
 	return c
 }
 
 // addAnywayFlag defines --anyway, which lets a recovery continue although other nodes answer.
-func addAnywayFlag(c *cobra.Command, anyway *bool) {
-	c.Flags().BoolVar(anyway, "anyway", false, "go on although other nodes answer; they stand down as soon as they meet this one")
+func (e *environment) addAnywayFlag(c *cobra.Command, anyway *bool) {
+	c.Flags().BoolVar(anyway, "anyway", false, e.text(i18n.T("command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one")))
 }
 
 // rejoinCommand builds "holdfast rejoin", with which a damaged or left-behind node hands over its edits, sets its data aside and joins
@@ -73,11 +70,9 @@ func (e *environment) rejoinCommand() *cobra.Command {
 	var listen string
 	var advertise []string
 	c := &cobra.Command{
-		Use: "rejoin INVITE", Short: "Let a node that a recovery left behind, or whose data is damaged, join its cluster again",
-		Args: oneArg("an invite for a node"),
-		Long: "Let a node that a recovery left behind, or whose data is damaged, join its cluster again.\n\n" +
-			"It waits until a node of the cluster holds everything that only this one had; Ctrl+C before that changes nothing. Then all that it held is set aside inside its data\n" +
-			"folder, and it joins as a new device. Holdfast must not run on the data folder meanwhile. Should it be interrupted, run it again, with a new invite when that one is used up.",
+		Use: "rejoin INVITE", Short: e.text(i18n.T("command.rejoinShort", "Rejoin a node that was left out of a recovery or whose data is damaged")),
+		Args: oneArg,
+		Long: e.text(i18n.T("command.rejoinLong", "Rejoin a node that was left out of a recovery or whose data is damaged.\n\nThe command waits until a node of the cluster has all data that only this node had. Until then, Ctrl+C cancels without changing anything.\nThe old data is then moved to a subfolder of the data folder, and the node joins as a new device.\nQuit Holdfast on this data folder first. If the command is interrupted, run it again, with a new invitation if the first one was used.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			if !hasSite(e.data) {
 				return e.noSiteError()
@@ -91,20 +86,15 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return e.print(done, func(w io.Writer) {
-				fmt.Fprintf(
-					w, "This device belongs to %s again, as a new node in generation %s. Start it on this folder now.\n", done.Cluster,
-					done.Generation,
-				)
-				fmt.Fprintf(
-					w, "Everything that it held before is in %s; remove that once you are sure that you do not need it.\n", done.Aside,
-				)
+			return e.print(done, func(w printer) {
+				w.println(i18n.T("command.rejoined", "This device has rejoined {{.cluster}} as a new node in generation {{.generation}}. Start the node on this folder now.", "cluster", done.Cluster, "generation", done.Generation))
+				w.println(i18n.T("command.rejoinedOldData", "Its previous data is in {{.folder}}. Delete that folder once you are sure that you no longer need it.", "folder", done.Aside))
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices; the one that it had when left out")
-	addAdvertiseFlag(c, &advertise)
+	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.rejoinListenFlag", "address on which to listen for other devices; if omitted, the node keeps its previous address")))
+	e.addAdvertiseFlag(c, &advertise)
 	return c
 }
 
@@ -117,7 +107,7 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(keyOrPath, `/\.`) {
 		return "", fault.New(
 			fault.NotFound, "command.recover",
-			"There is no file "+keyOrPath+" with the recovery key. Correct the name, or give the key itself.",
+			i18n.T("command.keyFileNotFound", "The recovery key file {{.path}} does not exist. Correct the name, or enter the key itself.", "path", keyOrPath),
 		)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
@@ -125,52 +115,53 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 	}
 	if err != nil {
 		return "", fault.Wrap(
-			err, diskfile.Code(err), "command.recover", "The file "+keyOrPath+" could not be read. Give this user the right to read it.",
+			err, diskfile.Code(err), "command.recover", i18n.T("command.keyFileUnreadable", "The file {{.path}} could not be read. Give this user read access.", "path", keyOrPath),
 		)
 	}
 	return strings.TrimSpace(string(raw)), nil
 }
 
 // printRecovered prints the new generation, each space's commit and digest, the pending edits and former nodes, and what to do next.
-func printRecovered(w io.Writer, done *recovery.Recovered) {
-	fmt.Fprintf(w, "%s begins anew on this device, in generation %s.\n\n", done.Cluster, done.Generation)
+func printRecovered(w printer, done *recovery.Recovered) {
+	w.println(i18n.T("command.recovered", "{{.cluster}} was recovered on this device, in generation {{.generation}}.\n", "cluster", done.Cluster, "generation", done.Generation))
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "SPACE\tCOMMIT\tDIGEST")
+	fmt.Fprintln(table, w.headings(
+		i18n.T("command.columnSpace", "Space"),
+		i18n.T("command.columnCommit", "Commit"),
+		i18n.T("command.columnDigest", "Digest"),
+	))
 	for _, s := range done.Spaces {
 		fmt.Fprintf(table, "%s\t%d\t%.16s\n", s.Space, s.Commit, s.Digest)
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()
+	fmt.Fprintln(w)
 	if done.Pending > 0 {
-		fmt.Fprintf(w, "\n%s here to be agreed at the next start.", pluralise(done.Pending, "change waits", "changes wait"))
+		w.println(i18n.N("command.recoveredPending", done.Pending, "{{.count}} pending edit will be committed at the next start.", "{{.count}} pending edits will be committed at the next start."))
 	}
 	if done.Former > 0 {
-		fmt.Fprintf(
-			w,
-			"\n%s part no more. Whichever comes back hands over what only it has.\n",
-			pluralise(done.Former, "node of before takes", "nodes of before take"),
-		)
+		w.println(i18n.N("command.recoveredFormerNodes", done.Former, "{{.count}} former node is no longer a member. If it comes back, it hands over any data that only it has.", "{{.count}} former nodes are no longer members. If they come back, they hand over any data that only they have."))
 	}
-	fmt.Fprintln(w, "Start Holdfast on this folder now; then add nodes with invites.")
+	w.println(i18n.T("command.recoveredNext", "Start Holdfast on this folder now, then invite more nodes."))
 }
 
 // recoveryKeyCommand builds "holdfast recovery-key", which replaces the cluster's recovery key.
 func (e *environment) recoveryKeyCommand() *cobra.Command {
 	var file string
 	c := &cobra.Command{
-		Use: "recovery-key", Short: "Make a new key with which the cluster can be recovered", Args: noArgs,
-		Long: "Make a new key with which the cluster can be recovered when most of its nodes are lost. The one before is void. It is made on a node.",
+		Use: "recovery-key", Short: e.text(i18n.T("command.recoveryKeyShort", "Create a new recovery key for the cluster")), Args: noArgs,
+		Long: e.text(i18n.T("command.recoveryKeyLong", "Create a new key for recovering the cluster after losing a majority of its nodes. The previous key stops working. Run this command on a node.")),
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
 		},
 	}
-	addRecoveryKeyFileFlag(c, &file)
+	e.addRecoveryKeyFileFlag(c, &file)
 	return c
 }
 
 // addRecoveryKeyFileFlag defines --recovery-key as the file to which a new recovery key is written instead of being printed.
-func addRecoveryKeyFileFlag(c *cobra.Command, file *string) {
-	c.Flags().StringVar(file, "recovery-key", "", "file to write the cluster's recovery key to, instead of showing it")
+func (e *environment) addRecoveryKeyFileFlag(c *cobra.Command, file *string) {
+	c.Flags().StringVar(file, "recovery-key", "", e.text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")))
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.
@@ -182,7 +173,7 @@ func (e *environment) makeRecoveryKey(ctx context.Context, conn *client, file st
 	if file != "" {
 		return writeRecoveryKeyFile(file, created.Key)
 	}
-	printRecoveryKey(e.Stderr, created.Key) // standard output is for scripts
+	printRecoveryKey(e.stderr(), created.Key) // standard output is for scripts
 	return nil
 }
 
@@ -194,19 +185,17 @@ func writeRecoveryKeyFile(file, key string) error {
 			err,
 			fault.Conflict,
 			"command.recovery-key",
-			"The file "+file+" exists already and was not overwritten. The new key is lost; make another with holdfast recovery-key.",
+			i18n.T("command.keyFileExists", "The file {{.path}} already exists and was not overwritten. The new key is lost. Create another with “holdfast recovery-key”.", "path", file),
 		)
 	}
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
 		"command.recovery-key",
-		"The recovery key could not be written to "+file+" and is lost. Make another with holdfast recovery-key.",
+		i18n.T("command.keyFileNotWritten", "The recovery key could not be written to {{.path}} and is lost. Create another with “holdfast recovery-key”.", "path", file),
 	)
 }
 
-func printRecoveryKey(w io.Writer, key string) {
-	fmt.Fprintf(w, "The cluster's recovery key is\n\n    %s\n\n"+
-		"Write it down and keep it in a safe place, away from the nodes: it is not shown again. With it and any one device, the cluster is begun anew when its nodes are lost.\n",
-		key)
+func printRecoveryKey(w printer, key string) {
+	w.println(i18n.T("command.recoveryKey", "The cluster's recovery key is\n\n    {{.key}}\n\nWrite it down and keep it in a safe place, away from the nodes. It is not shown again. If the nodes are lost, this key and any one device are enough to recover the cluster.", "key", key))
 }

@@ -1,15 +1,13 @@
 package command
 
 import (
-	"errors"
-	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 )
 
 // redactCommand builds "holdfast redact", which permanently erases a field's text or a list entry on all devices. It requires a reason
@@ -18,16 +16,14 @@ func (e *environment) redactCommand() *cobra.Command {
 	var request api.EraseRequest
 	var confirmed bool
 	c := &cobra.Command{
-		Use: "redact RECORD", Short: "Remove a text, or an entry of a list with its file, for good", Args: oneArg("the id of a record"),
-		Long: "Remove a text, or an entry of a list with its file, for good: a password that was pasted into a ticket, or what privacy law wants removed.\n\n" +
-			"Once it is agreed, every device that hears of it drops the content from the record, its history, the log and the disk. Who removed it, when and why stays.\n" +
-			"Out of reach are bundles and backups that were made before, exports, devices that never connect again, and what people copied. Change what was secret all the same.",
+		Use: "redact RECORD", Short: e.text(i18n.T("command.redactShort", "Permanently erase a field's text, or a list entry and its file")), Args: oneArg,
+		Long: e.text(i18n.T("command.redactLong", "Permanently erase a field's text, or a list entry and its file, such as a password pasted into a ticket or personal data that must be deleted.\n\nOnce the erasure is committed, every device that syncs removes the content from the record, its history, the log and the disk. Who erased it, when and why is kept.\nEarlier bundles, backups and exports, devices that never connect again, and copies made by people are not affected. Change any exposed secret anyway.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			switch {
 			case request.Field == "" || request.Why == "":
-				return usageError{errors.New("redact needs --field and --why; the reason stays, so it must not repeat what is removed")}
+				return usageError{i18n.T("command.redactUsage", "--field and --why are required. The reason is kept, so it must not repeat the erased content.")}
 			case !confirmed:
-				return usageError{errors.New("this cannot be undone: say --for-good as well")}
+				return usageError{i18n.T("command.redactUnconfirmed", "Erasing cannot be undone. Add --for-good to confirm.")}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				var view api.RecordView
@@ -36,18 +32,15 @@ func (e *environment) redactCommand() *cobra.Command {
 				); err != nil {
 					return err
 				}
-				return e.print(view, func(w io.Writer) {
-					fmt.Fprintln(
-						w,
-						"It is removed once the site has agreed, and then on every device that hears of it. Bundles, backups and exports that were made before still hold it.",
-					)
+				return e.print(view, func(w printer) {
+					w.println(i18n.T("command.redacted", "The content is erased once the edit is committed, and then on every device that syncs. Earlier bundles, backups and exports still contain it."))
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&request.Field, "field", "", "the name of the field: title, description, notes, attachments …")
-	c.Flags().StringVar(&request.Item, "item", "", "of a list: the id of the entry")
-	c.Flags().StringVar(&request.Why, "why", "", "why it is removed")
-	c.Flags().BoolVar(&confirmed, "for-good", false, "it cannot be undone")
+	c.Flags().StringVar(&request.Field, "field", "", e.text(i18n.T("command.redactFieldFlag", "name of the field: title, description, notes, attachments…")))
+	c.Flags().StringVar(&request.Item, "item", "", e.text(i18n.T("command.redactItemFlag", "ID of the entry, if the field is a list")))
+	c.Flags().StringVar(&request.Why, "why", "", e.text(i18n.T("command.redactWhyFlag", "reason for erasing the content")))
+	c.Flags().BoolVar(&confirmed, "for-good", false, e.text(i18n.T("command.redactConfirmFlag", "confirm that the content is erased permanently")))
 	return c
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // markEdits notes which edits the device had made before this command's first write. There is no mark before a site exists, or when an
@@ -28,8 +29,7 @@ func (c *client) refusedEditsError(refused []api.RefusedEdit) error {
 		return nil
 	}
 	reason := refused[0].Reason
-	return fault.Newf(
-		fault.Code(reason.Code), "command.settled", "%s not applied and kept for review. %s",
-		pluralise(len(refused), "edit was", "edits were"), reason.Sentence,
+	return fault.New(
+		fault.Code(reason.Code), "command.settled", i18n.N("command.editsNotApplied", len(refused), "{{.count}} edit was not applied and is kept for review. {{.reason}}", "{{.count}} edits were not applied and are kept for review. {{.reason}}", "reason", reason.Sentence),
 	)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,6 +13,7 @@ import (
 
 	"holdfast/app/browser"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 )
 
@@ -24,17 +24,16 @@ const removeDataOp = "command.removeData"
 func (e *environment) removeDataCommand() *cobra.Command {
 	var yes, lose bool
 	c := &cobra.Command{
-		Use: "remove-data", Short: "Delete this device's data, before the program is removed", Args: noArgs,
-		Long: "Delete this device's data, before the program is removed. Without --yes it only says what it would delete, and what no other device may have.\n\n" +
-			"What others put into the data folder stays, and so do backups, bundles and emergency packs elsewhere. Other devices keep what they have.",
+		Use: "remove-data", Short: e.text(i18n.T("command.removeDataShort", "Delete this device's data before uninstalling Holdfast")), Args: noArgs,
+		Long: e.text(i18n.T("command.removeDataLong", "Delete this device's data before uninstalling Holdfast. Without --yes, the command only lists what it would delete and warns about data that may exist nowhere else.\n\nOther files in the data folder are kept, as are backups, bundles and emergency packs stored elsewhere. Other devices keep their data.")),
 		RunE: func(c *cobra.Command, _ []string) error {
 			planned, err := e.planRemoval(c.Context(), !c.Flags().Changed("data"))
 			if err != nil {
 				return err
 			}
-			if yes && planned.Unshared != "" && !lose {
+			if yes && !planned.Unshared.IsZero() && !lose {
 				return fault.New(
-					fault.Conflict, removeDataOp, planned.Unshared+" Nothing was deleted. To delete it all the same, add --lose-changes.",
+					fault.Conflict, removeDataOp, i18n.T("command.removeDataUnsynced", "{{.warning}} Nothing was deleted. To delete the data anyway, add --lose-changes.", "warning", planned.Unshared),
 				)
 			}
 			if yes {
@@ -45,18 +44,18 @@ func (e *environment) removeDataCommand() *cobra.Command {
 			return e.print(planned, planned.print)
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "delete it, for good")
-	c.Flags().BoolVar(&lose, "lose-changes", false, "with --yes: also where other devices may not have everything")
+	c.Flags().BoolVar(&yes, "yes", false, e.text(i18n.T("command.removeDataYesFlag", "delete the data permanently")))
+	c.Flags().BoolVar(&lose, "lose-changes", false, e.text(i18n.T("command.removeDataLoseFlag", "with --yes: delete even if some data may not be on other devices")))
 	return c
 }
 
 // removal is what remove-data deletes, or has deleted.
 type removal struct {
-	Folder   string   `json:"folder"`
-	Paths    []string `json:"paths"`
-	Stays    []string `json:"stays"`
-	Unshared string   `json:"unshared,omitempty"`
-	Deleted  bool     `json:"deleted"`
+	Folder   string    `json:"folder"`
+	Paths    []string  `json:"paths"`
+	Stays    []string  `json:"stays"`
+	Unshared i18n.Text `json:"unshared,omitzero"`
+	Deleted  bool      `json:"deleted"`
 }
 
 // planRemoval lists what would be deleted. All of a user's windows share the web view's folders, so those are only included for the
@@ -65,7 +64,7 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	folder, err := filepath.Abs(e.data)
 	if err != nil || !isDataFolder(folder) {
 		return nil, fault.New(fault.NotFound, removeDataOp,
-			e.data+" is no data folder of Holdfast that you can read, so nothing was deleted. If the data is elsewhere, name that folder with --data.")
+			i18n.T("command.notDataFolder", "{{.folder}} is not a readable Holdfast data folder, so nothing was deleted. If the data is in another folder, specify it with --data.", "folder", e.data))
 	}
 	release, err := lockIdleFolder(ctx, folder)
 	if err != nil {
@@ -76,7 +75,7 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	planned := &removal{Folder: folder, Unshared: e.unsyncedWarning(ctx)}
 	if planned.Paths, planned.Stays, err = classifyEntries(folder); err != nil {
 		return nil, fault.Wrap(
-			err, fault.ReadOnly, removeDataOp, "The folder "+folder+" cannot be read, so nothing was deleted. Check its permissions.",
+			err, fault.ReadOnly, removeDataOp, i18n.T("command.removeDataUnreadable", "The folder {{.folder}} cannot be read, so nothing was deleted. Check its permissions.", "folder", folder),
 		)
 	}
 	if withWebView {
@@ -89,7 +88,7 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 // site has no store to lock.
 func lockIdleFolder(ctx context.Context, folder string) (release func(), err error) {
 	running := fault.New(
-		fault.InUse, removeDataOp, "Holdfast runs on "+folder+", so nothing was deleted. Quit it, then give the command again.",
+		fault.InUse, removeDataOp, i18n.T("command.removeDataRunning", "Holdfast is running on {{.folder}}, so nothing was deleted. Quit it and run the command again.", "folder", folder),
 	)
 	if _, answers := browser.DialControl(ctx, folder); answers {
 		return nil, running
@@ -126,7 +125,7 @@ func (r *removal) execute(ctx context.Context) error {
 		if err := remove(path); err != nil {
 			return fault.Wrap(
 				err, fault.ReadOnly, removeDataOp,
-				path+" cannot be deleted. Check its permissions and give the command again, or delete it yourself.",
+				i18n.T("command.removeDataFailed", "{{.path}} cannot be deleted. Check its permissions and run the command again, or delete it manually.", "path", path),
 			)
 		}
 	}
@@ -135,31 +134,31 @@ func (r *removal) execute(ctx context.Context) error {
 }
 
 // print lists what was or would be deleted and what stays. Before a deletion it adds the warnings and the flags that confirm it.
-func (r *removal) print(w io.Writer) {
+func (r *removal) print(w printer) {
 	if r.Deleted {
-		printPaths(w, "Deleted:", r.Paths)
+		printPaths(w, i18n.T("command.removeDataDeleted", "Deleted:"), r.Paths)
 	} else {
-		printPaths(w, "This would delete, for good:", r.Paths)
+		printPaths(w, i18n.T("command.removeDataWouldDelete", "This would permanently delete:"), r.Paths)
 	}
-	printPaths(w, "This stays, because Holdfast did not put it there:", r.Stays)
+	printPaths(w, i18n.T("command.removeDataKept", "Kept, because Holdfast did not create them:"), r.Stays)
 	if r.Deleted {
 		return
 	}
 	flags := "--yes"
-	if r.Unshared != "" {
-		fmt.Fprintln(w, "Warning: "+r.Unshared)
+	if !r.Unshared.IsZero() {
+		w.println(i18n.T("command.warning", "Warning: {{.warning}}", "warning", r.Unshared))
 		flags += " --lose-changes"
 	}
-	fmt.Fprintln(w, "Drafts, configuration that is not published and attached files that were not sent yet are on this device alone.")
-	fmt.Fprintf(w, "Nothing was deleted. To delete, give the command again with %s.\n", flags)
+	w.println(i18n.T("command.removeDataLocalOnly", "Drafts, unpublished configuration and attachments that are not synced yet exist only on this device."))
+	w.println(i18n.T("command.removeDataConfirm", "Nothing was deleted. To delete the data, run the command again with {{.flags}}.", "flags", flags))
 }
 
 // printPaths prints a heading and the indented paths, or nothing if there are none.
-func printPaths(w io.Writer, heading string, paths []string) {
+func printPaths(w printer, heading i18n.Text, paths []string) {
 	if len(paths) == 0 {
 		return
 	}
-	fmt.Fprintln(w, heading)
+	w.println(heading)
 	for _, path := range paths {
 		fmt.Fprintln(w, "    "+path)
 	}

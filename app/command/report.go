@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/csv"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"path/filepath"
@@ -17,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/tabular"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 	"holdfast/backend/service/metrics"
@@ -27,15 +27,21 @@ import (
 // is named.
 func (e *environment) reportCommand() *cobra.Command {
 	var where []string
-	var asCSV, explain bool
+	var explain bool
 	var file string
 	queryFlags := map[string]*string{}
 	c := &cobra.Command{
-		Use: "report [NAME]", Short: "A figure, as the dashboards show it; without a name, all that there are", Args: cobra.MaximumNArgs(1),
+		Use: "report [NAME]", Short: e.text(i18n.T("command.reportShort", "Show a metric as on the dashboards, or list all metrics")),
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return fault.New(fault.Invalid, "command.report", unexpectedArgumentMessage(c, args[1]))
+			}
+			return nil
+		},
 		Example: "  holdfast report resolution --from 2026-03-01 --to 2026-04-01 --by team --where priority=1\n" +
 			"  holdfast report service --period last_month --where customer=Billing --out billing.pdf",
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := checkReportFlags(c, len(args) > 0, file, asCSV && e.asJSON); err != nil {
+			if err := checkReportFlags(c, len(args) > 0, file, e.asCSV && e.asJSON); err != nil {
 				return err
 			}
 			query := url.Values{"where": where, "explain": {strconv.FormatBool(explain)}}
@@ -55,26 +61,30 @@ func (e *environment) reportCommand() *cobra.Command {
 				}
 				if args[0] == "service" {
 					return fault.New(
-						fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.",
+						fault.Invalid, "command.report", i18n.T("command.serviceReportNeedsFile", "The service report is a document. Specify a file, such as --out report.pdf."),
 					)
 				}
-				return e.printMetric(c.Context(), conn, path+"?"+query.Encode(), asCSV)
+				return e.printMetric(c.Context(), conn, path+"?"+query.Encode())
 			})
 		},
 	}
-	for name, usage := range map[string]string{
-		"from": "the first day, included", "to": "the day after the last, not included",
-		"period": "in place of both: 30d, last_month, 12m and others",
-		"by":     "a field, or day, week, month, quarter, year", "statistic": "of times: median, mean or p90",
-		"row": "with --explain: the key of one row", "zone": "where days begin; the site's zone when left out", "language": "en or de",
+	for name, usage := range map[string]i18n.Text{
+		"from":      i18n.T("command.reportFromFlag", "first day of the period (inclusive)"),
+		"to":        i18n.T("command.reportToFlag", "day after the end of the period (exclusive)"),
+		"period":    i18n.T("command.reportPeriodFlag", "period instead of --from and --to, such as 30d, last_month or 12m"),
+		"by":        i18n.T("command.reportByFlag", "group by a field, or by day, week, month, quarter or year"),
+		"statistic": i18n.T("command.reportStatisticFlag", "statistic for durations: median, mean or p90"),
+		"row":       i18n.T("command.reportRowFlag", "with --explain: key of the row to explain"),
+		"zone":      i18n.T("command.reportZoneFlag", "time zone in which days begin (default: the site's)"),
+		"language":  i18n.T("command.reportLanguageFlag", "language of the report: {{.languages}}", "languages", languageChoices()),
 	} {
-		queryFlags[name] = c.Flags().String(name, "", usage)
+		queryFlags[name] = c.Flags().String(name, "", e.text(usage))
 	}
-	c.Flags().StringArrayVar(&where, "where", nil, "FIELD=VALUE; may be given several times")
-	c.Flags().BoolVar(&explain, "explain", false, "add the definition and the records")
-	c.Flags().BoolVar(&asCSV, "csv", false,
-		"print CSV: the rows, or the total where there are none, or with --explain the records; filters and warnings go to standard error")
-	c.Flags().StringVar(&file, "out", "", "write a .pdf, .xlsx or .csv file")
+	c.Flags().StringArrayVar(&where, "where", nil, e.text(i18n.T("command.reportWhereFlag", "filter as FIELD=VALUE; can be repeated")))
+	c.Flags().BoolVar(&explain, "explain", false, e.text(i18n.T("command.reportExplainFlag", "add the metric's definition and the underlying records")))
+	c.Flags().BoolVar(&e.asCSV, "csv", false,
+		e.text(i18n.T("command.reportCSVFlag", "print CSV: the rows, the total if there are none, or the records with --explain; filters and warnings go to standard error")))
+	c.Flags().StringVar(&file, "out", "", e.text(i18n.T("command.reportOutFlag", "write a .pdf, .xlsx or .csv file")))
 	return c
 }
 
@@ -82,22 +92,24 @@ func (e *environment) reportCommand() *cobra.Command {
 func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool) error {
 	const op = "command.report"
 	var unusable []string
-	var why string
 	switch {
 	case twoFormats:
-		return fault.New(fault.Invalid, op, "Choose either --csv or --json.")
+		return fault.New(fault.Invalid, op, i18n.T("command.csvWithJSON", "Choose either --csv or --json."))
 	case !named:
 		unusable = []string{"from", "to", "period", "by", "statistic", "row", "where", "explain", "csv", "out"}
-		why = "needs the name of a report. Run holdfast report without flags to list them."
 	case file != "":
-		unusable, why = []string{"explain", "row"}, "cannot be combined with --out. Leave out one of the two."
+		unusable = []string{"explain", "row"}
 		if !strings.EqualFold(filepath.Ext(file), ".csv") {
 			unusable = append(unusable, "csv")
 		}
 	}
 	for _, name := range unusable {
-		if c.Flags().Changed(name) {
-			return fault.Newf(fault.Invalid, op, "--%s %s", name, why)
+		switch {
+		case !c.Flags().Changed(name):
+		case named:
+			return fault.New(fault.Invalid, op, i18n.T("command.flagWithOut", "--{{.flag}} cannot be combined with --out. Omit one of them.", "flag", name))
+		default:
+			return fault.New(fault.Invalid, op, i18n.T("command.flagNeedsReport", "--{{.flag}} needs the name of a report. Run “holdfast report” without flags to list them.", "flag", name))
 		}
 	}
 	return nil
@@ -109,7 +121,7 @@ func (e *environment) printMetricList(ctx context.Context, conn *client, path st
 	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
-	return e.print(list, func(w io.Writer) {
+	return e.print(list, func(w printer) {
 		for _, entry := range list.Figures {
 			fmt.Fprintf(w, "%-20s %s\n", entry.Name, entry.Definition)
 		}
@@ -117,7 +129,7 @@ func (e *environment) printMetricList(ctx context.Context, conn *client, path st
 }
 
 // printMetric fetches a report and prints it as text, JSON or CSV. With CSV, its filters and notes go to standard error.
-func (e *environment) printMetric(ctx context.Context, conn *client, path string, asCSV bool) error {
+func (e *environment) printMetric(ctx context.Context, conn *client, path string) error {
 	var report reportingapi.Report
 	if err := conn.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
@@ -126,13 +138,13 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 	if err != nil { // the running program is of an earlier release
 		zone = time.Local
 	}
-	if asCSV {
+	if e.asCSV {
 		for _, note := range slices.Concat(report.Where, report.Notes) { // standard output holds only the table
 			fmt.Fprintln(e.Stderr, note)
 		}
 		return csv.NewWriter(e.Stdout).WriteAll(reportCSVRows(&report))
 	}
-	return e.print(report, func(w io.Writer) {
+	return e.print(report, func(w printer) {
 		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 		defer table.Flush()
 		fmt.Fprintf(table, "%s: %s\n", strings.Join(append([]string{report.Label, report.Period}, report.Where...), ", "), report.Text)
@@ -147,7 +159,7 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 		for _, entry := range report.Records {
 			fmt.Fprintf(table, "  %s\t%s\t%s\n", formatMinute(&entry.At, zone), entry.Text, numberAndTitle(entry.Record))
 		}
-		fmt.Fprintf(table, "Days and times are in %s.\n", zone)
+		fmt.Fprintln(table, w.text(i18n.T("command.reportZone", "Days and times are in {{.zone}}.", "zone", zone)))
 	})
 }
 

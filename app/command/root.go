@@ -18,6 +18,7 @@ import (
 	"holdfast/app/program"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Exit codes of the program.
@@ -32,6 +33,7 @@ const (
 type Program struct {
 	Version        string
 	Stdout, Stderr io.Writer
+	Language       i18n.Locale   // the user's; the zero value is English, with labels as the site has them
 	Keyring        vault.Keyring // for encrypted data folders
 	// Crash is passed on to program.Config.
 	Crash func(*os.File) error
@@ -49,8 +51,8 @@ type WindowOptions struct {
 	Screen string // the path of the screen to show; empty for the default
 	Keys   datafolder.Keys
 	Log    *slog.Logger
-	// Language is the system's, "de" or "en". It is used for messages before the interface has loaded.
-	Language string
+	// Language is used for messages before the interface has loaded.
+	Language i18n.Locale
 }
 
 // environment holds the global flags and everything else that all commands share.
@@ -59,6 +61,7 @@ type environment struct {
 	data     string
 	recovery string
 	asJSON   bool
+	asCSV    bool // set by the commands that have --csv
 	verbose  bool
 	wait     time.Duration // how long to wait for the Raft cluster to decide a command's edits
 }
@@ -77,14 +80,16 @@ func Execute(ctx context.Context, p Program, args []string) int {
 	}
 	// the user interrupted it; an error with its own message is more informative
 	if errors.Is(err, context.Canceled) && fault.CodeOf(err) == fault.Internal {
-		fmt.Fprintln(p.Stderr, "Stopped before it was done. Nothing is lost; give the command again to go on.")
+		e.stderr().println(i18n.T("command.interrupted", "The command was interrupted. No data was lost. Run it again to continue."))
 		return ExitFailed
 	}
 	return e.reportError(err)
 }
 
 // usageError marks an error in the command line itself.
-type usageError struct{ error }
+type usageError struct{ message i18n.Text }
+
+func (e usageError) Error() string { return e.message.String() }
 
 // errFindings means that a check has already printed the problems that it found.
 var errFindings = errors.New("findings")
@@ -96,10 +101,10 @@ func (e *environment) reportError(err error) int {
 	case errors.Is(err, errFindings):
 		return ExitFindings
 	case errors.As(err, &wrong):
-		fmt.Fprintf(e.Stderr, "%v\nSee holdfast --help.\n", wrong.error)
+		e.stderr().println(i18n.T("command.usageError", "{{.problem}}\nSee holdfast --help.", "problem", wrong.message))
 		return ExitUsage
 	}
-	fmt.Fprintln(e.Stderr, fault.SentenceOf(err))
+	e.stderr().println(fault.MessageOf(err))
 	if isTerminal(e.Stderr) && !e.verbose && !e.asJSON {
 		return ExitFailed // the error code is only for scripts
 	}
@@ -132,22 +137,21 @@ func technicalCause(err error) string {
 func (e *environment) rootCommand() *cobra.Command {
 	var ready string
 	root := &cobra.Command{
-		Use:   "holdfast",
-		Short: "IT service management that keeps working without a network",
-		Long: "Holdfast is an IT service management desktop that keeps working when the network does not.\n" +
-			"Without a command it opens its window; with a link such as holdfast://INC-LYO-00042, on that record.",
+		Use:           "holdfast",
+		Short:         e.text(i18n.T("command.rootShort", "IT service management that keeps working without a network")),
+		Long:          e.text(i18n.T("command.rootLong", "Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is always in English.")),
 		SilenceErrors: true, SilenceUsage: true,
 		Args: func(_ *cobra.Command, args []string) error {
 			for i, argument := range args {
 				if screen, _ := parseLaunchArgument(argument); screen == "" || i > 0 {
-					return usageError{fmt.Errorf("there is no command %q", argument)}
+					return usageError{i18n.T("command.unknownCommand", "There is no command “{{.name}}”.", "name", argument)}
 				}
 			}
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			options := WindowOptions{
-				Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale()),
+				Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: e.Language,
 			}
 			if len(args) > 0 {
 				return e.openWindowWith(c.Context(), options, args[0])
@@ -155,22 +159,20 @@ func (e *environment) rootCommand() *cobra.Command {
 			return e.openWindow(c.Context(), options)
 		},
 	}
-	root.Flags().StringVar(&ready, "ready", "", "file to write once the first screen is shown")
-	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), "the data folder")
+	root.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.windowReadyFlag", "file to write once the first screen is shown")))
+	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), e.text(i18n.T("command.dataFlag", "data folder")))
 	root.PersistentFlags().
 		StringVar(
 			&e.recovery, "recovery-code", "",
-			"the recovery code of an encrypted data folder, when nothing else opens it; also "+recoveryVariable+"; "+
-				passphraseAgainVariable+" beside "+passphraseVariable+" sets a new passphrase with it",
+			e.text(i18n.T("command.recoveryCodeFlag", "recovery code of an encrypted data folder that cannot be unlocked otherwise (or set {{.variable}}); to choose a new passphrase, also set {{.passphrase}} and {{.confirmation}}", "variable", recoveryVariable, "confirmation", passphraseAgainVariable, "passphrase", passphraseVariable)),
 		)
 	root.PersistentFlags().
 		DurationVar(
 			&e.wait, "wait", 30*time.Second,
-			"how long a command that changes something waits until the site's nodes have agreed to it, at most 10m; 0: not at all",
+			e.text(i18n.T("command.waitFlag", "how long to wait for the command's edits to be committed, at most 10m; 0 does not wait")),
 		)
-	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, "print JSON")
-	root.PersistentFlags().BoolVarP(&e.verbose, "verbose", "v", false, "say more about what happens")
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })
+	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, e.text(i18n.T("command.jsonFlag", "print JSON")))
+	root.PersistentFlags().BoolVarP(&e.verbose, "verbose", "v", false, e.text(i18n.T("command.verboseFlag", "print detailed logs and errors")))
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.AddCommand(
 		e.initCommand(),
@@ -209,6 +211,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.versionCommand(),
 		e.openapiCommand(),
 	)
+	e.translateHelp(root)
 	return root
 }
 
@@ -254,15 +257,15 @@ func (e *environment) open(ctx context.Context, o openOptions) (*program.Program
 		},
 	)
 	if err == nil && p.NeedsCode() {
-		fmt.Fprintln(e.Stderr, recoveryCodeOnlyNotice)
+		e.stderr().println(recoveryCodeOnlyNotice)
 	}
 	return p, err
 }
 
 // print writes value as JSON if --json is set, and calls text otherwise.
-func (e *environment) print(value any, text func(w io.Writer)) error {
+func (e *environment) print(value any, text func(w printer)) error {
 	if !e.asJSON {
-		text(e.Stdout)
+		text(e.stdout())
 		return nil
 	}
 	out := json.NewEncoder(e.Stdout)

@@ -8,17 +8,18 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/i18n"
 	"holdfast/build/docs"
 )
 
 // runbookCommand builds "holdfast runbook", which prints a built-in emergency runbook, or their overview.
 func (e *environment) runbookCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "runbook [PAGE]", Short: "Show what to do in an emergency, step by step",
-		Long: "Show what to do in an emergency, step by step. Without a page it says which one helps.",
+		Use: "runbook [PAGE]", Short: e.text(i18n.T("command.runbookShort", "Show step-by-step instructions for an emergency")),
+		Long: e.text(i18n.T("command.runbookLong", "Show step-by-step instructions for an emergency. Without PAGE, an overview helps you choose a runbook.")),
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 1 {
-				return usageError{fmt.Errorf("%s takes one page, not %q too", c.Name(), args[1])}
+				return usageError{unexpectedArgumentMessage(c, args[1])}
 			}
 			return nil
 		},
@@ -43,9 +44,9 @@ func runbookPage(name string) (string, error) {
 	if err == nil {
 		return text, nil
 	}
-	sentence := fmt.Sprintf("There is no page %q. \"holdfast runbook\" lists them.", name)
+	message := i18n.T("command.unknownRunbook", "There is no runbook “{{.name}}”. Run “holdfast runbook” to list them.", "name", name)
 	if meant := finding.Nearest(name, docs.RunbookNames()); meant != "" {
-		sentence = fmt.Sprintf("There is no page %q. Did you mean \"holdfast runbook %s\"?", name, meant)
+		message = i18n.T("command.similarRunbook", "There is no runbook “{{.name}}”. Did you mean “holdfast runbook {{.suggestion}}”?", "name", name, "suggestion", meant)
 	}
-	return "", fault.New(fault.NotFound, "command.runbook", sentence)
+	return "", fault.New(fault.NotFound, "command.runbook", message)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -26,44 +27,31 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 		{As: "explained_in", Label: "is explained in", Record: api.RecordSummary{Number: "KB-00003", Title: "VPN"}},
 	}
 	var out strings.Builder
-	writeRecord(&out, found, links, localizer{zone: time.UTC})
+	writeRecord(printer{Writer: &out}, found, links, time.UTC)
 	want := `PRB-LYO-00001  VPN closes
   Opened                 2026-03-02 08:00 by Ana
   Changed                2026-03-02 09:00
   Known error            yes
   Links                  causes INC-LYO-00002 VPN drops
   Links                  is explained in KB-00003 VPN
-  May be a duplicate of  PRB-LYO-00007 VPN slow
-  Times shown in         UTC
+  Possible duplicate of  PRB-LYO-00007 VPN slow
+  Time zone              UTC
 `
 	if out.String() != want {
 		t.Errorf("shown is\n%s", out.String())
 	}
 	out.Reset()
-	writeRecord(&out, found, links, localizer{german: true, zone: time.UTC})
+	writeRecord(printer{&out, i18n.For("de")}, found, links, time.UTC)
 	want = `PRB-LYO-00001  VPN closes
-  Angelegt                     2026-03-02 08:00 von Ana
-  Geändert                     2026-03-02 09:00
-  Bekannter Fehler             ja
-  Verknüpfungen                verursacht INC-LYO-00002 VPN drops
-  Verknüpfungen                wird erklärt in KB-00003 VPN
-  Vielleicht ein Duplikat von  PRB-LYO-00007 VPN slow
-  Zeiten in                    UTC
+  Angelegt                2026-03-02 08:00 von Ana
+  Geändert                2026-03-02 09:00
+  Bekannter Fehler        ja
+  Verknüpfungen           verursacht INC-LYO-00002 VPN drops
+  Verknüpfungen           wird erklärt in KB-00003 VPN
+  Mögliches Duplikat von  PRB-LYO-00007 VPN slow
+  Zeitzone                UTC
 `
 	if out.String() != want {
-		t.Errorf("where the site speaks German, shown is\n%s", out.String())
-	}
-}
-
-// A site's language is detected from its state labels, even if some were renamed.
-func TestLabelsFollowTheSiteLanguage(t *testing.T) {
-	for words, german := range map[string]bool{"New, Assigned, Closed": false, "Neu, Zugewiesen, Geparkt": true} {
-		incident := api.KindDetail{KindView: api.KindView{Name: "incident"}}
-		for word := range strings.SplitSeq(words, ", ") {
-			incident.States = append(incident.States, api.StateDetail{StatusView: api.StatusView{Label: word}})
-		}
-		if detectLanguage([]api.KindDetail{incident}).german != german {
-			t.Errorf("%s are taken for another language", words)
-		}
+		t.Errorf("in German, shown is\n%s", out.String())
 	}
 }

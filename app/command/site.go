@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -17,6 +17,7 @@ import (
 	"holdfast/app/program"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/frontend"
 	"holdfast/sync/enrol"
 )
@@ -24,36 +25,36 @@ import (
 // noArgs returns a usage error if a command has any positional argument.
 func noArgs(c *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return usageError{fmt.Errorf("%s takes no %q", c.Name(), args[0])}
+		return usageError{unexpectedArgumentMessage(c, args[0])}
 	}
 	return nil
 }
 
-// oneArg requires exactly one argument. what describes it in the error message.
-func oneArg(what string) cobra.PositionalArgs {
-	return func(c *cobra.Command, args []string) error {
-		if len(args) != 1 {
-			return usageError{fmt.Errorf("%s needs %s", c.Name(), what)}
-		}
-		return nil
-	}
+func unexpectedArgumentMessage(c *cobra.Command, argument string) i18n.Text {
+	return i18n.T("command.unexpectedArgument", "Unexpected argument “{{.argument}}” for “{{.command}}”.", "command", c.CommandPath(), "argument", argument)
 }
 
-// atLeastOneArg requires one or more arguments. what describes the first in the error message.
-func atLeastOneArg(what string) cobra.PositionalArgs {
-	return func(c *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return usageError{fmt.Errorf("%s needs %s", c.Name(), what)}
-		}
-		return nil
+// oneArg returns a usage error unless a command has exactly one positional argument.
+func oneArg(c *cobra.Command, args []string) error {
+	if len(args) > 1 {
+		return usageError{unexpectedArgumentMessage(c, args[1])}
 	}
+	return atLeastOneArg(c, args)
+}
+
+// atLeastOneArg returns a usage error if a command has no positional argument.
+func atLeastOneArg(c *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return usageError{i18n.T("command.missingArgument", "An argument is missing. Usage: {{.syntax}}", "syntax", commandSyntax(c))}
+	}
+	return nil
 }
 
 // requireFlags returns a usage error if any of the flags is empty.
 func requireFlags(values map[string]string) error {
 	for name, value := range values {
 		if value == "" {
-			return usageError{fmt.Errorf("--%s is missing", name)}
+			return usageError{i18n.T("command.flagRequired", "--{{.flag}} is required.", "flag", name)}
 		}
 	}
 	return nil
@@ -89,7 +90,7 @@ func (e *environment) initCommand() *cobra.Command {
 	var starter, sample, encrypt, berlin bool
 	var tickets, seed uint32
 	c := &cobra.Command{
-		Use: "init", Short: "Start a new site on this device", Args: noArgs,
+		Use: "init", Short: e.text(i18n.T("command.initShort", "Create a site on this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := requireFlags(map[string]string{"site": site, "name": name, "person": person}); err != nil {
 				return err
@@ -103,16 +104,14 @@ func (e *environment) initCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				err = e.print(setup, func(w io.Writer) {
-					fmt.Fprintf(w, "Site %s (%s) is ready in %s.\n", setup.Site.Name, setup.Site.Code, setup.DataFolder)
-					fmt.Fprintf(w, "Its time zone is %s.\n", setup.Zone)
+				err = e.print(setup, func(w printer) {
+					w.println(i18n.T("command.siteReady", "Site {{.name}} ({{.code}}) is ready in {{.folder}}.", "name", setup.Site.Name, "code", setup.Site.Code, "folder", setup.DataFolder))
+					w.println(i18n.T("command.siteZone", "Its time zone is {{.zone}}.", "zone", setup.Zone))
 					if !berlin {
-						fmt.Fprintln(
-							w, "Its office calendar has no public holidays yet: import yours from an .ics file under Configuration.",
-						)
+						w.println(i18n.T("command.siteNoHolidays", "Its office calendar has no public holidays yet. Import them from an .ics file under Configuration."))
 					}
 					if sample && !starter {
-						fmt.Fprintln(w, "The sample organisation runs the services of the starter pack, so that was added too.")
+						w.println(i18n.T("command.siteStarterAdded", "The starter pack was added too, because the sample data uses its services."))
 					}
 					printRecoveryCode(w, setup.Recovery)
 				})
@@ -126,25 +125,25 @@ func (e *environment) initCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&site, "site", "", "the site's code, such as LYO: it stands in ticket numbers")
-	c.Flags().StringVar(&name, "name", "", "the site's name")
-	c.Flags().StringVar(&person, "person", "", "your name")
-	addDeviceNameFlag(c, &device)
-	addLanguageFlag(c, &language, "in which the site's configuration, starter pack and sample organisation are written: en or de")
-	addZoneFlags(c, &zone, &berlin, "")
-	c.Flags().BoolVar(&starter, "starter", false, "add the starter pack of services, teams and articles")
+	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers")))
+	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.initNameFlag", "site name")))
+	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.initPersonFlag", "your name")))
+	e.addDeviceNameFlag(c, &device)
+	e.addLanguageFlag(c, &language, i18n.T("command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages", languageChoices()))
+	e.addZoneFlags(c, &zone, &berlin)
+	c.Flags().BoolVar(&starter, "starter", false, e.text(i18n.T("command.starterFlag", "add the starter pack of services, teams and articles")))
 	c.Flags().
 		BoolVar(
 			&sample, "sample", false,
-			"add a small organisation at work, to look around: people, tickets, a problem and what helps against it. With the starter pack",
+			e.text(i18n.T("command.sampleFlag", "add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack")),
 		)
 	c.Flags().Uint32Var(
 		&tickets, "tickets", 0,
-		"add the sample organisation with three sites, 120 people and so many tickets in three years, up to 1000000",
+		e.text(i18n.T("command.ticketsFlag", "add sample data with three sites, 120 people and this many tickets over three years, up to 1000000")),
 	)
-	c.Flags().Uint32Var(&seed, "seed", 0, "with --tickets: the same seed makes the same people and tickets")
-	addEncryptFlag(c, &encrypt)
-	addRecoveryKeyFileFlag(c, &keyFile)
+	c.Flags().Uint32Var(&seed, "seed", 0, e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")))
+	e.addEncryptFlag(c, &encrypt)
+	e.addRecoveryKeyFileFlag(c, &keyFile)
 	return c
 }
 
@@ -154,9 +153,8 @@ func (e *environment) joinCommand() *cobra.Command {
 	var person, device string
 	var encrypt, someoneNew bool
 	c := &cobra.Command{
-		Use: "join INVITE", Short: "Join a site with an invite", Args: oneArg("an invite"),
-		Long: "Join a site with an invite.\n\n" +
-			"A device that belongs to the cluster already only looks for it at the addresses of the invite, which stays unused: so it finds a cluster that was begun anew elsewhere.",
+		Use: "join INVITE", Short: e.text(i18n.T("command.joinShort", "Join a site with an invitation")), Args: oneArg,
+		Long: e.text(i18n.T("command.joinLong", "Join a site with an invitation.\n\nA device that already belongs to the cluster only connects to the addresses in the invitation, which stays unused. Use this to find a cluster that was recovered at a new address.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withSetupClient(c.Context(), func(conn *client) error {
 				var before, setup api.Setup
@@ -167,7 +165,7 @@ func (e *environment) joinCommand() *cobra.Command {
 					}, &setup)
 				}
 				if fault.Is(err, enrol.PersonKnown) {
-					return fault.Wrap(err, enrol.PersonKnown, "command.join", fault.SentenceOf(err)+" Here that is --new-person.")
+					return fault.Wrap(err, enrol.PersonKnown, "command.join", i18n.T("command.joinAsNewPerson", "{{.problem}} To join as a new person, add --new-person.", "problem", fault.MessageOf(err)))
 				}
 				if err != nil {
 					return err
@@ -176,46 +174,38 @@ func (e *environment) joinCommand() *cobra.Command {
 				if err := conn.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
 					return err
 				}
-				return e.print(setup, func(w io.Writer) {
+				return e.print(setup, func(w printer) {
 					if before.Ready {
-						fmt.Fprintf(
-							w,
-							"This device belongs to site %s already. It has found it at an address of the invite, which was not used up.\n",
-							setup.Site.Code,
-						)
+						w.println(i18n.T("command.alreadyJoined", "This device already belongs to site {{.site}} and has reached it at an address from the invitation. The invitation was not used up.", "site", setup.Site.Code))
 						if user := status.Device.Person; user != nil {
-							fmt.Fprintf(w, "%s works on it. Somebody else joins on a data folder of their own: --data.\n", user.Title)
+							w.println(i18n.T("command.alreadyJoinedUser", "Its user is {{.person}}. To join as somebody else, use a separate data folder with --data.", "person", user.Title))
 						}
 						return
 					}
-					fmt.Fprintf(w, "This device belongs to site %s now. Its data is in %s.\n", setup.Site.Code, setup.DataFolder)
+					w.println(i18n.T("command.joined", "This device has joined site {{.site}}. Its data is in {{.folder}}.", "site", setup.Site.Code, "folder", setup.DataFolder))
 					if user := status.Device.Person; user != nil && person == "" && user.Title == status.Device.Name {
-						fmt.Fprintf(
-							w,
-							"Nobody said your name, so you are called as your device. To change that: holdfast change %s title=\"Your name\"\n",
-							user.ID,
-						)
+						w.println(i18n.T("command.joinedWithoutName", "No name was given, so the device name is used as your name. To change it: holdfast change {{.id}} title=\"Your name\"", "id", user.ID))
 					}
 					printRecoveryCode(w, setup.Recovery)
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&person, "person", "", "your name, when the invite does not say it")
-	c.Flags().BoolVar(&someoneNew, "new-person", false, "you are new here, although somebody has a name like yours")
-	addDeviceNameFlag(c, &device)
-	addEncryptFlag(c, &encrypt)
+	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.joinPersonFlag", "your name, if the invitation does not include it")))
+	c.Flags().BoolVar(&someoneNew, "new-person", false, e.text(i18n.T("command.newPersonFlag", "join as a new person, even if somebody with a similar name exists")))
+	e.addDeviceNameFlag(c, &device)
+	e.addEncryptFlag(c, &encrypt)
 	return c
 }
 
-// addLanguageFlag adds --language to a command that creates a site. The default is the system's language if that is supported.
-func addLanguageFlag(c *cobra.Command, language *string, usage string) {
-	c.Flags().StringVar(language, "language", supportedLanguage(systemLocale()), usage)
+// addLanguageFlag adds --language to a command that creates a site. The default is the user's language.
+func (e *environment) addLanguageFlag(c *cobra.Command, language *string, usage i18n.Text) {
+	c.Flags().StringVar(language, "language", e.defaultSiteLanguage(), e.text(usage))
 }
 
 // addDeviceNameFlag defines --device, the name under which others see this device.
-func addDeviceNameFlag(c *cobra.Command, name *string) {
-	c.Flags().StringVar(name, "device", "", "a name for this device, as others see it; the computer's own when left out")
+func (e *environment) addDeviceNameFlag(c *cobra.Command, name *string) {
+	c.Flags().StringVar(name, "device", "", e.text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")))
 }
 
 // readyInfo is what serve and node write into the --ready file.
@@ -233,7 +223,7 @@ func (e *environment) serveCommand() *cobra.Command {
 	var advertise []string
 	var gatewayOptions gatewayFlags
 	c := &cobra.Command{
-		Use: "serve", Short: "Serve the interface to a browser on this computer", Args: noArgs,
+		Use: "serve", Short: e.text(i18n.T("command.serveShort", "Serve the interface to a browser on this computer")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			_, running := browser.DialControl(c.Context(), e.data)
 			interactive := isTerminal(e.Stdout) && ready == "" && !running // a script gets an error instead
@@ -244,11 +234,11 @@ func (e *environment) serveCommand() *cobra.Command {
 			return e.serveUntilDone(c.Context(), p, listen, ready, gatewayOptions)
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "the address to serve on")
-	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, "the address on which other devices of the site reach this one")
-	addAdvertiseFlag(c, &advertise)
-	gatewayOptions.addTo(c)
-	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid"} to once it can be used`)
+	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", e.text(i18n.T("command.serveListenFlag", "address on which to serve the interface")))
+	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
+	e.addAdvertiseFlag(c, &advertise)
+	e.addGatewayFlags(c, &gatewayOptions)
+	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid")))
 	return c
 }
 
@@ -297,17 +287,13 @@ func (e *environment) withRunningAddress(ctx context.Context, err error) error {
 	if !fault.Is(err, fault.InUse) {
 		return err
 	}
-	return e.withBrowserHint(err, browser.RunningAddress(ctx, e.data))
-}
-
-// withBrowserHint wraps err with advice to open url, unless url is empty.
-func (e *environment) withBrowserHint(err error, url string) error {
+	url := browser.RunningAddress(ctx, e.data)
 	if url == "" {
 		return err
 	}
 	return fault.Wrap(
 		err, fault.InUse, "command.openThere",
-		"Holdfast is already running on this folder ("+e.data+"). Open "+url+" in a browser to see it.",
+		i18n.T("command.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Open {{.url}} in a browser to see it.", "folder", e.data, "url", url),
 	)
 }
 
@@ -329,22 +315,22 @@ func (e *environment) announceReady(info readyInfo, url, file string) error {
 			return err
 		}
 	}
-	return e.print(info, func(w io.Writer) {
-		fmt.Fprintf(w, "Holdfast is ready: %s\n", url)
+	return e.print(info, func(w printer) {
+		w.println(i18n.T("command.ready", "Holdfast is ready: {{.url}}", "url", url))
 		if info.Address != "" {
-			fmt.Fprintf(w, "Other devices reach it at %s.\n", info.Address)
+			w.println(i18n.T("command.readyPeers", "Other devices reach it at {{.address}}.", "address", info.Address))
 		}
 		for _, endpoint := range gatewayEndpoints {
 			if address := info.Gateway[endpoint.name]; address != "" {
-				fmt.Fprintln(w, endpoint.purpose, address)
+				fmt.Fprintln(w, w.text(endpoint.purpose), address)
 			}
 		}
 		if address := info.Gateway[gateway.AlertsName]; address != "" {
-			fmt.Fprintf(w, "Monitoring tools post to %sSOURCE\n", address)
-			fmt.Fprintln(w, "Scripts with a token call", info.Gateway[gateway.ScriptsName])
-			fmt.Fprintln(w, "The portal, once it is set up under Connections, is at", info.Gateway[gateway.PortalName])
+			w.println(i18n.T("command.gatewayAlerts", "Monitoring tools: {{.url}}SOURCE", "url", address))
+			fmt.Fprintln(w, w.text(i18n.T("command.gatewayScripts", "Scripts with an API token:")), info.Gateway[gateway.ScriptsName])
+			fmt.Fprintln(w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")), info.Gateway[gateway.PortalName])
 		}
-		fmt.Fprintln(w, "Press Ctrl+C to stop.")
+		w.println(i18n.T("command.pressToStop", "Press Ctrl+C to stop."))
 	})
 }
 
@@ -356,7 +342,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 	var gatewayOptions gatewayFlags
 	var bootstrap, encrypt, berlin bool
 	c := &cobra.Command{
-		Use: "node", Short: "Run a sync node without a window", Args: noArgs,
+		Use: "node", Short: e.text(i18n.T("command.nodeShort", "Run a sync node without a window")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			p, err := e.open(c.Context(), openOptions{listen: listen, advertise: advertise, role: program.Node})
 			if err != nil {
@@ -372,9 +358,9 @@ func (e *environment) nodeCommand() *cobra.Command {
 				},
 				api.JoinOptions{Invite: invite, Device: device, Encrypt: encrypt},
 			)
-			printRecoveryCode(e.Stderr, recovery) // a node's standard output is for scripts
+			printRecoveryCode(e.stderr(), recovery) // a node's standard output is for scripts
 			if err == nil && createsCluster {
-				err = e.makeRecoveryKey(c.Context(), &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}}, keyFile)
+				err = e.makeRecoveryKey(c.Context(), e.newClient(inProcessTransport{p.Handler()}, nil), keyFile)
 			}
 			if err != nil {
 				return closeAfterError(p, err)
@@ -382,27 +368,27 @@ func (e *environment) nodeCommand() *cobra.Command {
 			return e.serveUntilDone(c.Context(), p, console, ready, gatewayOptions)
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices")
-	addAdvertiseFlag(c, &advertise)
-	gatewayOptions.addTo(c)
-	c.Flags().StringVar(&console, "console", "127.0.0.1:0", "the address on this computer for the interface and scripts")
-	c.Flags().BoolVar(&bootstrap, "bootstrap", false, "start a new cluster with this node")
-	c.Flags().StringVar(&clusterName, "cluster", "", "with --bootstrap: the cluster's name")
-	c.Flags().StringVar(&site, "site", "", "with --bootstrap: the code of the node's site")
-	addLanguageFlag(c, &language, "with --bootstrap: in which the cluster's configuration is written: en or de")
-	addZoneFlags(c, &zone, &berlin, "with --bootstrap: ")
-	c.Flags().StringVar(&invite, "join", "", "join the cluster of this invite")
-	addDeviceNameFlag(c, &device)
-	addEncryptFlag(c, &encrypt)
-	addRecoveryKeyFileFlag(c, &keyFile)
-	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid","address"} to once it can be used`)
+	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
+	e.addAdvertiseFlag(c, &advertise)
+	e.addGatewayFlags(c, &gatewayOptions)
+	c.Flags().StringVar(&console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")))
+	c.Flags().BoolVar(&bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
+	c.Flags().StringVar(&clusterName, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
+	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
+	e.addLanguageFlag(c, &language, i18n.T("command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages", languageChoices()))
+	e.addZoneFlags(c, &zone, &berlin)
+	c.Flags().StringVar(&invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
+	e.addDeviceNameFlag(c, &device)
+	e.addEncryptFlag(c, &encrypt)
+	e.addRecoveryKeyFileFlag(c, &keyFile)
+	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address")))
 	return c
 }
 
 // addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
-func addAdvertiseFlag(c *cobra.Command, into *[]string) {
+func (e *environment) addAdvertiseFlag(c *cobra.Command, into *[]string) {
 	c.Flags().StringSliceVar(
-		into, "advertise", nil, "host:port that others are told to reach this device at, in place of the address it listens on",
+		into, "advertise", nil, e.text(i18n.T("command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address")),
 	)
 }
 
@@ -426,18 +412,15 @@ func createOrJoinCluster(
 		if err := requireFlags(map[string]string{"cluster": f.Name, "site": f.Code}); err != nil {
 			return "", err
 		}
-		if f.Language != supportedLanguage(f.Language) {
-			return "", usageError{fmt.Errorf("--language %s: a cluster begins in en or de", f.Language)}
+		if !slices.Contains(languageTags(), f.Language) {
+			return "", usageError{i18n.T("command.unsupportedLanguage", "--language must be {{.languages}}, not “{{.value}}”.", "value", f.Language, "languages", languageChoices())}
 		}
 		return p.CreateSite(ctx, f)
 	case j.Invite != "":
 		return p.Join(ctx, j)
 	}
 	return "", usageError{
-		fmt.Errorf(
-			"there is no node in %s yet: begin with --bootstrap or --join INVITE, or name the folder of the node that you mean with --data",
-			p.DataFolder(),
-		),
+		i18n.T("command.noNode", "There is no node in {{.folder}} yet. Create one with --bootstrap or --join INVITE, or specify an existing node's folder with --data.", "folder", p.DataFolder()),
 	}
 }
 
@@ -449,13 +432,10 @@ func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string,
 			return err
 		}
 		if own := sync.Status().Cluster; own.ID != invite.Cluster.String() {
-			return fault.Newf(
+			return fault.New(
 				fault.Conflict,
 				"command.node",
-				"This data folder belongs to a device of %s already, and the invite is for %s. Name an empty folder with --data to join; to go on in %s, leave --join out.",
-				own.Name,
-				invite.ClusterName,
-				own.Name,
+				i18n.T("command.otherCluster", "This data folder already belongs to {{.cluster}}, but the invitation is for {{.other}}. To join, specify an empty folder with --data. To stay in {{.cluster}}, omit --join.", "cluster", own.Name, "other", invite.ClusterName),
 			)
 		}
 	}

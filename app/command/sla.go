@@ -2,9 +2,7 @@ package command
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm"
 	"holdfast/backend/service/sla"
 )
@@ -26,7 +25,7 @@ const (
 // slaCommand builds "holdfast sla", which groups the SLA commands.
 func (e *environment) slaCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "sla", Short: "Reckon service levels", Args: noArgs,
+		Use: "sla", Short: e.text(i18n.T("command.slaShort", "Calculate SLA due dates")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(e.explainCommand())
@@ -44,33 +43,31 @@ func (e *environment) explainCommand() *cobra.Command {
 	var flags explainFlags
 	c := &cobra.Command{
 		Use:   "explain --config DIR --calendar NAME --start TIME --target 4h",
-		Short: "Say when a target is due by a calendar, and why; needs no data folder",
-		Long: "Says when a target is due by a calendar, and why.\n" +
-			"The first line is the due instant in the calendar's zone; it is \"paused\" while a pause goes on.\n" +
-			"Times are written 2026-03-10T10:00, in the calendar's zone, or with an offset: 2026-03-10T10:00+01:00.",
-		Args: noArgs,
+		Short: e.text(i18n.T("command.explainShort", "Calculate and explain the due date of an SLA target (needs no data folder)")),
+		Long:  e.text(i18n.T("command.explainLong", "Calculate the due date of an SLA target from a calendar, and explain the result.\nThe first line is the due date in the calendar's time zone, or \"paused\" during a pause.\nEnter times as 2026-03-10T10:00 in the calendar's time zone, or with an offset: 2026-03-10T10:00+01:00.")),
+		Args:  noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			for _, name := range []string{"config", "calendar", "start", "target"} {
 				if value, err := c.Flags().GetString(name); err != nil || value == "" {
-					return usageError{fmt.Errorf("sla explain needs --%s", name)}
+					return usageError{i18n.T("command.flagRequired", "--{{.flag}} is required.", "flag", name)}
 				}
 			}
 			return e.explain(c.Context(), flags)
 		},
 	}
-	c.Flags().StringVar(&flags.config, "config", "", "the folder with the configuration's files, or a data folder of Holdfast")
-	c.Flags().StringVar(&flags.calendar, "calendar", "", "the calendar: the name of its file without .yaml, or its label")
-	c.Flags().StringVar(&flags.start, "start", "", "when the clock starts")
+	c.Flags().StringVar(&flags.config, "config", "", e.text(i18n.T("command.explainConfigFlag", "folder with the configuration files, or a Holdfast data folder")))
+	c.Flags().StringVar(&flags.calendar, "calendar", "", e.text(i18n.T("command.explainCalendarFlag", "calendar: its file name without .yaml, or its label")))
+	c.Flags().StringVar(&flags.start, "start", "", e.text(i18n.T("command.explainStartFlag", "time at which the SLA starts")))
 	c.Flags().
 		StringVar(
 			&flags.target, "target", "",
-			"how long it may take: 4h, 30m, 1h30m, 2d; or as service levels say it: \"1 working day, end of day\"",
+			e.text(i18n.T("command.explainTargetFlag", "SLA target, such as 4h, 30m, 1h30m or 2d, or as in an SLA policy: \"1 working day, end of day\"")),
 		)
 	c.Flags().StringVar(
-		&flags.unit, "target-unit", "", "what the target counts: open (hours of open time, a day being 24 of them) or working-days",
+		&flags.unit, "target-unit", "", e.text(i18n.T("command.explainUnitFlag", "unit of the target: open (business hours, where a day is 24 of them) or working-days")),
 	)
 	c.Flags().StringArrayVar(
-		&flags.pauses, "pause", nil, "FROM/TO, a time in which the clock stands still; may be given several times; without TO it goes on",
+		&flags.pauses, "pause", nil, e.text(i18n.T("command.explainPauseFlag", "period in which the SLA is paused, as FROM/TO; omit TO for an ongoing pause; can be repeated")),
 	)
 	return c
 }
@@ -79,7 +76,7 @@ func (e *environment) explainCommand() *cobra.Command {
 func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 	target, err := parseTarget(flags.target, flags.unit)
 	if err != nil {
-		return usageError{err}
+		return err
 	}
 	folder, err := itsm.ConfigSchema().ReadFolder(ctx, flags.config)
 	if err != nil {
@@ -93,14 +90,14 @@ func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 	start := times.parse(flags.start)
 	pauses := times.parsePauses(flags.pauses)
 	if times.err != nil {
-		return usageError{times.err}
+		return times.err
 	}
 	deadline, err := sla.Due(calendar, start, target, pauses)
 	if err != nil {
 		return err
 	}
 	deadline.Explanation.Policy = folder.Version
-	return e.print(newExplanationJSON(deadline, calendar, times.warnings), func(w io.Writer) {
+	return e.print(newExplanationJSON(deadline, calendar, times.warnings), func(w printer) {
 		if deadline.Paused {
 			fmt.Fprintln(w, "paused")
 		} else {
@@ -124,7 +121,7 @@ type timeParser struct {
 func (p *timeParser) parse(text string) time.Time {
 	at, warning, err := sla.ParseInstant(text, p.zone)
 	if err != nil && p.err == nil {
-		p.err = errors.New(fault.SentenceOf(err))
+		p.err = usageError{fault.MessageOf(err)}
 	}
 	if !warning.IsZero() && !slices.Contains(p.warnings, warning.String()) {
 		p.warnings = append(p.warnings, warning.String())
@@ -143,7 +140,7 @@ func (p *timeParser) parsePauses(texts []string) []sla.Span {
 			pause.To = p.parse(to)
 		}
 		if p.err == nil && (!cut || (to != "" && pause.To.Before(pause.From))) {
-			p.err = fmt.Errorf("%q is not a pause: write FROM/TO, and end it after it begins", text)
+			p.err = usageError{i18n.T("command.invalidPause", "“{{.value}}” is not a valid pause. Enter FROM/TO, with the end after the start.", "value", text)}
 		}
 		pauses = append(pauses, pause)
 	}
@@ -154,11 +151,11 @@ func (p *timeParser) parsePauses(texts []string) []sla.Span {
 // guesses whether days are working days or 24 business hours.
 func parseTarget(text, unit string) (sla.Target, error) {
 	if unit != "" && unit != unitOpen && unit != unitWorkingDays {
-		return sla.Target{}, fmt.Errorf("there is no --target-unit %q; it is %s or %s", unit, unitOpen, unitWorkingDays)
+		return sla.Target{}, usageError{i18n.T("command.invalidTargetUnit", "--target-unit must be {{.first}} or {{.second}}, not “{{.value}}”.", "value", unit, "first", unitOpen, "second", unitWorkingDays)}
 	}
 	if target, err := sla.ParseTarget(text); err == nil {
 		if days := target.Unit == sla.WorkingDays || target.Unit == sla.WorkingDayEnds; unit != "" && days != (unit == unitWorkingDays) {
-			return sla.Target{}, fmt.Errorf("the target %q does not count in --target-unit %s", text, unit)
+			return sla.Target{}, usageError{i18n.T("command.targetUnitMismatch", "The target “{{.target}}” does not match --target-unit {{.unit}}.", "target", text, "unit", unit)}
 		}
 		return target, nil
 	}
@@ -167,22 +164,20 @@ func parseTarget(text, unit string) (sla.Target, error) {
 	case unit == unitWorkingDays && counted:
 		return sla.Target{Amount: days, Unit: sla.WorkingDays}, nil
 	case unit == unitWorkingDays:
-		return sla.Target{}, fmt.Errorf("%q is not a number of working days like 2d", text)
+		return sla.Target{}, usageError{i18n.T("command.notBusinessDays", "“{{.target}}” is not a number of business days, such as 2d.", "target", text)}
 	case unit == unitOpen && counted && hasDayUnit(text):
 		return sla.Target{Amount: days * 24, Unit: sla.Hours}, nil
 	case counted && hasDayUnit(text):
-		return sla.Target{}, fmt.Errorf(
-			"%q may mean working days or 24 open hours each: say --target-unit %s or --target-unit %s", text, unitWorkingDays, unitOpen,
-		)
+		return sla.Target{}, usageError{i18n.T("command.ambiguousDays", "“{{.target}}” could mean business days or 24 business hours per day. Add --target-unit {{.days}} or --target-unit {{.hours}}.", "target", text, "days", unitWorkingDays, "hours", unitOpen)}
 	case counted:
-		return sla.Target{}, fmt.Errorf("the target %q has no unit; write %sh for hours or %sm for minutes", text, text, text)
+		return sla.Target{}, usageError{i18n.T("command.targetWithoutUnit", "The target “{{.target}}” has no unit. Enter {{.target}}h for hours or {{.target}}m for minutes.", "target", text)}
 	}
 	length, err := time.ParseDuration(text)
 	switch {
 	case err != nil || length <= 0:
-		return sla.Target{}, fmt.Errorf("%q is not a target like 4h, 30m or 2d", text)
+		return sla.Target{}, usageError{i18n.T("command.invalidTarget", "“{{.target}}” is not a valid target. Enter one such as 4h, 30m or 2d.", "target", text)}
 	case length%time.Minute != 0:
-		return sla.Target{}, fmt.Errorf("the target %q is not a whole number of minutes", text)
+		return sla.Target{}, usageError{i18n.T("command.targetNotMinutes", "The target “{{.target}}” is not a whole number of minutes.", "target", text)}
 	case length%time.Hour == 0:
 		return sla.Target{Amount: int(length / time.Hour), Unit: sla.Hours}, nil
 	}

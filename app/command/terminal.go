@@ -6,6 +6,9 @@ import (
 	"os"
 	"strings"
 	"time"
+	"unicode/utf8"
+
+	"holdfast/backend/core/i18n"
 )
 
 // isTerminal reports whether a writer is a terminal.
@@ -21,10 +24,11 @@ func isTerminal(to io.Writer) bool {
 // progress reports on long work. On a terminal it rewrites one line, which is cleared at the end. Elsewhere it prints a new line
 // periodically.
 type progress struct {
-	to    io.Writer // nil for no output
-	width int
-	every time.Duration // the time between lines; zero to rewrite one line
-	next  time.Time     // when the next line is due
+	to     io.Writer // nil for no output
+	locale i18n.Locale
+	width  int
+	every  time.Duration // the time between lines; zero to rewrite one line
+	next   time.Time     // when the next line is due
 }
 
 // progressLineInterval is the time between progress lines outside a terminal. Work that ends sooner prints none.
@@ -37,22 +41,22 @@ func (e *environment) newProgress() *progress {
 	case e.asJSON:
 		return &progress{}
 	case isTerminal(e.Stderr):
-		return &progress{to: e.Stderr}
+		return &progress{to: e.Stderr, locale: e.locale()}
 	}
-	return &progress{to: e.Stderr, every: progressLineInterval, next: time.Now().Add(progressLineInterval)}
+	return &progress{to: e.Stderr, locale: e.locale(), every: progressLineInterval, next: time.Now().Add(progressLineInterval)}
 }
 
 // show rewrites the progress line on a terminal. Elsewhere it prints a new line if one is due.
-func (p *progress) show(now time.Time, format string, args ...any) {
+func (p *progress) show(now time.Time, text i18n.Text) {
 	switch {
 	case p.to == nil || now.Before(p.next):
 	case p.every > 0:
-		fmt.Fprintf(p.to, format+"\n", args...)
+		fmt.Fprintln(p.to, p.locale.Text(text))
 		p.next = now.Add(p.every)
 	default:
-		line := fmt.Sprintf(format, args...)
+		line := p.locale.Text(text)
 		fmt.Fprintf(p.to, "\r%-*s", p.width, line)
-		p.width = max(p.width, len(line))
+		p.width = max(p.width, utf8.RuneCountInString(line))
 	}
 }
 

@@ -1,9 +1,12 @@
 package command
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 func TestProgressOnTerminalsAndInFiles(t *testing.T) {
@@ -12,8 +15,8 @@ func TestProgressOnTerminalsAndInFiles(t *testing.T) {
 	lines := progress{to: &file, every: 5 * time.Second, next: begun.Add(5 * time.Second)}
 	line := progress{to: &screen}
 	for second := range 12 {
-		lines.show(begun.Add(time.Duration(second)*time.Second), "%d rows", second)
-		line.show(begun, "%d rows", second)
+		lines.show(begun.Add(time.Duration(second)*time.Second), i18n.Verbatim(fmt.Sprint(second, " rows")))
+		line.show(begun, i18n.Verbatim(fmt.Sprint(second, " rows")))
 	}
 	lines.clear()
 	line.clear()

@@ -9,30 +9,31 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
-// unsyncedWarning describes the data that may exist only on this device. It returns "" if other devices have everything.
-func (e *environment) unsyncedWarning(ctx context.Context) string {
+// unsyncedWarning describes the data that may exist only on this device. It is empty if other devices have everything.
+func (e *environment) unsyncedWarning(ctx context.Context) i18n.Text {
 	status, err := e.fetchStatus(ctx)
 	if fault.Is(err, api.CodeNotSetUp) {
-		return ""
+		return i18n.Text{}
 	}
 	if err != nil {
-		return "Whether other devices have all changes cannot be told. " + fault.SentenceOf(err)
+		return i18n.T("command.syncStateUnknown", "It could not be checked whether all edits are synced. {{.reason}}", "reason", fault.MessageOf(err))
 	}
 	_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
-	const backUp = "holdfast backup FILE keeps a copy."
+	backUp := i18n.T("command.backUpHint", "To keep a copy, run “holdfast backup FILE”.")
 	switch {
 	case status.Waiting > 0:
-		return pendingEditsWarning(status.Waiting) + " Start Holdfast and let it share; " + backUp
+		return i18n.T("command.syncFirst", "{{.warning}} Start Holdfast and let it sync. {{.backUp}}", "warning", pendingEditsWarning(status.Waiting), "backUp", backUp)
 	case raftErr != nil:
-		return ""
+		return i18n.Text{}
 	case len(status.Peers) == 0:
-		return "This device knows no other one: all records of " + status.Cluster.Name + " may be here alone. " + backUp
+		return i18n.T("command.onlyDevice", "This device knows no other devices, so it may hold the only copy of the records of {{.cluster}}. {{.backUp}}", "cluster", status.Cluster.Name, "backUp", backUp)
 	case slices.ContainsFunc(status.Peers, func(peer api.Peer) bool { return peer.Role == "node" && peer.Covered }):
-		return ""
+		return i18n.Text{}
 	}
-	return "This device is a node, or began its site: others rely on it, and may not have all that it agreed to. Hand its work to another node first; " + backUp
+	return i18n.T("command.nodeInUse", "This device is a node or created its site. Other devices rely on it and may not have all edits that it committed. Hand over to another node first. {{.backUp}}", "backUp", backUp)
 }
 
 // fetchStatus returns this device's status, whether or not Holdfast is running.
@@ -41,6 +42,6 @@ func (e *environment) fetchStatus(ctx context.Context) (status api.Status, err e
 	return status, err
 }
 
-func pendingEditsWarning(count int) string {
-	return pluralise(count, "change waits", "changes wait") + " to be agreed, and may be on no other device."
+func pendingEditsWarning(count int) i18n.Text {
+	return i18n.N("command.unsyncedEdits", count, "{{.count}} edit is not synced yet and may exist only on this device.", "{{.count}} edits are not synced yet and may exist only on this device.")
 }

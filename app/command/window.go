@@ -26,12 +26,10 @@ func (e *environment) openWindow(ctx context.Context, options WindowOptions) err
 	if !running && fault.Is(err, fault.InUse) {
 		err = e.waitForOtherWindow(ctx, options.Screen, err)
 	}
-	page := ""
 	if running && fault.Is(err, fault.InUse) { // the running Holdfast has no window, but may serve a browser
-		page = browser.RunningAddress(ctx, e.data)
-		err = e.withBrowserHint(err, page)
+		err = e.withRunningAddress(ctx, err)
 	}
-	e.showStartupError(err, page, options)
+	e.showStartupError(err, options)
 	return err
 }
 
@@ -55,9 +53,9 @@ func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inU
 }
 
 // showStartupError shows an error in a message box, unless it is nil or a cancellation, or a script is waiting for the ready file.
-func (e *environment) showStartupError(err error, page string, options WindowOptions) {
+func (e *environment) showStartupError(err error, options WindowOptions) {
 	if err != nil && options.Ready == "" && !errors.Is(err, context.Canceled) {
-		if showErr := e.ShowError(startupErrorMessage(err, page, options.Language)); showErr != nil {
+		if showErr := e.ShowError(options.Language.Text(fault.MessageOf(err))); showErr != nil {
 			options.Log.Debug("no message could be shown", "error", showErr)
 		}
 	}

@@ -12,7 +12,10 @@ import (
 
 	"holdfast/app/browser"
 	"holdfast/app/command"
+	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/store"
 )
 
 // launch runs the program without a command, as its icon does. It returns the exit code, the text of the message box and how often a
@@ -20,7 +23,7 @@ import (
 func launch(t *testing.T, open func() error, args ...string) (code int, message string, opened int) {
 	t.Helper()
 	code = command.Execute(t.Context(), command.Program{
-		Stdout: io.Discard, Stderr: io.Discard, AllowForeground: func() {},
+		Stdout: io.Discard, Stderr: io.Discard, Language: command.UserLanguage(), AllowForeground: func() {},
 		ShowError: func(text string) error { message = text; return nil },
 		Window: func(context.Context, command.WindowOptions) error {
 			opened++
@@ -56,7 +59,7 @@ func TestASecondStartShowsTheFirstOnesWindow(t *testing.T) {
 	opening := t.TempDir()
 	code, message, _ := launch(t, func() error {
 		serveControl(t, opening, first)
-		return fault.New(fault.InUse, "test", "It is in use.")
+		return fault.New(fault.InUse, "test", i18n.Verbatim("It is in use."))
 	}, "--data", opening)
 	if code != 0 || message != "" || shown != 2 {
 		t.Errorf("beside one that opens it ends with %d, tells %q and has %d shown", code, message, shown)
@@ -64,9 +67,9 @@ func TestASecondStartShowsTheFirstOnesWindow(t *testing.T) {
 }
 
 func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
-	t.Setenv("LC_ALL", "en_GB.UTF-8")
+	t.Setenv("HOLDFAST_LANGUAGE", "en_GB.UTF-8")
 	fails := func() error {
-		return fault.New("passphrase_wrong", "test", "The passphrase does not open this data folder.")
+		return fault.New("passphrase_wrong", "test", i18n.Verbatim("The passphrase does not open this data folder."))
 	}
 	if code, message, _ := launch(t, fails, "--data", t.TempDir()); code == 0 ||
 		message != "The passphrase does not open this data folder." {
@@ -84,8 +87,8 @@ func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 	const page = "http://127.0.0.1:7400/?token=abc"
 	shown := t.TempDir()
 	serveControl(t, shown, browser.WithAddress(http.NotFoundHandler(), page))
-	for language, want := range map[string]string{"en_GB.UTF-8": "Open " + page, "de_DE.UTF-8": "Öffnen Sie in einem Browser " + page} {
-		t.Setenv("LC_ALL", language)
+	for language, want := range map[string]string{"en_GB.UTF-8": "Open " + page, "de_DE.UTF-8": "Öffnen Sie " + page + " in einem Browser"} {
+		t.Setenv("HOLDFAST_LANGUAGE", language)
 		if code, message, _ := launch(t, fails, "--data", shown); code == 0 || !strings.Contains(message, want) {
 			t.Errorf("beside one in a browser it ends with %d and tells %q, want %q", code, message, want)
 		}
@@ -96,5 +99,15 @@ func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 func TestAnIconOpensTheWindow(t *testing.T) {
 	if launch(t, func() error { return nil }, "--data", t.TempDir()); cobra.MousetrapHelpText != "" {
 		t.Errorf("Explorer's start ends with %q", cobra.MousetrapHelpText)
+	}
+}
+
+func TestStartupErrorsAreTranslated(t *testing.T) {
+	t.Setenv("HOLDFAST_LANGUAGE", "de")
+	fails := func() error {
+		return datafolder.ExplainWrongKey(fault.New(store.WrongKey, "test", i18n.Verbatim("Wrong key.")))
+	}
+	if _, message, _ := launch(t, fails, "--data", t.TempDir()); !strings.HasPrefix(message, "Die Daten in diesem Ordner") {
+		t.Errorf("the message box says %q", message)
 	}
 }

@@ -8,13 +8,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/service/sla"
 )
 
 // addZoneFlags adds the flags for a new site's time zone and office calendar.
-func addZoneFlags(c *cobra.Command, zone *string, berlin *bool, prefix string) {
-	c.Flags().StringVar(zone, "zone", "", prefix+"the site's time zone, such as Pacific/Auckland (default: this computer's)")
-	c.Flags().BoolVar(berlin, "berlin-calendar", false, prefix+"begin with Berlin office hours and German holidays")
+func (e *environment) addZoneFlags(c *cobra.Command, zone *string, berlin *bool) {
+	c.Flags().StringVar(zone, "zone", "", e.text(i18n.T("command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)")))
+	c.Flags().BoolVar(berlin, "berlin-calendar", false, e.text(i18n.T("command.berlinFlag", "start a new site with Berlin office hours and German public holidays")))
 }
 
 // zone returns the time zone in which commands show and read times: that of the site.

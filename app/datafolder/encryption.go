@@ -6,6 +6,7 @@ import (
 
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
 )
@@ -79,7 +80,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 		return "", fault.New(
 			fault.Conflict,
 			"program.lock",
-			"This data folder holds data that is not encrypted, and it stays so. Choose another folder to start with encryption.",
+			i18n.T("datafolder.alreadyUnencrypted", "This data folder already contains unencrypted data and cannot be encrypted. Choose a new folder to use encryption."),
 		)
 	}
 	f.Key = nil
@@ -100,6 +101,6 @@ func ExplainWrongKey(err error) error {
 		err,
 		store.WrongKey,
 		"program.Open",
-		"The data in this folder is encrypted with a key that its file device/vault.json does not hold. Put that file back from a copy of this folder; nothing was lost.",
+		i18n.T("datafolder.wrongKey", "The data in this folder is encrypted with a key that is not in its file device/vault.json. Restore that file from a copy of this folder. No data was lost."),
 	)
 }

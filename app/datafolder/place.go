@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // Place is what a device remembers of its part in the cluster.
@@ -28,7 +29,7 @@ func readPlace(path string) (at Place, err error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return at, fault.Wrap(
-			err, diskfile.Code(err), "program.readPlace", "The data folder's device folder cannot be read. Check its permissions.",
+			err, diskfile.Code(err), "program.readPlace", i18n.T("datafolder.deviceFolderUnreadable", "The “device” subfolder of the data folder cannot be read. Check its permissions."),
 		)
 	}
 	if err := json.Unmarshal(raw, &at); err != nil {
@@ -36,7 +37,7 @@ func readPlace(path string) (at Place, err error) {
 			err,
 			fault.Corrupt,
 			"program.readPlace",
-			"The file place.json in the data folder's device folder is damaged. Put it back from a backup, or ask for a new invite.",
+			i18n.T("datafolder.placeDamaged", "The file device/place.json in the data folder is damaged. Restore it from a backup, or ask for a new invitation."),
 		)
 	}
 	return at, nil

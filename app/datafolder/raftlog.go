@@ -7,6 +7,7 @@ import (
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // RaftLogAsidePrefix starts the name of a Raft log that was set aside.
@@ -26,6 +27,6 @@ func (f *Folder) SetRaftLogAside() error {
 		err,
 		diskfile.Code(err),
 		"program.Recover",
-		"The log of the lost group could not be put aside. Check the permissions of "+f.Path("raft")+", then recover again.",
+		i18n.T("datafolder.raftLogNotMoved", "The Raft log of the lost cluster could not be moved aside. Check the permissions of {{.path}}, then run the recovery again.", "path", f.Path("raft")),
 	)
 }

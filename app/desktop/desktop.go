@@ -45,9 +45,9 @@ type Options struct {
 	// ReadyFile, when not empty, names a file that gets one JSON document (Ready) once the first screen is rendered.
 	ReadyFile string
 
-	// Language is the system's, "de" or "en". It is used for the WebView2 messages on Windows, and for the menu unless the settings
-	// name a language.
-	Language string
+	// Language is the system's. It is used for the WebView2 messages on Windows, and for the menu and errors unless the settings name a
+	// language.
+	Language i18n.Locale
 
 	Log *slog.Logger
 }
@@ -64,7 +64,7 @@ type Ready struct {
 func (o Options) validate() error {
 	const op = "desktop.Run"
 	if o.Handler == nil || o.Prefs == nil || o.Log == nil {
-		return fault.New(fault.Internal, op, "The window was asked for without a handler, settings or a log. Please report this.")
+		return fault.New(fault.Internal, op, i18n.T("desktop.incompleteOptions", "The window could not be opened because its handler, settings or logger is missing. Please report this error."))
 	}
 	return nil
 }
@@ -78,7 +78,10 @@ func (o Options) title() string {
 }
 
 // noWindow returns a NoWindow fault that gives the reason and advises running "holdfast serve" instead.
-func noWindow(op, why string, cause error) error {
+func noWindow(op string, why i18n.Text, cause error) error {
 	return &fault.Fault{Code: NoWindow, Op: op, Err: cause,
-		Message: i18n.Verbatim(why + " Run “holdfast serve” and open the address that it prints in a browser.")}
+		Message: i18n.T("desktop.useBrowser", "{{.reason}} Run “holdfast serve” and open the address that it prints in a browser.", "reason", why)}
 }
+
+// locale returns the language that the settings name, or else the system's.
+func (o Options) locale() i18n.Locale { return i18n.For(o.Prefs.Get().Language, o.Language.Tag()) }

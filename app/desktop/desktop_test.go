@@ -116,16 +116,16 @@ func TestMenuNamesEveryActionOnce(t *testing.T) {
 	seen := map[string]string{}
 	for _, group := range menuGroups() {
 		for _, entry := range group.entries {
-			if entry == (menuEntry{}) {
+			if entry.action == "" && entry.label.IsZero() && entry.shortcut == "" {
 				continue
 			}
-			for _, key := range []string{entry.action, entry.label, entry.shortcut} {
+			for _, key := range []string{entry.action, entry.label.String(), entry.shortcut} {
 				if other, twice := seen[key]; key != "" && twice {
 					t.Errorf("%q stands for %q and %q", key, other, entry.label)
 				}
-				seen[key] = entry.label
+				seen[key] = entry.label.String()
 			}
-			if entry.label == "" || entry.action == "" {
+			if entry.label.IsZero() || entry.action == "" {
 				t.Errorf("%+v lacks a label or an action", entry)
 			}
 		}

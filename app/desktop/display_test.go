@@ -21,7 +21,7 @@ func TestDisplayIsNeededAndFound(t *testing.T) {
 		{map[string]string{"DISPLAY": ":0"}, true},
 		{map[string]string{"WAYLAND_DISPLAY": "wayland-0"}, true},
 	} {
-		if why := lacksDisplay(environment(c.env)); (why == "") != c.opens {
+		if why := lacksDisplay(environment(c.env)); why.IsZero() != c.opens {
 			t.Errorf("%v: %q", c.env, why)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // SaveAnswers asks where to save, and streams the API's response to a GET of each address to disk. A single response gets the chosen
@@ -41,7 +42,7 @@ func (w *Window) saveAll(path string, addresses []string) error {
 		for _, target := range targets {
 			if _, err := os.Lstat(target); !errors.Is(err, fs.ErrNotExist) {
 				return fault.New(
-					fault.Conflict, "desktop.SaveAnswers", "There is a file "+target+" already. Choose another name, or remove it.",
+					fault.Conflict, "desktop.SaveAnswers", i18n.T("desktop.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", target),
 				)
 			}
 		}
@@ -59,11 +60,14 @@ func (w *Window) download(address, target string) error {
 	const op = "desktop.SaveAnswers"
 	link, err := url.Parse(address)
 	if err != nil || link.Host != "" || link.Scheme != "" || !strings.HasPrefix(link.Path, "/api/") {
-		return fault.New(fault.Invalid, op, "Only what the program itself answers can be saved.")
+		return fault.New(fault.Invalid, op, i18n.T("desktop.foreignDownload", "Only files from Holdfast itself can be saved."))
 	}
 	request, err := http.NewRequest(http.MethodGet, link.String(), nil)
 	if err != nil {
 		return err
+	}
+	if w.locale != nil {
+		request.Header.Set("Accept-Language", w.locale().Tag())
 	}
 	file, err := os.CreateTemp(filepath.Dir(target), "."+filepath.Base(target)+".*")
 	if err != nil {
@@ -92,7 +96,7 @@ func writeFault(err error, target string) error {
 		err,
 		diskfile.Code(err),
 		"desktop.SaveAnswers",
-		"The file "+target+" could not be written: there is no room, or it is not allowed. Choose another place.",
+		i18n.T("desktop.fileNotWritten", "The file {{.path}} could not be written: the disk is full or access was denied. Choose another location.", "path", target),
 	)
 }
 
@@ -112,7 +116,7 @@ const errorBodyBytesMax = 64 << 10
 func (f *fileWriter) serve(handler http.Handler, r *http.Request) {
 	defer func() {
 		if recover() != nil && f.writeErr == nil {
-			f.writeErr = errors.New("the answer was cut short")
+			f.writeErr = errors.New("the response was truncated")
 		}
 	}()
 	handler.ServeHTTP(f, r)
@@ -150,7 +154,7 @@ func (f *fileWriter) failure(op string) error {
 	}
 	var problem struct{ Code, Detail string }
 	if json.Unmarshal(f.errorBody, &problem) != nil || problem.Code == "" {
-		return fault.Newf(fault.Internal, op, "The program answered with %d. Nothing was saved; try again.", f.status)
+		return fault.New(fault.Internal, op, i18n.T("desktop.downloadFailed", "The download failed with status {{.status}}. Nothing was saved. Try again.", "status", f.status))
 	}
-	return fault.New(fault.Code(problem.Code), op, problem.Detail)
+	return fault.New(fault.Code(problem.Code), op, i18n.Verbatim(problem.Detail))
 }

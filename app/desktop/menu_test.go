@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/wailsapp/wails/v2/pkg/menu"
+
+	"holdfast/backend/core/i18n"
 )
 
 func TestEveryShortcutIsOneThatWailsKnows(t *testing.T) {
@@ -20,7 +22,7 @@ func TestEveryShortcutIsOneThatWailsKnows(t *testing.T) {
 
 func TestMenuEntriesChooseTheirAction(t *testing.T) {
 	var chosen []string
-	bar := menuBar("en", func(action string) { chosen = append(chosen, action) })
+	bar := menuBar(i18n.For("en"), func(action string) { chosen = append(chosen, action) })
 	var want []string
 	for _, group := range menuGroups() {
 		for _, entry := range group.entries {
@@ -55,13 +57,13 @@ func click(m *menu.Menu) {
 }
 
 func TestTheMenuSpeaksGerman(t *testing.T) {
-	bar := menuBar("de-AT", func(string) {})
+	bar := menuBar(i18n.For("de-AT"), func(string) {})
 	if last := bar.Items[len(bar.Items)-1]; last.Label != "Hilfe" {
 		t.Errorf("the last menu is called %q", last.Label)
 	}
 	for _, group := range menuGroups() {
 		for _, entry := range append(group.entries, menuEntry{label: group.label}) {
-			if entry.label != "" && menuLabel(entry.label, "de") == "" {
+			if label := entry.label.String(); label != "" && label != "Tickets" && i18n.For("de").Text(entry.label) == label {
 				t.Errorf("%q has no German", entry.label)
 			}
 		}

@@ -3,7 +3,6 @@
 package desktop
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +21,7 @@ import (
 	"github.com/wailsapp/wails/v2/pkg/runtime"
 
 	"holdfast/app/prefs"
+	"holdfast/backend/core/i18n"
 )
 
 // showTimeout is when the window appears even if its page has not loaded, so that the user sees a broken page and not a program without
@@ -37,8 +37,8 @@ func Available() bool { return true }
 // ShowError shows a message box, for errors that keep the window from opening, and waits until it is closed. It fails if this computer
 // cannot show one.
 func ShowError(text string) error {
-	if why := lacksDisplay(os.Getenv); why != "" {
-		return errors.New(why)
+	if why := lacksDisplay(os.Getenv); !why.IsZero() {
+		return errors.New(why.String())
 	}
 	return showMessageBox("Holdfast", text)
 }
@@ -53,14 +53,14 @@ func Run(ctx context.Context, o Options) (err error) {
 	if err := o.validate(); err != nil {
 		return err
 	}
-	if why := lacksDisplay(os.Getenv); why != "" {
+	if why := lacksDisplay(os.Getenv); !why.IsZero() {
 		return noWindow(op, why, nil)
 	}
 	h := newHost(ctx, o)
 	defer h.stop()
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = noWindow(op, "The window could not be opened.", fmt.Errorf("panic: %v", cause))
+			err = noWindow(op, i18n.T("desktop.windowFailed", "The window could not be opened."), fmt.Errorf("panic: %v", cause))
 		}
 	}()
 	if err := wails.Run(h.config()); err != nil {
@@ -96,6 +96,7 @@ func newHost(ctx context.Context, o Options) *host {
 			o.Log.Error("the ready file could not be written", "path", o.ReadyFile, "error", err)
 		},
 	}
+	h.window.locale = o.locale
 	h.window.pendingLink = o.PendingLink
 	return h
 }
@@ -115,10 +116,10 @@ func (h *host) config() *options.App {
 		EnableDefaultContextMenu: true,
 		BackgroundColour:         background(h.o.Prefs.Get().Theme),
 		AssetServer:              &assetserver.Options{Handler: wrapForWindow(h.o.Handler, h.o.Log)},
-		Menu:                     menuBar(cmp.Or(h.o.Prefs.Get().Language, h.o.Language), h.onMenuAction),
+		Menu:                     menuBar(h.o.locale(), h.onMenuAction),
 		Logger:                   wailsLog{h.o.Log},
 		LogLevelProduction:       logger.WARNING,
-		ErrorFormatter:           formatBindingError,
+		ErrorFormatter:           func(err error) any { return formatBindingError(err, h.o.locale()) },
 		OnStartup:                h.onStartup,
 		OnDomReady:               h.onDomReady,
 		OnBeforeClose:            h.onBeforeClose,
@@ -263,4 +264,4 @@ const readyScript = `(function look(before) {
     window.go.desktop.Window.Rendered(document.title, location.pathname, text.slice(0, 4000))));
 })("");`
 
-const missingWebViewMessage = "This computer lacks what a window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows)."
+var missingWebViewMessage = i18n.T("desktop.missingWebView", "This computer lacks the web view that the window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows).")

@@ -28,7 +28,8 @@ type Window struct {
 
 	readyFile string
 	once      sync.Once
-	failed    func(error) // called if the ready file cannot be written
+	failed    func(error)        // called if the ready file cannot be written
+	locale    func() i18n.Locale // the language of downloads; nil for English
 }
 
 // FileDialogOptions configure a file dialog.
@@ -102,7 +103,7 @@ func (w *Window) Notify(title, body string) error {
 	return recoverAsFault(op, func() error {
 		err := w.shell.notify(title, body)
 		return fault.Wrap(err, fault.Unavailable, op,
-			"This computer does not show notifications of Holdfast. Allow them in the system's settings.")
+			i18n.T("desktop.noNotifications", "This computer does not show notifications from Holdfast. Allow them in the system settings."))
 	})
 }
 
@@ -113,10 +114,10 @@ func (w *Window) OpenLink(address string) error {
 		link, err := url.Parse(address)
 		if err != nil || !isExternalLink(link) {
 			return &fault.Fault{Code: fault.Invalid, Op: op, Err: err,
-				Message: i18n.Verbatim("Only web addresses (http, https), mail addresses (mailto) and phone numbers (tel) can be opened.")}
+				Message: i18n.T("desktop.unsupportedLink", "Only web addresses (http, https), email addresses (mailto) and phone numbers (tel) can be opened.")}
 		}
 		return fault.Wrap(w.shell.browse(address), fault.Unavailable, op,
-			"The link could not be opened. Choose a default browser or mail program in the system's settings.")
+			i18n.T("desktop.linkFailed", "The link could not be opened. Choose a default browser or email program in the system settings."))
 	})
 }
 
@@ -167,7 +168,7 @@ func runDialog(op string, show func() (string, error)) (result DialogResult, err
 	err = recoverAsFault(op, func() error {
 		path, err := show()
 		result = DialogResult{Path: path, Cancelled: path == ""}
-		return fault.Wrap(err, fault.Unavailable, op, "The system's file dialog could not be opened. Try again.")
+		return fault.Wrap(err, fault.Unavailable, op, i18n.T("desktop.dialogFailed", "The file dialog could not be opened. Try again."))
 	})
 	if err != nil {
 		result = DialogResult{}
@@ -180,15 +181,15 @@ func recoverAsFault(op string, work func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = &fault.Fault{Code: fault.Internal, Op: op, Err: fmt.Errorf("panic: %v", cause),
-				Message: i18n.Verbatim("The window could not do that. Nothing was lost; try again, and report it if it comes back.")}
+				Message: i18n.T("desktop.actionFailed", "The action failed. No data was lost. Try again, and report the error if it happens again.")}
 		}
 	}()
 	return work()
 }
 
 // formatBindingError encodes the error of a bound method for the interface.
-func formatBindingError(err error) any {
-	raw, marshalErr := json.Marshal(BindingError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)})
+func formatBindingError(err error, locale i18n.Locale) any {
+	raw, marshalErr := json.Marshal(BindingError{Code: string(fault.CodeOf(err)), Sentence: locale.Text(fault.MessageOf(err))})
 	if marshalErr != nil {
 		return err.Error()
 	}

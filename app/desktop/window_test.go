@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // fakeShell is a shell without a screen. It returns preset results and logs the calls.
@@ -164,7 +165,7 @@ func TestOnlyExternalLinksAreOpened(t *testing.T) {
 }
 
 func TestProblemsReachTheInterfaceWithCodeAndSentence(t *testing.T) {
-	text, _ := formatBindingError(fault.New(fault.DiskFull, "x", "The disk is full.")).(string)
+	text, _ := formatBindingError(fault.New(fault.DiskFull, "x", i18n.Verbatim("The disk is full.")), i18n.Locale{}).(string)
 	var got BindingError
 	if err := json.Unmarshal([]byte(text), &got); err != nil {
 		t.Fatal(err)

@@ -78,7 +78,7 @@ func DefaultPath() (string, error) {
 	folder, err := os.UserConfigDir()
 	if err != nil {
 		return "", fault.Wrap(err, fault.Invalid, op,
-			"Holdfast cannot tell where this computer keeps settings. Set the HOME (Windows: APPDATA) variable and start again.")
+			i18n.T("prefs.noSettingsFolder", "The settings folder could not be determined. Set the HOME variable (APPDATA on Windows) and restart Holdfast."))
 	}
 	return filepath.Join(folder, "holdfast", "settings.json"), nil
 }
@@ -159,8 +159,7 @@ func read(path string) (Settings, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return Defaults(), nil
 	case err != nil:
-		return Settings{}, &fault.Fault{Code: fault.Unavailable, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
-			" cannot be opened, so defaults are used and nothing is saved there. Allow reading the file and start again.")}
+		return Settings{}, &fault.Fault{Code: fault.Unavailable, Op: op, Err: err, Message: i18n.T("prefs.unreadable", "The settings file {{.path}} cannot be opened, so the defaults are used and changes are not saved. Make the file readable and restart Holdfast.", "path", path)}
 	}
 	settings, err := decode(raw)
 	if err != nil {
@@ -174,11 +173,9 @@ func decodeFault(path string, err error) error {
 	const op = "prefs.read"
 	var newer *newerFormatError
 	if errors.As(err, &newer) {
-		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
-			" were written by a newer Holdfast, so defaults are used and the file is left alone. Update Holdfast on this device.")}
+		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Message: i18n.T("prefs.newerFormat", "The settings file {{.path}} was written by a newer version of Holdfast, so the defaults are used and the file is not changed. Update Holdfast on this device.", "path", path)}
 	}
-	return &fault.Fault{Code: fault.Corrupt, Op: op, Err: err, Message: i18n.Verbatim("The settings in " + path +
-		" are damaged, so defaults are used and the file is left alone. Mend it, or move it away to start with new ones.")}
+	return &fault.Fault{Code: fault.Corrupt, Op: op, Err: err, Message: i18n.T("prefs.damaged", "The settings file {{.path}} is damaged, so the defaults are used and the file is not changed. Repair it, or move it away to start with new settings.", "path", path)}
 }
 
 // write replaces the settings file atomically, creating its folder and keeping fields that this version does not know.
@@ -186,14 +183,13 @@ func write(path string, settings Settings) error {
 	const op = "prefs.write"
 	raw, err := encode(path, settings)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, op, "The settings could not be written down. The ones in use stay as they are.")
+		return fault.Wrap(err, fault.Internal, op, i18n.T("prefs.notEncoded", "The settings could not be saved. The current settings remain in effect."))
 	}
 	err = os.MkdirAll(filepath.Dir(path), 0o700)
 	if err == nil {
 		err = diskfile.Replace(path, raw, 0o600)
 	}
-	return fault.Wrap(err, diskfile.Code(err), op, "The settings could not be saved in "+path+
-		". Check that the disk has room and that the folder can be written; the earlier settings are still there.")
+	return fault.Wrap(err, diskfile.Code(err), op, i18n.T("prefs.notSaved", "The settings could not be saved in {{.path}}. Check the free disk space and the folder's permissions. The previous settings are unchanged.", "path", path))
 }
 
 // document is the file's content. encode preserves fields that this version does not know.

@@ -28,6 +28,9 @@ func runTests(m *testing.M) int {
 		// Servers that run as other users keep their folders in it.
 		err = errors.Join(os.Setenv("TMPDIR", folder), os.Chmod(folder, 0o711))
 	}
+	if err == nil {
+		err = os.Setenv("HOLDFAST_LANGUAGE", "en") // whatever the language of this computer is
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1

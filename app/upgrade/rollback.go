@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 )
 
@@ -25,8 +26,7 @@ const asideFile = "aside"
 // rollback that a power cut interrupted.
 func RollBack(ctx context.Context, data string, now time.Time) (aside string, err error) {
 	if _, is := FindCopy(data); !is {
-		return "", fault.New(fault.NotFound, "upgrade.RollBack", "No copy from before an upgrade is in "+data+". "+
-			"One stays for 30 days, or until something is removed for good or the cluster is recovered. Restore a backup instead.")
+		return "", fault.New(fault.NotFound, "upgrade.RollBack", i18n.T("upgrade.noCopy", "{{.folder}} contains no pre-upgrade copy. The copy is kept for 30 days, or until data is erased permanently or the cluster is recovered. Restore a backup instead.", "folder", data))
 	}
 	lock, err := store.Lock(filepath.Join(data, "store"))
 	if err != nil {

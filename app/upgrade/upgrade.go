@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
 )
 
@@ -88,10 +89,7 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 		defer lock.Close()
 		if semver.Compare("v"+release, "v"+before) > 0 && os.Getenv(skipVariable) == "" {
 			if err := makeCopy(ctx, data, before); err != nil {
-				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", "Before this version opens the data in "+data+
-					" it makes a copy, which failed. "+
-					"Nothing was changed. Free as much of the disk as that folder takes, or start once with "+skipVariable+
-					"=yes to do without.")
+				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", i18n.T("upgrade.copyFailed", "The data in {{.folder}} could not be copied before the upgrade. Nothing was changed. Free up as much disk space as that folder uses, or start once with {{.variable}}=yes to skip the copy.", "folder", data, "variable", skipVariable))
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 // The error codes for credentials that do not open a folder. Nothing has been changed when one is returned.
@@ -95,7 +96,7 @@ func Create(folder string, options Options, keyring Keyring, random io.Reader) (
 		return nil, "", err
 	}
 	if err := os.MkdirAll(filepath.Dir(vaultPath(folder)), folderMode); err != nil {
-		return nil, "", fault.Wrap(err, diskfile.Code(err), op, "The data folder "+folder+" cannot be written. Check its permissions.")
+		return nil, "", fault.Wrap(err, diskfile.Code(err), op, i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder))
 	}
 	err = diskfile.Create(vaultPath(folder), raw, fileMode)
 	if errors.Is(err, fs.ErrExist) {
@@ -106,7 +107,7 @@ func Create(folder string, options Options, keyring Keyring, random io.Reader) (
 }
 
 func alreadyEncryptedFault(op string) error {
-	return fault.New(fault.Conflict, op, "This data folder is encrypted already. Use another folder, or open this one.")
+	return fault.New(fault.Conflict, op, i18n.T("vault.alreadyEncrypted", "This data folder is already encrypted. Open it, or use another folder."))
 }
 
 // Open returns a data folder's key. Its only write is to refresh the vault file's backup copy, or to restore the file from it. It fails
@@ -149,15 +150,14 @@ func Reseal(folder string, credentials Credentials, random io.Reader) error {
 
 // unconfirmedPassphraseFault returns the error for a new passphrase that was not given twice.
 func unconfirmedPassphraseFault(hasPassphrase bool) error {
-	found := "The passphrase in HOLDFAST_PASSPHRASE does not open this data folder"
+	found := i18n.T("vault.passphraseMismatch", "The passphrase in HOLDFAST_PASSPHRASE does not unlock this data folder.")
 	if !hasPassphrase {
-		found = "This data folder opens with a keyring, and HOLDFAST_PASSPHRASE holds a passphrase"
+		found = i18n.T("vault.passphraseUnexpected", "This data folder uses a keyring, but HOLDFAST_PASSPHRASE is set.")
 	}
 	return fault.New(
 		PassphraseUnconfirmed,
 		"vault.Renew",
-		found+". If it is to be the folder's new passphrase, set it in HOLDFAST_PASSPHRASE_AGAIN as well, so that no mistyped one is taken. "+
-			"Otherwise correct it, or unset it to open with the recovery code alone. Nothing was changed.",
+		i18n.T("vault.confirmPassphrase", "{{.problem}} To make this the folder's new passphrase, confirm it in HOLDFAST_PASSPHRASE_AGAIN. Otherwise correct it, or unset it to use only the recovery code. Nothing was changed.", "problem", found),
 	)
 }
 
@@ -184,7 +184,7 @@ func Discard(folder string) error {
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = os.Remove(vaultPath(folder))
 	}
-	return fault.Wrap(err, diskfile.Code(err), "vault.Discard", "The data folder "+folder+" cannot be written. Check its permissions.")
+	return fault.Wrap(err, diskfile.Code(err), "vault.Discard", i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder))
 }
 
 // write replaces the vault file and its backup copy.
@@ -213,8 +213,7 @@ func readFault(err error, op, folder string) error {
 		err,
 		diskfile.Code(err),
 		op,
-		"The file "+vaultPath(folder)+
-			", which holds the folder's sealed key, could not be read. Give this user the right to read it; it was not changed.",
+		i18n.T("vault.keyFileUnreadable", "The key file {{.path}} could not be read. Give this user read access. The file was not changed.", "path", vaultPath(folder)),
 	)
 }
 
@@ -223,7 +222,7 @@ func fillRandom(random io.Reader, parts ...[]byte) error {
 	for _, part := range parts {
 		if _, err := io.ReadFull(random, part); err != nil {
 			return fault.Wrap(
-				err, fault.Unavailable, "vault.Create", "The computer gave no random numbers. Nothing was changed; try again.",
+				err, fault.Unavailable, "vault.Create", i18n.T("vault.noRandomNumbers", "The system's random number generator failed. Nothing was changed. Try again."),
 			)
 		}
 	}

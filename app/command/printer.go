@@ -1,0 +1,53 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+)
+
+// printer writes output for people in their language.
+type printer struct {
+	io.Writer
+	locale i18n.Locale
+}
+
+func (e *environment) stdout() printer { return printer{e.Stdout, e.locale()} }
+
+func (e *environment) stderr() printer { return printer{e.Stderr, e.locale()} }
+
+func (p printer) text(text i18n.Text) string { return p.locale.Text(text) }
+
+func (p printer) println(text i18n.Text) { fmt.Fprintln(p, p.text(text)) }
+
+func (p printer) printIndented(text i18n.Text) { fmt.Fprintln(p, "  "+p.text(text)) }
+
+// headings returns the heading row of a table for a tabwriter.
+func (p printer) headings(columns ...i18n.Text) string {
+	return strings.ToUpper(p.text(i18n.Join("\t", columns...)))
+}
+
+// megabytes formats a size in MB, without the unit.
+func (p printer) megabytes(bytes int64) string { return p.locale.Decimal(float64(bytes)/1e6, 1) }
+
+func yesNo(is bool) i18n.Text {
+	if is {
+		return i18n.T("command.yes", "yes")
+	}
+	return i18n.T("command.no", "no")
+}
+
+func attachmentCount(count int) i18n.Text {
+	return i18n.N("command.attachments", count, "{{.count}} attachment", "{{.count}} attachments")
+}
+
+func pendingEditCount(count int) i18n.Text {
+	return i18n.N("command.pendingEdits", count, "{{.count}} pending edit", "{{.count}} pending edits")
+}
+
+// withSubject prefixes a message with the file or record that it is about.
+func withSubject(subject string, message i18n.Text) i18n.Text {
+	return i18n.Join(": ", i18n.Verbatim(subject), message)
+}
