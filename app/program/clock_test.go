@@ -71,7 +71,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool {
 		return clockSkewMessage(s) != ""
 	}))
-	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Set the wrong one right") {
+	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Correct the wrong clock") {
 		t.Errorf("the desktop does not say what is wrong and what to do: %s", said)
 	}
 	if state, err := q.site.store.View(made); err != nil || state == nil || q.site.store.PendingCount() != 1 {

@@ -18,8 +18,8 @@ func TestARemovedNodeRejoins(t *testing.T) {
 	mustRun(t, "members", "--data", leads.folder, "--remove", id)
 	lost.start(t)
 	await(t, "it says what to do", syncTimeout, func() bool {
-		return strings.Contains(mustRun(t, "status", "--data", lost.folder), "run holdfast rejoin with an invite for a node") &&
-			strings.Contains(mustRun(t, "members", "--data", lost.folder), "was taken out of the group")
+		return strings.Contains(mustRun(t, "status", "--data", lost.folder), "run holdfast rejoin with an invitation for a node") &&
+			strings.Contains(mustRun(t, "members", "--data", lost.folder), "was removed from the cluster")
 	})
 	c.rejoinNode(t, lost, leads)
 	awaitVoters(t, leads, 3)
@@ -40,7 +40,7 @@ func TestAMovedNodeReportsItsExpectedAddress(t *testing.T) {
 		if strings.Contains(output, "holdfast recover") {
 			t.Fatalf("it advises to begin the site anew: %s", output)
 		}
-		return strings.Contains(output, "look for this one at "+before)
+		return strings.Contains(output, "expect this node at "+before)
 	})
 	output := mustRun(t, "members", "--data", moved.folder)
 	_, advised, found := strings.Cut(output, "holdfast members ")

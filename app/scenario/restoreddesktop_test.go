@@ -61,9 +61,9 @@ func TestARestoredDesktopNotifiesItsUser(t *testing.T) {
 
 	d.start(t)
 	await(t, "its person is told", syncTimeout, func() bool {
-		return strings.Contains(d.notice("put_back"), "was put back to how it was on")
+		return strings.Contains(d.notice("put_back"), "was rolled back to")
 	})
-	if output := mustRun(t, "status", "--data", d.folder); !strings.Contains(output, "was put back to how it was on") {
+	if output := mustRun(t, "status", "--data", d.folder); !strings.Contains(output, "was rolled back to") {
 		t.Errorf("the status says nothing of it: %s", output)
 	}
 	work("After it", 1)

@@ -212,14 +212,14 @@ func TestInvitesThatAreRefused(t *testing.T) {
 		want   fault.Code
 		says   string
 	}{
-		{name: "used by another device", invite: used, want: enrol.InviteUsed, says: "21 November 2026"},
+		{name: "used by another device", invite: used, want: enrol.InviteUsed, says: "21 Nov 2026"},
 		{name: "withdrawn", invite: withdrawn, want: enrol.InviteUnknown},
 		{name: "made up", invite: made, want: enrol.InviteUnknown},
 		{name: "of another cluster", invite: foreign, want: enrol.WrongAuthority},
 		{name: "nobody there", invite: nobody, want: fault.Unavailable, says: "127.0.0.1:1"},
 		{name: "clock ten years ahead", invite: lapsed, skewed: 10 * 365 * 24 * time.Hour, want: fault.ClockSkewed, says: "2036"},
 		{name: "clock ten years behind", invite: lapsed, skewed: -10 * 365 * 24 * time.Hour, want: fault.ClockSkewed, says: "2016"},
-		{name: "expired", invite: lapsed, after: 25 * time.Hour, want: enrol.InviteExpired, says: "22 November 2026"},
+		{name: "expired", invite: lapsed, after: 25 * time.Hour, want: enrol.InviteExpired, says: "22 Nov 2026"},
 		{name: "expired, and used by another", invite: used, want: enrol.InviteUsed},
 		{name: "expired, and nobody there", invite: nobody, want: enrol.InviteExpired},
 	} {

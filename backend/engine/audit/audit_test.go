@@ -191,7 +191,7 @@ func TestAlteredEntryIsNamed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := audit.Verify(bytes.NewReader(edited(t, whole, 4, alter)))
-			if !fault.Is(err, audit.Altered) || !strings.Contains(err.Error(), `entry 4 of "site/LYO"`) {
+			if !fault.Is(err, audit.Altered) || !strings.Contains(err.Error(), `entry 4 of “site/LYO”`) {
 				t.Errorf("%v", err)
 			}
 		})

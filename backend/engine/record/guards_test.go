@@ -40,7 +40,7 @@ func TestFirstClaimWins(t *testing.T) {
 	if o.Result != record.Parked || o.Reason.Code != record.ReasonClaimed || o.Reason.Args["holder"] != a.person.String() {
 		t.Fatalf("the second claim was %s: %+v", o.Result, o.Reason)
 	}
-	if want := "Claimed by Ana Ruiz on 1 March 2026 at 12:05 UTC."; o.Reason.Sentence != want {
+	if want := "Claimed by Ana Ruiz on 1 Mar 2026 12:05 UTC."; o.Reason.Sentence != want {
 		t.Errorf("sentence %q, want %q", o.Reason.Sentence, want)
 	}
 	s := g.states[boat]

@@ -77,7 +77,7 @@ func TestADamagedFormatFileKeepsItsVersion(t *testing.T) {
 	}
 	must(t, os.WriteFile(path+diskfile.BackupSuffix, nil, fileMode))
 	if _, err := Open(t.Context(), configIn(dir, device)); !fault.Is(err, fault.Corrupt) ||
-		!strings.Contains(fault.SentenceOf(err), "Put one of them back") {
+		!strings.Contains(fault.SentenceOf(err), "Restore one of them") {
 		t.Errorf("with both damaged: %v", err)
 	}
 }

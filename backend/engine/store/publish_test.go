@@ -118,7 +118,7 @@ func TestASaveIsRetractedWhenTheSyncFails(t *testing.T) {
 				then.happens(t, s)
 				return syscall.EIO
 			})
-			if !fault.Is(err, fault.Unavailable) || !strings.Contains(fault.SentenceOf(err), "look whether it is there") {
+			if !fault.Is(err, fault.Unavailable) || !strings.Contains(fault.SentenceOf(err), "check whether the edit was saved") {
 				t.Errorf("the save gives %v", err)
 			}
 			ids, err := s.Append(t.Context(), draftOf(newID(), true, "After"))

@@ -17,7 +17,7 @@ journey('an administrator shuts a stolen laptop out, and its data is gone at the
   await expect(row).toContainText('Stolen on the train · data will be removed');
 
   await expect(b.page.getByRole('heading', { level: 1, name: 'Welcome to Holdfast' })).toBeVisible();
-  await expect(b.page.getByText(/^An administrator of .* shut this device out and had its data removed/)).toBeVisible();
+  await expect(b.page.getByText(/^An administrator of .* revoked this device, and its data was erased/)).toBeVisible();
   // What the window asked for in the moment of the wipe is refused; nothing else may go wrong.
   expect(
     world.takeComplaints().filter((complaint) => !(complaint.startsWith('B: ') && complaint.includes('status of 409'))),

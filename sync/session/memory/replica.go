@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -199,16 +200,16 @@ func (s *space) apply(entry record.Entry, sealed record.Sealed, encoded []byte) 
 	}
 	incarnation, at := outcome.Edit.Incarnation, outcome.Edit.Sequence
 	if at != s.committed[incarnation]+1 {
-		return fault.New(fault.Invalid, op, "An outcome came out of its incarnation's order.")
+		return fault.New(fault.Invalid, op, i18n.Verbatim("An outcome came out of its incarnation's order."))
 	}
 	if len(sealed.Header) == 0 {
 		if at > uint64(len(s.edits[incarnation])) {
-			return fault.New(fault.Invalid, op, "An outcome came without its edit.")
+			return fault.New(fault.Invalid, op, i18n.Verbatim("An outcome came without its edit."))
 		}
 		sealed = s.edits[incarnation][at-1]
 	}
 	if sealed.Hash() != outcome.Hash {
-		return fault.New(fault.Invalid, op, "An outcome came with another edit.")
+		return fault.New(fault.Invalid, op, i18n.Verbatim("An outcome came with another edit."))
 	}
 	if at > uint64(len(s.edits[incarnation])) {
 		s.edits[incarnation] = append(s.edits[incarnation], sealed)

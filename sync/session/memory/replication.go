@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
@@ -97,7 +98,7 @@ func (r *Replica) Receive(
 	}
 	key := keys(first.ID.Device)
 	if key == nil {
-		return received, fault.New(fault.Forbidden, op, "The device is not known.")
+		return received, fault.New(fault.Forbidden, op, i18n.Verbatim("The device is not known."))
 	}
 	if err := record.VerifyBatch(key, run); err != nil {
 		return received, err
@@ -107,7 +108,7 @@ func (r *Replica) Receive(
 	s, incarnation := r.space(name), first.ID.Incarnation
 	received.Held = uint64(len(s.edits[incarnation]))
 	if first.Space != name || first.ID.Sequence > received.Held+1 {
-		return received, fault.New(store.Gap, op, "Edits are missing before these.")
+		return received, fault.New(store.Gap, op, i18n.Verbatim("Edits are missing before these."))
 	}
 	for i := range run {
 		r.receiveEdit(s, record.EditID{Incarnation: incarnation, Sequence: first.ID.Sequence + uint64(i)}, run[i], &received)

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/session"
 )
@@ -41,7 +42,7 @@ func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 // Admit remembers a device whose certificate is "member", and refuses any other with fault.Forbidden.
 func (r *Roster) Admit(_ context.Context, device session.Device) error {
 	if string(device.Certificate) != member {
-		return fault.New(fault.Forbidden, "memory.Admit", "The device is not one of this cluster.")
+		return fault.New(fault.Forbidden, "memory.Admit", i18n.Verbatim("The device is not one of this cluster."))
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

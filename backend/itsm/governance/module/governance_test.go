@@ -208,7 +208,7 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 		_, err := audit.VerifyPack(pack)
 		apptest.AssertContains(
 			t, fmt.Sprint(err, audit.IsPack(pack[:64])), "true",
-			map[bool]string{true: fmt.Sprintf("byte %d,", at+1), false: "the seal"}[at < seal],
+			map[bool]string{true: fmt.Sprintf("Byte %d,", at+1), false: "The seal"}[at < seal],
 		)
 		pack[at] ^= 0x20
 	}
@@ -216,7 +216,7 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 		&audit.Dossier{}, func(w io.Writer) error { return p.Services().Audit.History(t.Context(), w) }, nodetest.NewSigner("stranger"),
 	)
 	_, refusal := audit.VerifyPack(forged)
-	apptest.AssertContains(t, fmt.Sprint(err, refusal), "has written nothing")
+	apptest.AssertContains(t, fmt.Sprint(err, refusal), "has no edits in its history")
 }
 
 func TestEachPolicyVersionMustBeAcknowledged(t *testing.T) {
