@@ -81,7 +81,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 				Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger(),
 			}
 			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(message i18n.Text) {
-				fmt.Fprintln(e.Stderr, message)
+				e.stderr().println(message)
 			})
 			if err != nil {
 				return err
