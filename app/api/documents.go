@@ -64,28 +64,20 @@ func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 }
 
 // NewTable returns an empty table with translated headings.
-func (l Localizer) NewTable(headings ...any) pdf.Table {
+func (l Localizer) NewTable(headings ...i18n.Text) pdf.Table {
 	var table pdf.Table
 	for _, heading := range headings {
-		table.Headings = append(table.Headings, l.transitional(heading))
+		table.Headings = append(table.Headings, l.Text(heading))
 	}
 	return table
 }
 
-// transitional accepts strings until every caller passes an i18n.Text.
-func (l Localizer) transitional(text any) string {
-	if word, ok := text.(string); ok {
-		return l.Translate(word)
-	}
-	return l.Text(text.(i18n.Text))
-}
-
 // Labelled returns "name: value" with the name translated, or "" if value is empty.
-func (l Localizer) Labelled(name any, value string) string {
+func (l Localizer) Labelled(name i18n.Text, value string) string {
 	if value == "" {
 		return ""
 	}
-	return l.transitional(name) + ": " + value
+	return l.Text(name) + ": " + value
 }
 
 // JoinNonEmpty joins the texts that are not empty with a separator.

@@ -66,7 +66,7 @@ type joinInput struct {
 		Device     string `json:"device,omitempty"`
 		Encrypt    bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
-		New        *bool  `json:"new,omitempty" doc:"if false, fail without using the invite when a person with a similar name exists"`
+		New        *bool  `json:"new,omitempty" doc:"if false, fail without using the invitation when a person with a similar name exists"`
 	}
 }
 

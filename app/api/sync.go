@@ -118,7 +118,7 @@ type InviteRequest struct {
 
 // Invite lets one device join.
 type Invite struct {
-	ID        string     `json:"id" doc:"used to withdraw the invite"`
+	ID        string     `json:"id" doc:"used to withdraw the invitation"`
 	Person    *Ref       `json:"person,omitempty" doc:"the invited person"`
 	Text      string     `json:"text,omitempty" doc:"shown once"`
 	QRPNG     string     `json:"qrPng,omitempty" doc:"the same as a PNG picture, base64"`

@@ -26,7 +26,7 @@ func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 	if hit := found.Hits[0]; *hit.Number != "INC-BER-00001" || len(hit.Formerly) != 1 || hit.Formerly[0] != "INC-LYO-00042" {
 		t.Errorf("the old number finds %+v", hit)
 	}
-	for site, sentence := range map[string]string{"LYO": "search for LYO", "GEN": "No site is called"} {
+	for site, sentence := range map[string]string{"LYO": "search for LYO", "GEN": "The filter site has no value"} {
 		if code, body := p.Fetch(t, "/records?kind=incident&filter=site:"+site); code != http.StatusUnprocessableEntity &&
 			code != http.StatusBadRequest ||
 			!strings.Contains(string(body), sentence) {

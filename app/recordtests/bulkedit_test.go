@@ -143,7 +143,7 @@ func TestBulkEditExplainsStatusOfAnotherKind(t *testing.T) {
 		"records": []string{p.ReportIncident(t).String()}, "dry": true,
 		"changes": []map[string]any{{"op": "transition", "to": "in_fulfilment"}},
 	})
-	if len(plan.Reasons) != 1 || plan.Reasons[0].Sentence.String() != "This kind of record has no such status." {
+	if len(plan.Reasons) != 1 || plan.Reasons[0].Sentence.String() != "This record type has no such status." {
 		t.Errorf("the reasons are %+v", plan.Reasons)
 	}
 }

@@ -51,7 +51,7 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 		t.Errorf("the backup says %q", said)
 	}
 	doctor := runHoldfast(t, "doctor", "--data", a.folder)
-	if doctor.code == 0 || !strings.Contains(doctor.stdout, `"invoice.txt" of INC-`) || strings.Contains(doctor.stdout, "is whole") {
+	if doctor.code == 0 || !strings.Contains(doctor.stdout, "“invoice.txt” of INC-") || strings.Contains(doctor.stdout, "is intact") {
 		t.Errorf("the doctor exits with %d and says %q", doctor.code, doctor.stdout)
 	}
 	b.start(t)

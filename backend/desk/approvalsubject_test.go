@@ -16,7 +16,7 @@ func TestAnApprovalHoldsForWhatItsAuthorSaw(t *testing.T) {
 	h.Reprice(id, "9,000")
 	h.MustEdit(desktest.Admin, id, desktest.ApproveMutation())
 	h.Expect(record.Parked, string(desk.SubjectChanged))
-	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "description") {
+	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "Description") {
 		t.Errorf("the reason does not say what changed: %s", sentence)
 	}
 	if h.Status(id) != "awaiting_approval" {

@@ -22,7 +22,7 @@ func TestChoicesAreChecked(t *testing.T) {
 		return err
 	}
 	err := change("impact", "medium")
-	want := `Impact does not take "medium". Choose one of: 1 (High), 2 (Medium), 3 (Low).`
+	want := `“medium” is not a valid value for “Impact”. Choose one of: 1 (High), 2 (Medium), 3 (Low).`
 	if !fault.Is(err, desk.NotAChoice) || fault.SentenceOf(err) != want {
 		t.Errorf("%v; want %s", fault.SentenceOf(err), want)
 	}

@@ -76,11 +76,3 @@ func LocaleOf(state *record.State) i18n.Locale {
 	}
 	return i18n.For(state.Text(identity.FieldLanguage), "en")
 }
-
-// InLanguage returns the German or the English text, by the language field of a record such as a person or a mailbox, which may be nil.
-func InLanguage(of *record.State, english, german string) string {
-	if of != nil && of.Text(identity.FieldLanguage) == identity.German {
-		return german
-	}
-	return english
-}

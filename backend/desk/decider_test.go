@@ -57,7 +57,7 @@ func TestTransitionsNeedTheWorkflowsRequiredFields(t *testing.T) {
 	h.Expect(record.Parked, "transition_refused")
 	h.ForceTransition(id, "new", "assigned")
 	h.Expect(record.Parked, "field_missing")
-	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "team") {
+	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "Team") {
 		t.Errorf("the reason does not name the missing field: %s", sentence)
 	}
 	h.ForceTransition(id, "new", "in_progress", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
@@ -313,7 +313,7 @@ func TestARejectedRequestSaysWhyAndMayBeSubmittedAgain(t *testing.T) {
 		h.ForceTransition(id, "new", "awaiting_approval")
 		h.ForceTransition(id, "awaiting_approval", "rejected", record.Pair{Field: "cancel_reason", Value: record.Text("No budget")})
 		h.Expect(record.Parked, "field_missing")
-		if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "reason for rejecting") {
+		if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "Rejection reason") {
 			t.Errorf("round %d: the reason does not name what is missing: %s", round, sentence)
 		}
 		state := h.ForceTransition(id, "awaiting_approval", "rejected", record.Pair{

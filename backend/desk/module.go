@@ -181,13 +181,13 @@ type GuardContext struct {
 }
 
 // Invalid returns the refusal of an invalid edit with this message, or nil if the message is empty.
-func Invalid[M string | i18n.Text](message M) *record.Reason {
-	return refusalFor(fault.Invalid, fault.New("", "", message).Message)
+func Invalid(message i18n.Text) *record.Reason {
+	return refusalFor(fault.Invalid, message)
 }
 
 // Forbidden returns the refusal of a forbidden edit with this message, or nil if the message is empty.
-func Forbidden[M string | i18n.Text](message M) *record.Reason {
-	return refusalFor(fault.Forbidden, fault.New("", "", message).Message)
+func Forbidden(message i18n.Text) *record.Reason {
+	return refusalFor(fault.Forbidden, message)
 }
 
 // refusalFor returns a refusal with a code and message, or nil if the message is empty.

@@ -22,7 +22,7 @@ func TestANewTicketNeedsTheConfiguredFields(t *testing.T) {
 	if !fault.Is(err, workflow.FieldMissing) {
 		t.Fatalf("got %v, want %s", err, workflow.FieldMissing)
 	}
-	for _, field := range []string{"title", "caller", "channel"} {
+	for _, field := range []string{"Title", "Requester", "Channel"} {
 		if !strings.Contains(fault.SentenceOf(err), field) {
 			t.Errorf("the sentence does not name the missing %s: %s", field, fault.SentenceOf(err))
 		}
@@ -50,14 +50,17 @@ func TestAnUnknownRequesterIsGivenByName(t *testing.T) {
 func TestTheLeaderParksAnIncompleteTicket(t *testing.T) {
 	h := desktest.New(t)
 	for _, c := range []struct {
-		lacks, code string
-	}{{"title", "field_missing"}, {"caller", "field_missing"}, {"channel", "field_missing"}, {"status", "not_initial"}} {
+		lacks, label, code string
+	}{
+		{"title", "Title", "field_missing"}, {"caller", "Requester", "field_missing"}, {"channel", "Channel", "field_missing"},
+		{"status", "", "not_initial"},
+	} {
 		id := h.ForceTicket("b", desktest.Ben, "create", desktest.TicketFields(map[string]record.Value{c.lacks: nil}))
 		h.Expect(record.Parked, c.code)
 		if h.States[id] != nil {
 			t.Errorf("a ticket without %s was made", c.lacks)
 		}
-		if sentence := h.LastOutcome().Reason.Sentence; c.code == "field_missing" && !strings.Contains(sentence, c.lacks) {
+		if sentence := h.LastOutcome().Reason.Sentence; c.code == "field_missing" && !strings.Contains(sentence, c.label) {
 			t.Errorf("the reason does not name the missing %s: %s", c.lacks, sentence)
 		}
 	}
@@ -212,7 +215,7 @@ func TestAnIncompleteTransitionIsRefusedAtOnce(t *testing.T) {
 	}
 	decided := len(h.Outcomes)
 	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "resolved")}})
-	if !fault.Is(err, workflow.FieldMissing) || !strings.Contains(fault.SentenceOf(err), "resolution") || len(h.Outcomes) != decided {
+	if !fault.Is(err, workflow.FieldMissing) || !strings.Contains(fault.SentenceOf(err), "Resolution") || len(h.Outcomes) != decided {
 		t.Errorf("it says %v, and %d edits were decided", err, len(h.Outcomes)-decided)
 	}
 	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{

@@ -96,7 +96,7 @@ journey('a step that came too late is tried again, and put aside with its text o
     await here.step('Cancel', { text: 'Reason for cancelling', words: 'Bought a new one, says Ada' });
   });
   await a.frame.goTo('Sync');
-  await expect(a.page.getByText('Everything is shared. 1 thing needs your decision.')).toBeVisible();
+  await expect(a.page.getByText('Everything is synced. 1 sync conflict needs your decision.')).toBeVisible();
   await expect(a.page.getByText('Up to date.')).toHaveCount(0);
   await a.page.getByRole('button', { name: 'Decide now' }).press('Enter');
   const card = a.page.getByRole('group', { name: /could not be applied$/ });
@@ -104,7 +104,7 @@ journey('a step that came too late is tried again, and put aside with its text o
   await expect(card).toContainText('stands on the ticket as a note already');
   await card.getByRole('button', { name: 'Try again' }).click();
   const alert = a.page.getByRole('alert');
-  await expect(alert).toContainText('It is Cancelled already.');
+  await expect(alert).toContainText('The status is already “Cancelled”.');
   await alert.getByRole('button', { name: 'All right' }).click();
   await expect(alert).toHaveCount(0);
   await card.getByRole('button', { name: 'I have seen this' }).click();

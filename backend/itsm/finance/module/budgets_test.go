@@ -29,7 +29,7 @@ func TestBudgetIsComparedWithSpending(t *testing.T) {
 	const year = "?from=2025-01-01&to=2026-01-01"
 	apptest.AssertContains(t, p.ReportText(t, "cost"+year), "|7,200.00 EUR|", "a payment in usd", "40 h of work")
 	tooEarly := apptest.Fields{"fields": apptest.Fields{"currency": "USD", "unit_worth": "2", "valid_from": "1965-05-05"}}
-	apptest.AssertContains(t, p.Request(t, "POST", "/records/exchange_rate", tooEarly).Body.String(), "takes no date before 1970")
+	apptest.AssertContains(t, p.Request(t, "POST", "/records/exchange_rate", tooEarly).Body.String(), "cannot be a date before 1970")
 	unreadable := apptest.Fields{"fields": apptest.Fields{"currency": "USD", "unit_worth": "1,249.50", "valid_from": on("01-01")}}
 	apptest.AssertContains(t, p.Request(t, "POST", "/records/exchange_rate", unreadable).Body.String(), "without thousands separators")
 	p.Create(t, "exchange_rate", apptest.Fields{"currency": "USD", "unit_worth": "0,8", "valid_from": on("01-01")})

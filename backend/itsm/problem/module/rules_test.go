@@ -22,7 +22,7 @@ func TestAProblemFollowsItsWorkflow(t *testing.T) {
 		t.Errorf("made as %v", made.Fields)
 	}
 	if err := h.TryTransition(made.ID, "assess"); !fault.Is(err, workflow.FieldMissing) ||
-		fault.SentenceOf(err) != "Assess needs description, owner, service. Fill that in and try again." {
+		fault.SentenceOf(err) != "The status “Assessment” requires: Description, Owner, Service. Enter the missing information and try again." {
 		t.Errorf("assessed without a statement: %v", err)
 	}
 	service := h.NewService()
@@ -73,14 +73,14 @@ func TestARiskIsAcceptedForAReason(t *testing.T) {
 	}
 	if err := h.TryTransition(id, "resolved", desktest.TextPair("resolution_code", "risk_accepted")); fault.SentenceOf(
 		err,
-	) != "Resolved needs resolution. Fill that in and try again." {
+	) != "The status “Resolved” requires: Resolution. Enter the missing information and try again." {
 		t.Errorf("accepted without a reason: %v", err)
 	}
 	if err := h.TryTransition(
 		id, "resolved", desktest.TextPair("resolution_code", "fix_applied"), desktest.TextPair("resolution_text", "Done"),
 	); fault.SentenceOf(
 		err,
-	) != "Resolved needs cause, fix. Fill that in and try again." {
+	) != "The status “Resolved” requires: Root cause, Permanent fix. Enter the missing information and try again." {
 		t.Errorf("a fix that nobody described: %v", err)
 	}
 	if err := h.TryTransition(
