@@ -76,7 +76,7 @@ func TestAWebhookIsCalledUntilItAnswers(t *testing.T) {
 		t.Error(first)
 	}
 	p.Set(t, id, "title", "Another")
-	p.WaitForText(t, "/connections", "it is gone")
+	p.WaitForText(t, "/connections", "responded with 410 Gone")
 	apptest.AssertContains(t, <-calls, `"number":"PRB-LYO-00001"`, `"changed":["title"]`)
 }
 

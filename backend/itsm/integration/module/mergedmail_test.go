@@ -64,8 +64,8 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
 	}})
 	out = sentByRecipient(t, o, 2)
-	apptest.AssertContains(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
-	apptest.AssertContains(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")
+	apptest.AssertContains(t, out[eva], "INC-LYO-00001 has been resolved", "Switch replaced")
+	apptest.AssertContains(t, out[tom], "INC-LYO-00002 has been resolved", "Switch replaced")
 	apptest.AssertOmits(t, out[eva]+asEva.open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
 	apptest.AssertOmits(
 		t, out[tom]+asTom.open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me",

@@ -29,7 +29,7 @@ func TestTheLeaverChecklistNamesDevicesAndTokens(t *testing.T) {
 	_, err = h.Append(t.Context(), drafts...)
 	desktest.Must(t, err)
 	text := h.States[drafts[0].Mutations[0].Record].Text("description")
-	named := map[string]bool{"Device: other laptop": true, "Script token: Nightly export": true, "Monitoring": false, "Sync node": false}
+	named := map[string]bool{"Device: other laptop": true, "API token: Nightly export": true, "Monitoring": false, "Sync node": false}
 	for words, want := range named {
 		if strings.Contains(text, words) != want {
 			t.Errorf("%q in the checklist: want %v\n%s", words, want, text)
