@@ -74,5 +74,5 @@ func (v *visit) orderPage() error {
 			slices.Contains(checked.Asked, q.Key),
 		})
 	}
-	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Stands": checked})
+	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Checked": checked})
 }

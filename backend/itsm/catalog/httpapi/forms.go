@@ -265,11 +265,11 @@ func BuildRequest(
 // AnswerErrorMessage returns the message for the code of an invalid answer, or the empty text for no code.
 func AnswerErrorMessage(code form.AnswerError) i18n.Text {
 	return map[form.AnswerError]i18n.Text{
-		form.Missing:       i18n.T("catalog.answerMissing", "This field is required."),
-		form.NoChoice:     i18n.T("catalog.answerNoChoice", "Select one of the options."),
-		form.NoNumber:     i18n.T("catalog.answerNoNumber", "Enter a whole number."),
+		form.Missing:     i18n.T("catalog.answerMissing", "This field is required."),
+		form.NoChoice:    i18n.T("catalog.answerNoChoice", "Select one of the options."),
+		form.NoNumber:    i18n.T("catalog.answerNoNumber", "Enter a whole number."),
 		form.OutOfBounds: i18n.T("catalog.answerOutOfRange", "The number is outside the allowed range."),
-		form.NoDate:       i18n.T("catalog.answerNoDate", "Select a date."),
-		form.TooLong:      i18n.T("catalog.answerTooLong", "The text is too long."),
+		form.NoDate:      i18n.T("catalog.answerNoDate", "Select a date."),
+		form.TooLong:     i18n.T("catalog.answerTooLong", "The text is too long."),
 	}[code]
 }

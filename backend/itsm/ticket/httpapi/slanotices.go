@@ -27,7 +27,7 @@ type SLANotice struct {
 	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
 	Label  i18n.Text  `json:"label" doc:"the label of the SLA clock"`
 	Party  string     `json:"party,omitempty" doc:"for an agreement: the team or supplier"`
-	Step i18n.Text `json:"step,omitzero" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
+	Step   i18n.Text  `json:"step,omitzero" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
 	At     time.Time  `json:"at" doc:"when the threshold was reached"`
 	Due    *time.Time `json:"due,omitempty"`
 }
@@ -129,17 +129,17 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 
 // thresholdText returns the display text of a reminder's threshold, which is stored in the syntax of the configuration.
 func thresholdText(r ticket.Reminder) i18n.Text {
-threshold, err := sla.ParseReminder(sla.Metric(r.Metric), r.Step)
-minutes := int64(threshold.Offset.Abs() / time.Minute)
-switch {
-case err != nil:
-return i18n.Verbatim(r.Step)
-case threshold.Percent > 0:
-return i18n.T("ticket.thresholdPercent", "{{.percent}}%", "percent", threshold.Percent)
-case threshold.Offset < 0:
-return i18n.N("ticket.thresholdBefore", minutes, "{{.count}} minute before", "{{.count}} minutes before")
-}
-return i18n.N("ticket.thresholdAfter", minutes, "{{.count}} minute after", "{{.count}} minutes after")
+	threshold, err := sla.ParseReminder(sla.Metric(r.Metric), r.Step)
+	minutes := int64(threshold.Offset.Abs() / time.Minute)
+	switch {
+	case err != nil:
+		return i18n.Verbatim(r.Step)
+	case threshold.Percent > 0:
+		return i18n.T("ticket.thresholdPercent", "{{.percent}}%", "percent", threshold.Percent)
+	case threshold.Offset < 0:
+		return i18n.N("ticket.thresholdBefore", minutes, "{{.count}} minute before", "{{.count}} minutes before")
+	}
+	return i18n.N("ticket.thresholdAfter", minutes, "{{.count}} minute after", "{{.count}} minutes after")
 }
 
 // sameMillisecond compares two times at the precision with which records store them.
