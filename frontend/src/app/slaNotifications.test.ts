@@ -8,6 +8,7 @@ const at = (id: string, when: string): SLANotice => ({
   clock: 'resolution',
   label: 'Resolution',
   step: '75%',
+  summary: 'Resolution: 75% of the time used',
   at: when,
 });
 

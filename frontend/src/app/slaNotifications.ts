@@ -3,7 +3,6 @@ import { useEffect } from 'react';
 import type { SLANotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { notify } from '@/bridge/window';
-import { describeThreshold } from '@/lib/i18n';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
@@ -45,7 +44,7 @@ export function useSlaNotifications(): void {
       others.length === 0
         ? [
             `${record.number ?? ''} ${record.title}`.trim(),
-            describeThreshold(t, first.party ?? t.term(first.label), first.step ?? ''),
+            first.summary,
           ]
         : [t.sla.ticketsRunOut({ count: others.length + 1 }), record.title];
     if (!off.includes('window:clock')) toast({ tone: 'idle', message: `${title}: ${body}` });

@@ -8171,6 +8171,8 @@ export interface components {
             record: components["schemas"]["Ref"];
             /** @description the threshold, such as 75% or 30 minutes before; absent for a breach */
             step?: string;
+            /** @description the SLA target and the threshold, as display text */
+            summary: string;
         };
         SLANotices: {
             notices: components["schemas"]["SLANotice"][];

@@ -22,14 +22,15 @@ import (
 
 // SLANotice reports that a ticket's running SLA clock reached a warning threshold or was breached.
 type SLANotice struct {
-	ID     string     `json:"id" doc:"a stable id, so that clients do not notify twice"`
-	Record api.Ref    `json:"record"`
-	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
-	Label  i18n.Text  `json:"label" doc:"the label of the SLA clock"`
-	Party  string     `json:"party,omitempty" doc:"for an agreement: the team or supplier"`
-	Step   i18n.Text  `json:"step,omitzero" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
-	At     time.Time  `json:"at" doc:"when the threshold was reached"`
-	Due    *time.Time `json:"due,omitempty"`
+	ID      string     `json:"id" doc:"a stable id, so that clients do not notify twice"`
+	Record  api.Ref    `json:"record"`
+	Clock   string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
+	Label   i18n.Text  `json:"label" doc:"the label of the SLA clock"`
+	Party   string     `json:"party,omitempty" doc:"for an agreement: the team or supplier"`
+	Step    string     `json:"step,omitempty" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
+	Summary i18n.Text  `json:"summary" doc:"the SLA target and the threshold, as display text"`
+	At      time.Time  `json:"at" doc:"when the threshold was reached"`
+	Due     *time.Time `json:"due,omitempty"`
 }
 
 // SLANotices lists the user's SLA notices.
@@ -97,7 +98,7 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 			continue
 		}
 		var newest *SLANotice
-		note := func(item *record.Item, step i18n.Text) {
+		note := func(item *record.Item, step string) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
 				newest = &SLANotice{
 					ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step,
@@ -108,38 +109,49 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 		for i := range reminders {
 			if r, ok := ticket.ParseReminder(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party &&
 				sameMillisecond(r.Start, c.Start) {
-				note(&reminders[i], thresholdText(r))
+				note(&reminders[i], r.Step)
 			}
 		}
 		for i := range breaches {
 			b, retracted, ok := ticket.ParseBreach(breaches[i].Value)
 			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party &&
 				sameMillisecond(b.Start, c.Start) {
-				note(&breaches[i], i18n.Text{})
+				note(&breaches[i], "")
 			}
 		}
 		if newest != nil {
 			due := c.Deadline.Due
 			newest.Record, newest.Due = *v.Ref(state.ID), &due
+			newest.Summary = newest.summary()
 			notices = append(notices, *newest)
 		}
 	}
 	return notices
 }
 
-// thresholdText returns the display text of a reminder's threshold, which is stored in the syntax of the configuration.
-func thresholdText(r ticket.Reminder) i18n.Text {
-	threshold, err := sla.ParseReminder(sla.Metric(r.Metric), r.Step)
+// summary describes the threshold that the notice's SLA target has reached. Step is in the syntax of the configuration.
+func (n *SLANotice) summary() i18n.Text {
+	target := n.Label
+	if n.Party != "" {
+		target = i18n.Verbatim(n.Party)
+	}
+	threshold, err := sla.ParseReminder(sla.Metric(n.Clock), n.Step)
 	minutes := int64(threshold.Offset.Abs() / time.Minute)
 	switch {
-	case err != nil:
-		return i18n.Verbatim(r.Step)
-	case threshold.Percent > 0:
-		return i18n.T("ticket.thresholdPercent", "{{.percent}}%", "percent", threshold.Percent)
-	case threshold.Offset < 0:
-		return i18n.N("ticket.thresholdBefore", minutes, "{{.count}} minute before", "{{.count}} minutes before")
+	case err == nil && threshold.Percent > 0 && threshold.Percent != 100:
+		return i18n.T("ticket.slaUsed", "{{.target}}: {{.percent}}% of the time used", "target", target, "percent", threshold.Percent)
+	case err == nil && threshold.Offset < 0:
+		return i18n.N(
+			"ticket.slaDueWithin", minutes, "{{.target}}: due within {{.count}} minute", "{{.target}}: due within {{.count}} minutes",
+			"target", target,
+		)
+	case err == nil && threshold.Offset > 0:
+		return i18n.N(
+			"ticket.slaOverdueBy", minutes, "{{.target}}: overdue by {{.count}} minute", "{{.target}}: overdue by {{.count}} minutes",
+			"target", target,
+		)
 	}
-	return i18n.N("ticket.thresholdAfter", minutes, "{{.count}} minute after", "{{.count}} minutes after")
+	return i18n.T("ticket.slaOverdue", "{{.target}}: overdue", "target", target)
 }
 
 // sameMillisecond compares two times at the precision with which records store them.

@@ -87,7 +87,7 @@ func TestSLARemindersAreRecordedOnce(t *testing.T) {
 		notices := apptest.Get[ticketapi.SLANotices](t, p, "/clock-notices")
 		got := ""
 		for _, one := range notices.Notices {
-			got += one.Clock + " " + one.Step.String() + ";"
+			got += one.Clock + " " + one.Step + ";"
 		}
 		if got != want {
 			t.Errorf("whoever has it is told %q, want %q", got, want)

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { describeThreshold } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
@@ -17,11 +16,11 @@ export function SlaAtRisk() {
   return (
     <Section title={t.sla.runningOut} hint={t.sla.runningOutHint}>
       <ul className={classes.lines} aria-label={t.sla.runningOut}>
-        {notices.slice(0, maxShown).map(({ id, record, party, label, step, due }) => (
+        {notices.slice(0, maxShown).map(({ id, record, summary, due }) => (
           <li key={id} className={classes.approval}>
             <span className="num muted">{record.number ?? ''}</span>
             <RecordLink record={record} className={classes.decisionTitle ?? ''} />
-            <span className={classes.risk}>{describeThreshold(t, party ?? t.term(label), step ?? '')}</span>
+            <span className={classes.risk}>{summary}</span>
             <RelativeTime at={due} className="muted" />
           </li>
         ))}

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { argumentsOf, generateTypes, typesFile } from '../../../dev/messages.mjs';
 import { compileGroup, messageFiles, type MessageTree } from './catalogue';
-import { actionLabel, describeThreshold, errorMessage, fieldLabel, languages, matchLanguage, textsIn } from './index';
+import { actionLabel, errorMessage, fieldLabel, languages, matchLanguage, textsIn } from './index';
 
 function flatten(tree: MessageTree, prefix = ''): [id: string, message: string][] {
   return Object.entries(tree).flatMap(([id, entry]): [string, string][] =>
@@ -95,19 +95,5 @@ describe('labels', () => {
   it("shows the server's message, and the code's message only without one", () => {
     expect(errorMessage(de, 'disk_full', 'Nur noch 3 MB frei.')).toBe('Nur noch 3 MB frei.');
     expect(errorMessage(de, 'disk_full', '')).toBe(de.errorCodes.disk_full);
-  });
-
-  it('describes SLA thresholds', () => {
-    const { used, before, after, breached } = en.sla.thresholds;
-    const target = 'Resolution';
-    expect(
-      ['75%', '30 minutes before', '5 minutes after', '100%', ''].map((one) => describeThreshold(en, target, one)),
-    ).toEqual([
-      used({ target, percent: 75 }),
-      before({ target, minutes: 30 }),
-      after({ target, minutes: 5 }),
-      breached({ target }),
-      breached({ target }),
-    ]);
   });
 });

@@ -33,13 +33,3 @@ export const actionLabel = (t: Catalogue, action: string): string => labelOf(t.a
 export function errorMessage(t: Catalogue, code: string, message: string): string {
   return message === '' ? (lookUp(t.errorCodes, code) ?? '') : message;
 }
-
-/** Describes the threshold that an SLA target has reached: "75%" or "30 minutes before", as configured, or "" for a breach. */
-export function describeThreshold(t: Catalogue, target: string, threshold: string): string {
-  const [, digits, unit] = /^(\d+) ?(%|minutes before|minutes after)$/.exec(threshold) ?? [];
-  const amount = Number(digits);
-  const { used, before, after, breached } = t.sla.thresholds;
-  if (unit === undefined) return breached({ target });
-  if (unit === '%') return amount === 100 ? breached({ target }) : used({ target, percent: amount });
-  return (unit === 'minutes before' ? before : after)({ target, minutes: amount });
-}

@@ -3240,12 +3240,6 @@ export interface Messages {
     never: string;
     runningOut: string;
     runningOutHint: string;
-    thresholds: {
-      used: (values: { percent: number; target: string }) => string;
-      before: (values: { minutes: number; target: string }) => string;
-      after: (values: { minutes: number; target: string }) => string;
-      breached: (values: { target: string }) => string;
-    };
     ticketsRunOut: (values: { count: number }) => string;
   };
   starterUpdates: {
