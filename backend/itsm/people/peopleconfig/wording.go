@@ -40,7 +40,11 @@ func wordingShape() config.Shape {
 	for _, occasion := range notification.CustomizableTemplates() {
 		texts.Fields = append(texts.Fields, config.Optional(occasion, config.Text("Markdown with {name}, {number}, {title}, {by}, {text}")))
 	}
-	return config.Object("", config.Optional("en", texts), config.Optional("de", texts))
+	file := config.Object("")
+	for _, language := range i18n.Languages() {
+		file.Fields = append(file.Fields, config.Optional(language.Tag, texts))
+	}
+	return file
 }
 
 // loadWording loads and validates the mail texts. It returns nil if the site has no such file.
