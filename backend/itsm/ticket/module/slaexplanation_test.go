@@ -24,7 +24,7 @@ func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.SLACl
 func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	id, late := p.ReportIncident(t), p.ReportIncident(t)
-	longPause := regexp.MustCompile(`Paused.*\d+h\d+m`)
+	longPause := regexp.MustCompile(`Paused.*\d+ (h|days?)\b`)
 	p.CommitMutations(t, id, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")}))
 	p.Clock.Advance(5 * time.Second)
 	if clock := resolutionClock(t, p, id); clock.State != "paused" || longPause.MatchString(clock.Explain.String()) {
