@@ -99,9 +99,9 @@ func TestRequestsNeedTheToken(t *testing.T) {
 func TestRefusalExplainsWhatToOpen(t *testing.T) {
 	host := serve(t)
 	for _, c := range []struct{ path, accept, language, want string }{
-		{"/", "text/html,*/*", "de-AT,de;q=0.9", "Holdfast kennt diesen Browser nicht."},
-		{"/tickets", "text/html,*/*", "fr", "Holdfast does not know this browser."},
-		{"/?token=old", "text/html,*/*", "de", "Diese Adresse gehört zu einem früheren Start von Holdfast."},
+		{"/", "text/html,*/*", "de-AT,de;q=0.9", "Dieser Browser ist nicht bei Holdfast angemeldet."},
+		{"/tickets", "text/html,*/*", "fr", "This browser is not signed in to Holdfast."},
+		{"/?token=old", "text/html,*/*", "de", "Diese Adresse ist abgelaufen, weil Holdfast neu gestartet wurde."},
 		{"/api/v1/setup", "*/*", "de", `"code":"token_missing"`},
 	} {
 		status, text := get(t, host.Origin()+c.path, func(r *http.Request) {

@@ -82,7 +82,7 @@ func TestRemovingTheOnlyCopyOfASiteNeedsConfirmation(t *testing.T) {
 	cached := createFile(t, home, "cache", "holdfast", "WebKitCache", "page")
 	notWebKits := createFile(t, home, "share", "holdfast", "letter.txt")
 	must(t, createSite(t, data).Close())
-	output := expectOutput(t, command.ExitDone, "Warning: This device knows no other one", "remove-data")
+	output := expectOutput(t, command.ExitDone, "Warning: This device knows no other devices", "remove-data")
 	entries, err := os.ReadDir(data)
 	must(t, err)
 	for _, entry := range entries {
@@ -114,10 +114,10 @@ func TestRemovingDataWarnsOfPendingEdits(t *testing.T) {
 	create := []string{"new", "incident", "title=Printer jams", "caller=Ben", "channel=phone", "--data", laptop}
 	expectOutput(t, command.ExitDone, "", create...)
 	must(t, first.Close())
-	expectOutput(t, command.ExitDone, "others rely on it", "remove-data", "--data", filepath.Join(home, "first"))
+	expectOutput(t, command.ExitDone, "Other devices rely on it", "remove-data", "--data", filepath.Join(home, "first"))
 	expectOutput(t, command.ExitDone, "again with --yes.", "remove-data", "--data", laptop)
 	expectOutput(t, command.ExitDone, "", append(create, "--wait", "0")...)
-	expectOutput(t, command.ExitFailed, "1 change waits", "remove-data", "--yes", "--data", laptop)
+	expectOutput(t, command.ExitFailed, "1 edit is not synced yet", "remove-data", "--yes", "--data", laptop)
 }
 
 func TestRemovingDataKeepsOtherFiles(t *testing.T) {
@@ -131,7 +131,7 @@ func TestRemovingDataKeepsOtherFiles(t *testing.T) {
 		stays = append(stays, link, createFile(t, home, "disk", "file"))
 	}
 	aside := createFile(t, data, "rolled-back-20260101T120000", "store", "FORMAT")
-	expectOutput(t, command.ExitDone, "This stays", "remove-data", "--yes", "--lose-changes", "--data", data)
+	expectOutput(t, command.ExitDone, "Kept, because Holdfast did not create them", "remove-data", "--yes", "--lose-changes", "--data", data)
 	for _, path := range stays {
 		if !exists(path) {
 			t.Errorf("%s is gone", path)
@@ -147,7 +147,7 @@ func TestRemovingDataRefusesOtherFoldersAndThoseInUse(t *testing.T) {
 	letter := createFile(t, home, "papers", "drafts", "letter")
 	createFile(t, home, "papers", "device", "key")
 	for _, folder := range []string{filepath.Join(home, "papers"), letter, data} {
-		expectOutput(t, command.ExitFailed, "is no data folder", "remove-data", "--yes", "--lose-changes", "--data", folder)
+		expectOutput(t, command.ExitFailed, "is not a readable Holdfast data folder", "remove-data", "--yes", "--lose-changes", "--data", folder)
 	}
 	running := createSite(t, data)
 	expectOutput(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--lose-changes")

@@ -281,7 +281,7 @@ func TestPassphraseWrong(t *testing.T) {
 	folder, recovery, made := foundEncrypted(t, datafolder.Keys{Passphrase: passphrase})
 	checkRefused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
 	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
-	checkRefused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
+	checkRefused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing error")
 	checkOpens(t, folder, datafolder.Keys{Passphrase: passphrase}, made)
 	checkRefused(
 		t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed,

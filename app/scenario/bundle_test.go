@@ -177,7 +177,7 @@ func TestABundleInParts(t *testing.T) {
 	damaged[1000] ^= 8
 	writeFile(t, first, damaged)
 	end := runHoldfast(t, "bundle", "import", "--data", c.b.folder, second, first)
-	if end.code != 1 || !strings.Contains(end.stdout, "Missing: part 1. Here: 2") || !strings.Contains(end.stdout, "big.001 was refused") {
+	if end.code != 1 || !strings.Contains(end.stdout, "Missing: part 1. Received: 2") || !strings.Contains(end.stdout, "big.001 was rejected") {
 		t.Fatalf("%+v", end)
 	}
 	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "missing 1 of") {
@@ -187,7 +187,7 @@ func TestABundleInParts(t *testing.T) {
 	mustRun(t, "bundle", "import", "--data", c.b.folder, filepath.Join(folder, "big"))
 	awaitConverged(t, c.nodes[0], c.b)
 	awaitIncidentCount(t, c.b, 10)
-	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "No bundle waits") {
+	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "no incomplete bundles") {
 		t.Errorf("waiting says %q", waiting)
 	}
 }

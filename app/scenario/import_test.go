@@ -319,7 +319,7 @@ func TestTableImportMatchesKnownRequesters(t *testing.T) {
 	)
 	args := []string{"import", "--data", folder, "--as", "csv", file}
 	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(
-		text, `Line 2: the person "ada lovelace" is here already as Ada Lovelace`,
+		text, `Line 2: “ada lovelace” matches the existing person Ada Lovelace`,
 	) ||
 		!strings.Contains(text, "Without caller: 1") {
 		t.Errorf("the dry run says %s", text)

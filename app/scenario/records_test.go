@@ -24,7 +24,7 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 		t.Errorf("it is shown as\n%s", got)
 	}
 	say("change", "7", "status=in_progress", "assignee=me", "tags-=sums", "notes+=Called back")
-	if got := say("show", "7"); !strings.Contains(got, "Ada Lovelace, note: Called back") {
+	if got := say("show", "7"); !strings.Contains(got, "Ada Lovelace, internal note: Called back") {
 		t.Errorf("the note is not shown:\n%s", got)
 	}
 	if got := say("list", "people"); !strings.Contains(got, "Ada Lovelace") {
@@ -93,7 +93,7 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	}
 	for words, named := range map[string]string{
 		"list|car": "incident", "list|incident|--filter|status:opne": "In progress", "change|7|colour=red": "urgency",
-		"change|7|impact=huge": "Medium", "change|REQ-LYO-00001|status=fulfilled": "no way leads to", "show|VPN": "several",
+		"change|7|impact=huge": "Medium", "change|REQ-LYO-00001|status=fulfilled": "There is no transition from", "show|VPN": "several",
 	} {
 		refused := runHoldfast(t, append([]string{"--data", folder}, strings.Split(words, "|")...)...)
 		if refused.code != 1 || !strings.Contains(refused.stderr, named) {

@@ -129,12 +129,12 @@ func TestInvalidDueTimeArguments(t *testing.T) {
 		exit int
 		says string
 	}{
-		{[]string{"sla", "explain"}, 2, "needs --config"},
+		{[]string{"sla", "explain"}, 2, "--config is required"},
 		{explainArgs(calendarsFolder, "A", "tomorrow", "4h"), 2, "is not a time like"},
 		{explainArgs(calendarsFolder, "A", start, "2d"), 2, "--target-unit working-days"},
 		{explainArgs(calendarsFolder, "A", start, "4"), 2, "has no unit"},
-		{explainArgs(calendarsFolder, "A", start, "4h", "--target-unit", "days"), 2, "there is no --target-unit"},
-		{explainArgs(calendarsFolder, "A", start, "4h", "--pause", "2026-03-09T12:00/2026-03-09T11:00"), 2, "is not a pause"},
+		{explainArgs(calendarsFolder, "A", start, "4h", "--target-unit", "days"), 2, "--target-unit must be open or working-days"},
+		{explainArgs(calendarsFolder, "A", start, "4h", "--pause", "2026-03-09T12:00/2026-03-09T11:00"), 2, "is not a valid pause"},
 		{explainArgs(calendarsFolder, "Z", start, "4h"), 1, "There are: A, A7, B, C, D, E, F."},
 		{explainArgs(filepath.Join(broken, "nothing"), "A", start, "4h"), 1, "There is no folder"},
 		{explainArgs(t.TempDir(), "A", start, "4h"), 1, "There is no calendar in this folder"},

@@ -42,7 +42,7 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
 	a.start(t)
 	if end := runHoldfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(
-		end.stderr, "An older version of Holdfast still runs",
+		end.stderr, "An older version of Holdfast is still running",
 	) {
 		t.Errorf("a new command says to the old program: %s", end.stderr)
 	}
@@ -81,10 +81,10 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	b.pause(t)
 	b.create(t, map[string]any{"title": "Never shared"})
 	b.running.stop(t)
-	if said := expectFailure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 change waits") {
+	if said := expectFailure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 edit is not synced yet") {
 		t.Errorf("with a change that waits the rollback says %q", said)
 	}
-	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
+	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "rolled back to Holdfast 0.1.0") {
 		t.Errorf("the rollback says %q", said)
 	}
 	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))

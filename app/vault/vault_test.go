@@ -91,7 +91,7 @@ func TestKeyring(t *testing.T) {
 
 	secrets := maps.Clone(keyring.secrets)
 	expectRefused(t, folder, Credentials{}, KeyringMissing, "recovery code")
-	expectRefused(t, folder, Credentials{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "unlock the keyring")
+	expectRefused(t, folder, Credentials{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "has the keyring and unlock it")
 	expectRefused(t, folder, Credentials{Keyring: newKeyring()}, KeyringChanged, "recovery code")
 	for name := range keyring.secrets {
 		keyring.secrets[name] = strings.Repeat("A", 43)
@@ -152,16 +152,16 @@ func TestRecoveryCodes(t *testing.T) {
 		}
 		typo := []byte(recovery)
 		typo[at] = map[bool]byte{true: '8', false: '9'}[typo[at] == '9']
-		expectRefused(t, folder, Credentials{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing mistake")
+		expectRefused(t, folder, Credentials{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing error")
 	}
-	expectRefused(t, folder, Credentials{Recovery: recovery[:20]}, RecoveryWrong, "typing mistake")
+	expectRefused(t, folder, Credentials{Recovery: recovery[:20]}, RecoveryWrong, "typing error")
 
 	fresh, err := ReplaceRecoveryCode(folder, Credentials{Keyring: keyring}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
 	expectOpens(t, folder, key, Credentials{Recovery: fresh})
-	expectRefused(t, folder, Credentials{Recovery: recovery}, RecoveryWrong, "shown last")
+	expectRefused(t, folder, Credentials{Recovery: recovery}, RecoveryWrong, "most recent code")
 }
 
 func TestReseal(t *testing.T) {
@@ -189,7 +189,7 @@ func TestReseal(t *testing.T) {
 	expectOpens(t, folder, key, Credentials{Recovery: recovery})
 }
 
-// With a recovery code the passphrase is not needed to open the folder, so nothing else would reveal a typing mistake.
+// With a recovery code the passphrase is not needed to open the folder, so nothing else would reveal a typing error.
 func TestAMistypedPassphraseIsNotTaken(t *testing.T) {
 	const mistyped = "a horse, correctly stapeld"
 	ring := newKeyring()
