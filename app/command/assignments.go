@@ -167,7 +167,7 @@ func findField(kind *api.KindDetail, word string) int {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
 	if at < 0 && word != "" {
-		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return isTranslationOf(f.Label, word) })
+		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return strings.EqualFold(f.Name, word) || isTranslationOf(f.Label, word) })
 	}
 	return at
 }

@@ -84,7 +84,10 @@ func findColumn(known []column, word string) *column {
 			return &known[at]
 		}
 	}
-	if at := slices.IndexFunc(known, func(c column) bool { return strings.EqualFold(c.label.String(), word) }); at >= 0 {
+	isCalled := func(c column) bool {
+		return strings.EqualFold(c.label.String(), word) || strings.EqualFold(c.name, word)
+	}
+	if at := slices.IndexFunc(known, isCalled); at >= 0 {
 		return &known[at]
 	}
 	return nil

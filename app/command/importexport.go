@@ -245,24 +245,30 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 		w.println(i18n.T("command.importEmpty", "The file has no rows, so there is nothing to import."))
 		return
 	}
+	label := func(key string) i18n.Text {
+		if text, found := plan.Labels[key]; found {
+			return text
+		}
+		return i18n.Verbatim(key)
+	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
 		fmt.Fprintf(w, "%s: %d %s\n", w.text(verb), plan.Create[kind], kind)
 	}
 	w.println(i18n.T("command.importCounts", "Changed: {{.changed}}, skipped: {{.skipped}}, history entries: {{.history}}", "changed", plan.Change, "skipped", plan.Skip, "history", plan.Steps))
 	for _, reason := range slices.Sorted(maps.Keys(plan.Reasons)) {
-		w.println(i18n.T("command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", reason))
+		w.println(i18n.T("command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", label(reason)))
 	}
 	printMatches(w, plan.Matches)
 	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
-		w.println(i18n.T("command.importMissingField", "Without {{.field}}: {{.number}}", "field", field, "number", plan.MissingFields[field]))
+		w.println(i18n.T("command.importMissingField", "Without {{.field}}: {{.number}}", "field", label(field), "number", plan.MissingFields[field]))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.LeftOut)) {
 		for _, what := range slices.Sorted(maps.Keys(plan.LeftOut[kind])) {
-			w.println(i18n.T("command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind", kind, "what", what))
+			w.println(i18n.T("command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind", kind, "what", label(what)))
 		}
 	}
 	for _, field := range slices.Sorted(maps.Keys(plan.Kept)) {
-		w.println(i18n.T("command.importKept", "Edited in Holdfast and not overwritten, {{.field}}: {{.number}}", "field", field, "number", plan.Kept[field]))
+		w.println(i18n.T("command.importKept", "Edited in Holdfast and not overwritten, {{.field}}: {{.number}}", "field", label(field), "number", plan.Kept[field]))
 	}
 	for _, difference := range plan.Differences {
 		if difference.Day {

@@ -48,7 +48,11 @@ func (e *environment) defaultSiteLanguage() string {
 	return defaultLanguage
 }
 
-// isTranslationOf reports whether a word is a label in any language, so that people can type a label as it was shown to them.
+// isTranslationOf reports whether a word is a label in any language, or was in an earlier release. People type labels as they see them,
+// and scripts keep the labels that they were written with.
 func isTranslationOf(label, word string) bool {
-	return slices.ContainsFunc(languageTags(), func(tag string) bool { return strings.EqualFold(i18n.For(tag).Term(label), word) })
+	return slices.ContainsFunc(languageTags(), func(tag string) bool {
+		locale := i18n.For(tag)
+		return strings.EqualFold(locale.Term(label), word) || locale.Term(label) == locale.Term(word)
+	})
 }

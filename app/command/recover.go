@@ -80,9 +80,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			config := program.Config{
 				Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger(),
 			}
-			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(message i18n.Text) {
-				e.stderr().println(message)
-			})
+			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], e.stderr().println)
 			if err != nil {
 				return err
 			}

@@ -104,16 +104,16 @@ func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 			fmt.Fprintln(w, deadline.Due.Format(time.RFC3339))
 		}
 		for _, warning := range times.warnings {
-			fmt.Fprintln(w, warning)
+			w.println(warning)
 		}
-		fmt.Fprintln(w, deadline.Explanation)
+		w.println(deadline.Explanation.Text())
 	})
 }
 
 // timeParser parses times in a zone. It keeps the first error, and collects warnings about ambiguous times.
 type timeParser struct {
 	zone     *time.Location
-	warnings []string
+	warnings []i18n.Text
 	err      error
 }
 
@@ -123,8 +123,9 @@ func (p *timeParser) parse(text string) time.Time {
 	if err != nil && p.err == nil {
 		p.err = usageError{fault.MessageOf(err)}
 	}
-	if !warning.IsZero() && !slices.Contains(p.warnings, warning.String()) {
-		p.warnings = append(p.warnings, warning.String())
+	isSame := func(other i18n.Text) bool { return other.String() == warning.String() }
+	if !warning.IsZero() && !slices.ContainsFunc(p.warnings, isSame) {
+		p.warnings = append(p.warnings, warning)
 	}
 	return at
 }
@@ -210,7 +211,7 @@ type explanationJSON struct {
 	Omitted  int          `json:"omittedWindows"`
 	Skipped  []dayJSON    `json:"skipped"`
 	Pauses   []spanJSON   `json:"pauses"`
-	Notes    []string     `json:"notes"`
+	Notes    []i18n.Text  `json:"notes"`
 }
 
 type calendarJSON struct {
@@ -233,13 +234,13 @@ type dayJSON struct {
 
 // newExplanationJSON converts a deadline and its explanation to the JSON output, with times in the calendar's zone and warnings as
 // notes.
-func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, warnings []string) explanationJSON {
+func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, warnings []i18n.Text) explanationJSON {
 	explanation, zone := d.Explanation, calendar.Zone()
 	view := explanationJSON{
 		Paused: d.Paused, Start: explanation.Start, Target: explanation.Target.String(), Version: explanation.Policy,
 		Omitted:  explanation.Omitted,
 		Calendar: calendarJSON{calendar.Key(), calendar.Label(), zone.String()},
-		Windows:  []spanJSON{}, Skipped: []dayJSON{}, Pauses: []spanJSON{}, Notes: append([]string{}, warnings...),
+		Windows:  []spanJSON{}, Skipped: []dayJSON{}, Pauses: []spanJSON{}, Notes: append([]i18n.Text{}, warnings...),
 	}
 	if !d.Paused {
 		view.Due = &d.Due

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 )
 
 func TestNoTextReachesTheFile(t *testing.T) {
@@ -19,7 +20,7 @@ func TestNoTextReachesTheFile(t *testing.T) {
 	var terminal strings.Builder
 	log := Tee(slog.New(slog.NewTextHandler(&terminal, nil)), data)
 	cause := fault.Wrap(
-		&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", "A secret is too long.",
+		&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", i18n.Verbatim("A secret is too long."),
 	)
 	log.With("who", "secret").WithGroup("of").Warn(
 		"not saved", "error", cause, "count", 3, "fields", map[string]string{"title": "secret"}, "plain", errors.New("secret"),
