@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/governance"
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
@@ -36,6 +37,10 @@ func (e *environment) coverageCommand() *cobra.Command {
 func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
+	tierLabels := map[string]string{}
+	for _, tier := range coverage.Tiers {
+		tierLabels[tier.Key] = tier.Label
+	}
 	for _, entry := range coverage.Entries {
 		coveredBy := entry.Kinds
 		for _, control := range entry.Controls {
@@ -45,7 +50,7 @@ func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
 			coveredBy = append(coveredBy, entry.Proof.Label+": "+entry.Proof.Text)
 		}
 		fmt.Fprintf(
-			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title,
+			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, cmp.Or(tierLabels[entry.Tier], entry.Tier), w.text(lightLabel(entry.Light)), entry.Title,
 			cmp.Or(strings.Join(coveredBy, "; "), w.text(i18n.T("command.noControl", "no control yet"))),
 		)
 	}
@@ -54,4 +59,17 @@ func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
 		counts = append(counts, fmt.Sprint(tier.Count, " ", tier.Label))
 	}
 	fmt.Fprintf(table, "\n%s: %d = %s\n", coverage.Label, len(coverage.Entries), strings.Join(counts, " + "))
+}
+
+// lightLabel names the traffic-light status of an entry.
+func lightLabel(light governance.Light) i18n.Text {
+	switch light {
+	case "green":
+		return i18n.T("command.lightGreen", "green")
+	case "amber":
+		return i18n.T("command.lightAmber", "amber")
+	case "red":
+		return i18n.T("command.lightRed", "red")
+	}
+	return i18n.T("command.lightNone", "none")
 }

@@ -321,7 +321,7 @@ func TestTableImportMatchesKnownRequesters(t *testing.T) {
 	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(
 		text, `Line 2: “ada lovelace” matches the existing person Ada Lovelace`,
 	) ||
-		!strings.Contains(text, "Without caller: 1") {
+		!strings.Contains(text, "Without Requester: 1") {
 		t.Errorf("the dry run says %s", text)
 	}
 	result := mustRunJSON[api.Import](t, args...).Result
