@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -376,6 +377,9 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 			labels = append(labels, choice.Label)
 		}
 	}
+	if len(keys) == 0 {
+		keys = KeysByFormerLabel(choices, facet, word)
+	}
 	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
 		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
 	}
@@ -399,4 +403,14 @@ func enumerate(items []i18n.Text) i18n.Text {
 		return i18n.T("api.andMore", "{{.list}} and {{.more}} more", "list", i18n.Join(", ", items[:maxEnumerated]...), "more", len(items)-maxEnumerated)
 	}
 	return i18n.Join(", ", items...)
+}
+
+// KeysByFormerLabel returns the keys of the choices that an earlier release labelled word, as saved filters and scripts still may.
+func KeysByFormerLabel(choices []Choice, field, word string) (keys []string) {
+	for _, choice := range choices {
+		if formerlabel.Contains(formerlabel.OfChoice(field, choice.Key), word) && !slices.Contains(keys, choice.Key) {
+			keys = append(keys, choice.Key)
+		}
+	}
+	return keys
 }

@@ -17,6 +17,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -163,6 +164,11 @@ func findField(kind *api.KindDetail, word string) int {
 		return f.Name == word || f.Name == record.CustomFieldPrefix+word || strings.EqualFold(f.Label, word)
 	}
 	at := slices.IndexFunc(kind.Fields, isNamed)
+	if at < 0 {
+		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool {
+			return formerlabel.Contains(formerlabel.OfField(kind.Name, f.Name), word)
+		})
+	}
 	if at < 0 && record.IsTitleAlias(strings.ToLower(word)) {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
@@ -505,6 +511,9 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 	}
 	if at := slices.IndexFunc(field.Choices, func(c api.Choice) bool { return isTranslationOf(c.Label, word) }); at >= 0 {
 		return field.Choices[at].Key, nil
+	}
+	if keys := api.KeysByFormerLabel(field.Choices, field.Name, word); len(keys) > 0 {
+		return keys[0], nil
 	}
 	return nil, fault.New(
 		fault.Invalid, "command.value", i18n.T("command.invalidChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Valid values: {{.choices}}.", "field", i18n.Term(field.Label), "value", word, "choices", i18n.Join(", ", choices...)),

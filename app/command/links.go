@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -74,7 +75,8 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 func splitLinkType(typed string) (linkType, word string) {
 	before, after, separated := strings.Cut(typed, ":")
 	for _, meaning := range link.Types() {
-		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label)) {
+		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label) ||
+			formerlabel.Contains(formerlabel.OfLink(meaning.Key), before)) {
 			return meaning.Key, strings.TrimSpace(after)
 		}
 	}

@@ -19,6 +19,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
@@ -144,7 +145,8 @@ func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, 
 	names := make([]string, 0, len(all.Kinds))
 	for i := range all.Kinds {
 		kind := &all.Kinds[i]
-		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) || strings.EqualFold(word, pluralKindName(kind.Name)) {
+		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) || strings.EqualFold(word, pluralKindName(kind.Name)) ||
+			formerlabel.Contains(formerlabel.OfKind(kind.Name), word) {
 			return kind, nil
 		}
 		names = append(names, kind.Name)

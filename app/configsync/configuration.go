@@ -158,7 +158,7 @@ func (se *Service) initBranches(ctx context.Context) (config.Hash, error) {
 		head, headErr := se.repository.Head(branchMain)
 		return head, errors.Join(err, headErr)
 	}
-	tree, err := config.Starter()
+	tree, err := config.FirstCommit()
 	if err != nil {
 		return "", err
 	}
@@ -172,7 +172,7 @@ func (se *Service) initBranches(ctx context.Context) (config.Hash, error) {
 
 // commitStarter writes the starter configuration as a root commit, without moving a branch, and returns its hash.
 func (se *Service) commitStarter(ctx context.Context) (config.Hash, error) {
-	tree, err := config.Starter()
+	tree, err := config.FirstCommit()
 	if err != nil {
 		return "", err
 	}
@@ -184,25 +184,17 @@ var starterEntry = config.CommitInfo{
 	Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration",
 }
 
-// german is the one language besides English in which a site can start.
-const german = "de"
-
 // PublishStarter publishes the starter configuration in a new site's language and time zone. It is a second commit, because the first
-// must be the same everywhere; an English site with the Berlin calendar needs none.
+// must be the same on every device and in every release.
 func (se *Service) PublishStarter(ctx context.Context, options api.SiteOptions, zone *time.Location) error {
-	starter, message := config.Starter, "Begin with office hours in "+zone.String()
-	switch {
-	case options.Language == german:
-		starter, message = config.GermanStarter, "Mit deutschen Texten beginnen"
-	case options.BerlinCalendar:
-		return nil
-	}
-	tree, err := starter()
+	locale := i18n.For(options.Language)
+	message := locale.Text(i18n.T("starter.published", "Set up the site's configuration"))
+	tree, err := config.StarterIn(locale)
 	if err != nil {
 		return err
 	}
 	if !options.BerlinCalendar {
-		config.LocalizeCalendars(tree, zone, options.Language == german)
+		config.LocalizeCalendars(tree, zone, locale)
 	}
 	if err := se.replaceDraft(ctx, tree, message); err != nil {
 		return err

@@ -72,9 +72,9 @@ func (se *Service) rulebookAt(at time.Time) *desk.Rulebook {
 	return loaded
 }
 
-// readRulebook loads the rulebook of a commit, or of the starter configuration for "". It returns nil if that fails.
+// readRulebook loads the rulebook of a commit, or of the first commit for "". It returns nil if that fails.
 func (se *Service) readRulebook(commit config.Hash) *desk.Rulebook {
-	tree, err := config.Starter()
+	tree, err := config.FirstCommit()
 	if commit != "" {
 		tree, err = se.repository.ReadTree(context.Background(), commit)
 	}

@@ -149,7 +149,7 @@ func (h *NameHistory) firstPublished(current *Version, name reference.Name) (clo
 		}
 		since, checked = version.stamp, content
 	}
-	starter, err := config.Starter()
+	starter, err := config.FirstCommit()
 	if err != nil || !config.Mentions(starter[name.File], name.Text) {
 		return since, err
 	}

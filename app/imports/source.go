@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
@@ -215,14 +216,13 @@ func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err 
 	return mapping, false, nil
 }
 
-// choice returns the key of the option whose key or label is word, or "".
+// choice returns the key of the option that a cell names, or "".
 func (im *Imports) choice(kind, field, word string) string {
+	var choices []config.Choice
 	for _, choice := range im.config.Choices(kind, field) {
-		if exchange.IsSameName(word, choice.Key) || exchange.IsSameName(word, choice.Label) {
-			return choice.Key
-		}
+		choices = append(choices, config.Choice{Key: choice.Key, Label: choice.Label})
 	}
-	return ""
+	return exchange.MatchChoice(choices, field, word)
 }
 
 func contains(list []string, wanted string) bool { return slices.Contains(list, wanted) }

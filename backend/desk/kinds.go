@@ -32,7 +32,7 @@ func Actions(kinds record.Catalogue) []policy.Action {
 		if kind.Like == "" {
 			continue
 		}
-		for _, action := range policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.PluralLabel())) {
+		for _, action := range policy.ActionsOf(kind.Name, kind.Like, inSentence(kind.PluralLabel())) {
 			if kind.Curated && action.Name == kind.Name+"."+policy.Create {
 				action.Like = kind.Like + "." + policy.Edit
 			}
@@ -40,4 +40,12 @@ func Actions(kinds record.Catalogue) []policy.Action {
 		}
 	}
 	return actions
+}
+
+// inSentence lowercases an English label, unless it starts with an abbreviation such as "CAB".
+func inSentence(label string) string {
+	if first, _, _ := strings.Cut(label, " "); first == strings.ToUpper(first) {
+		return label
+	}
+	return strings.ToLower(label)
 }

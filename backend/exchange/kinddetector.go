@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/formerlabel"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -105,11 +107,12 @@ func (d kindDetector) kindBySheet([]tabular.Row) string {
 	return ""
 }
 
-// kindByLabel returns the kind with the given name, English label or German label, or "".
+// kindByLabel returns the kind with the given name or label, in any language or release, or "".
 func (d kindDetector) kindByLabel(word string) string {
 	word = strings.TrimSpace(word)
 	for _, kind := range d.kinds {
-		if word == kind.Name || word == kind.Label || word != "" && word == vocabulary.GermanKind(kind.Name) {
+		if word == kind.Name || slices.Contains(i18n.Translations(kind.Label), word) ||
+			slices.Contains(formerlabel.OfKind(kind.Name), word) {
 			return kind.Name
 		}
 	}
@@ -134,7 +137,7 @@ func isFieldOf(kind *record.Kind, heading string) bool {
 	plain := vocabulary.Normalise(heading)
 	return slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
 		return plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label) ||
-			plain == vocabulary.Normalise(vocabulary.GermanField(field.Name))
+			hasOtherLabel(kind, field, plain)
 	})
 }
 

@@ -68,8 +68,8 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 		return t.choiceKey(field, whole)
 	}
 	for _, key := range vocabulary.CandidateKeys(field, vocabulary.WithoutRank(word)) {
-		if t.options.Choice(t.kind.Name, field, key) != "" {
-			return key, true
+		if found := t.options.Choice(t.kind.Name, field, key); found != "" {
+			return found, true
 		}
 	}
 	return "", isBlank(word)

@@ -98,8 +98,8 @@ func (t *Table) equivalentState(field, key string) string {
 		return key
 	}
 	for _, other := range vocabulary.SimilarStates(key) {
-		if t.options.Choice(t.kind.Name, field, other) != "" {
-			return other
+		if found := t.options.Choice(t.kind.Name, field, other); found != "" {
+			return found
 		}
 	}
 	return ""

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/formerlabel"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -70,8 +72,10 @@ func (b *rowBuilder) linkValue(other linkTarget, linkType string) (record.Value,
 // number.
 func parseLink(word string) (linkType, number string) {
 	for _, meaning := range link.Types() {
-		if len(word) > len(meaning.Label) && strings.EqualFold(word[:len(meaning.Label)+1], meaning.Label+" ") {
-			return meaning.Key, strings.TrimSpace(word[len(meaning.Label):])
+		for _, label := range slices.Concat(i18n.Translations(meaning.Label), formerlabel.OfLink(meaning.Key)) {
+			if len(word) > len(label) && strings.EqualFold(word[:len(label)+1], label+" ") {
+				return meaning.Key, strings.TrimSpace(word[len(label):])
+			}
 		}
 	}
 	return "", word

@@ -105,13 +105,16 @@ func (m *TableMapping) mapProblemColumn(kind *record.Kind) {
 	}
 }
 
-// fieldForHeading returns the field that a heading names, or "". It tries tool-specific headings, the kind's own field names, and then
-// German labels and other synonyms.
+// fieldForHeading returns the field that a heading names, or "". It tries tool-specific headings, the kind's own field names and
+// labels, their released and translated labels, and then other synonyms.
 func fieldForHeading(kind *record.Kind, column, tool string) string {
 	if name := vocabulary.ToolHeading(tool, column); name != "" {
 		return name
 	}
 	if name := fieldByNameOrLabel(kind, column); name != "" {
+		return name
+	}
+	if name := fieldByOtherLabel(kind, column); name != "" {
 		return name
 	}
 	for _, name := range vocabulary.Headings(kind.Name, column) {

@@ -4,44 +4,36 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"holdfast/backend/core/i18n"
 )
 
 const fileOffice, fileAlways = "calendars/office.yaml", "calendars/always.yaml"
 
-// holidayHints replace the example holidays in a new site's office calendar.
-const (
-	holidayHint = `# No public holidays yet. Import them from an iCalendar (.ics) file in this calendar's form, or list them here:
+// holidayHint replaces the example holidays in a new site's office calendar. Its verbs take the texts in the site's language.
+const holidayHint = `# %s
+# %s
 #
-# exceptions:          # single dates; closed unless windows are given
+# exceptions:          # %s
 #   - date: 2027-12-24
-#     name: Half day
+#     name: %s
 #     windows: [08:00-12:00]
-# closures:            # closed every year, the last day included
+# closures:            # %s
 #   - from: 01-01
 #     to: 01-01
-#     name: New Year's Day
+#     name: %s
 `
-	germanHolidayHint = `# Noch keine Feiertage. Importieren Sie sie im Formular dieses Kalenders aus einer iCalendar-Datei (.ics),
-# oder tragen Sie sie hier ein:
-#
-# exceptions:          # einzelne Tage; ohne „windows“ ist geschlossen
-#   - date: 2027-12-24
-#     name: Halber Tag
-#     windows: [08:00-12:00]
-# closures:            # jedes Jahr geschlossen, der letzte Tag eingeschlossen
-#   - from: 01-01
-#     to: 01-01
-#     name: Neujahr
-`
-)
 
-// LocalizeCalendars moves the calendars of a starter tree to a new site's time zone and removes the example holidays. The starter files
-// cannot do this themselves: they form the first commit, which must be identical on every device and in every release.
-func LocalizeCalendars(starter Tree, zone *time.Location, german bool) {
-	hint := holidayHint
-	if german {
-		hint = germanHolidayHint
-	}
+// LocalizeCalendars moves the calendars of a starter tree to a new site's time zone and replaces the example holidays with a hint.
+func LocalizeCalendars(starter Tree, zone *time.Location, locale i18n.Locale) {
+	hint := fmt.Sprintf(holidayHint,
+		locale.Text(i18n.T("starter.noHolidays", "No public holidays yet.")),
+		locale.Text(i18n.T("starter.addHolidays", "Import them from an iCalendar (.ics) file in this calendar's form, or list them here:")),
+		locale.Text(i18n.T("starter.exceptions", "single dates; closed unless windows are given")),
+		locale.Text(i18n.T("starter.halfDay", "Half day")),
+		locale.Text(i18n.T("starter.closures", "closed every year, including the last day")),
+		locale.Text(i18n.T("starter.newYear", "New Year's Day")),
+	)
 	line := fmt.Sprintf("zone: %s\n", zone)
 	week, _, _ := strings.Cut(starter[fileOffice], "\n\n")
 	starter[fileOffice] = strings.Replace(week, "zone: Europe/Berlin\n", line, 1) + "\n\n" + hint

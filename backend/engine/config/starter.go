@@ -5,27 +5,41 @@ import (
 	"io/fs"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record/textmerge"
 )
 
-// starterFiles holds the starter configuration in English, and German versions of the files that contain display texts.
+// starterFiles holds the starter configuration in English, a folder starter-<tag> with the translated files of each other language, and
+// the files of the first commit.
 //
-//go:embed starter starter-de
+//go:embed starter starter-* firstcommit
 var starterFiles embed.FS
 
-// Starter returns the configuration that every new site starts with.
+// FirstCommit returns the files of the root commit of every site's configuration. Devices of all releases compute that commit on their
+// own and must get the same hash, so the folder firstcommit must never change. A new site publishes StarterIn on top of it.
+func FirstCommit() (Tree, error) {
+	tree := Tree{}
+	return tree, tree.addEmbedded("firstcommit")
+}
+
+// Starter returns the configuration that a new site starts with, in English.
 func Starter() (Tree, error) {
 	tree := Tree{}
 	return tree, tree.addEmbedded("starter")
 }
 
-// GermanStarter returns the starter configuration with German texts. Its keys and rules are those of Starter.
-func GermanStarter() (Tree, error) {
+// StarterIn returns the starter configuration in a language. Its keys and rules are those of Starter, and files without a translation
+// are in English.
+func StarterIn(locale i18n.Locale) (Tree, error) {
 	tree, err := Starter()
 	if err != nil {
 		return nil, err
 	}
-	return tree, tree.addEmbedded("starter-de")
+	folder := "starter-" + locale.Tag()
+	if _, missing := fs.Stat(starterFiles, folder); missing == nil {
+		err = tree.addEmbedded(folder)
+	}
+	return tree, err
 }
 
 // addEmbedded adds the files of an embedded folder to the tree, replacing those with the same path.

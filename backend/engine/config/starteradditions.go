@@ -1,10 +1,14 @@
 package config
 
 import (
+	"math"
 	"path"
+	"regexp"
 	"slices"
 
 	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/i18n"
 )
 
 // extensibleFolders are the starter folders to which later releases add files. Folders that define how a site works, such as workflows
@@ -15,7 +19,7 @@ var extensibleFolders = []string{"forms", "templates", "templates/kinds", "repli
 // missing roles. It changes nothing that exists, and leaves out files that would not be valid in this tree. The files are in the
 // language that the tree started with.
 func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
-	starter, err := starterInLanguageOf(tree)
+	starter, err := StarterIn(languageOf(tree))
 	if err != nil {
 		return nil, err
 	}
@@ -44,31 +48,28 @@ func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 	return additions, nil
 }
 
-// starterInLanguageOf returns the English or German starter configuration, whichever has more files in common with the tree.
-func starterInLanguageOf(tree Tree) (Tree, error) {
-	english, err := Starter()
-	if err != nil {
-		return nil, err
-	}
-	german, err := GermanStarter()
-	if err != nil {
-		return nil, err
-	}
-	germanLead := 0
-	for file, text := range tree {
-		if english[file] == german[file] {
-			continue
+// labelLine matches a line of a configuration file that holds a label.
+var labelLine = regexp.MustCompile(`(?m)^[ -]*label: (.+)$`)
+
+// languageOf returns the language in which the fewest labels of a tree need translating, and English if there is a tie. Former labels
+// count too, so this also recognises the starter configurations of earlier releases.
+func languageOf(tree Tree) i18n.Locale {
+	var best i18n.Locale
+	fewest := math.MaxInt
+	for _, language := range i18n.Languages() {
+		locale, foreign := i18n.For(language.Tag), 0
+		for _, text := range tree {
+			for _, line := range labelLine.FindAllStringSubmatch(text, -1) {
+				if locale.Term(line[1]) != line[1] {
+					foreign++
+				}
+			}
 		}
-		if text == german[file] {
-			germanLead++
-		} else if text == english[file] {
-			germanLead--
+		if foreign < fewest {
+			best, fewest = locale, foreign
 		}
 	}
-	if germanLead > 0 {
-		return german, nil
-	}
-	return english, nil
+	return best
 }
 
 // with returns a copy of the tree with other files added or replaced.

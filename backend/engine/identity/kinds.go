@@ -98,7 +98,7 @@ func SitesOf(device *record.State) []string {
 // Kinds returns the kind definitions of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
-		{Name: Person, Label: "Person", Shared: true, Title: FieldTitle, Fields: append([]record.Definition{
+		{Name: Person, Label: "Person", Plural: "People", Shared: true, Title: FieldTitle, Fields: append([]record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldLogin, Label: "Login", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true},
 			{Name: FieldEmail, Label: "Email", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},

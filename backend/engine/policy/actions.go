@@ -55,7 +55,7 @@ func ActionsOf(area, fallbackArea, plural string) []Action {
 		actions = append(actions, Action{Name: area + "." + verb, Label: verb + " " + plural, Like: fallbackArea + "." + verb})
 	}
 	return append(actions, Action{
-		Name: area + "." + Override, Label: "set the priority of " + plural + " by hand", Like: fallbackArea + "." + Override,
+		Name: area + "." + Override, Label: "override the priority of " + plural, Like: fallbackArea + "." + Override,
 	})
 }
 

@@ -115,7 +115,7 @@ func isValidRuleForType(rule Rule, t Type) bool {
 // KindByWord returns the kind with a given name, label or plural label, ignoring case.
 func (c Catalogue) KindByWord(word string) (*Kind, bool) {
 	for i := range c {
-		if kind := &c[i]; strings.EqualFold(word, kind.Label) || strings.EqualFold(word, kind.PluralLabel()) {
+		if kind := &c[i]; kind.HasLabel(word) {
 			return kind, true
 		}
 	}

@@ -3,6 +3,8 @@ package record
 import (
 	"slices"
 	"strings"
+
+	"holdfast/backend/core/formerlabel"
 )
 
 // Type is the data type of a field. Forms, validation and indexes use it; merging needs only the Rule.
@@ -85,6 +87,7 @@ type Choice struct {
 type Kind struct {
 	Name   string // "incident"
 	Label  string // "Incident"
+	Plural string // the plural of Label, if it is irregular
 	Prefix string // of numbers: "INC"; empty for a kind without numbers
 	Shared bool   // stored in the Organisation space instead of a site's space
 	Title  string // the field that holds a record's display name
@@ -113,6 +116,9 @@ type Counted struct {
 
 // PluralLabel returns the English plural of the kind's label.
 func (k *Kind) PluralLabel() string {
+	if k.Plural != "" {
+		return k.Plural
+	}
 	if stem, ends := strings.CutSuffix(k.Label, "y"); ends {
 		return stem + "ies"
 	}
@@ -123,6 +129,12 @@ func (k *Kind) PluralLabel() string {
 		return k.Label + "es"
 	}
 	return k.Label + "s"
+}
+
+// HasLabel reports whether a word is the kind's label or plural label, in this release or an earlier one, ignoring case.
+func (k *Kind) HasLabel(word string) bool {
+	return strings.EqualFold(word, k.Label) || strings.EqualFold(word, k.PluralLabel()) ||
+		formerlabel.Contains(formerlabel.OfKind(k.Name), word)
 }
 
 // Has reports whether the kind has a trait.

@@ -51,12 +51,7 @@ func newTableFixture(t testing.TB, here existingRecords) *tableFixture {
 		t.Fatal(err)
 	}
 	choice := func(kind, field, word string) string {
-		for _, choice := range made.Choices(kind, field) {
-			if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) {
-				return choice.Key
-			}
-		}
-		return ""
+		return exchange.MatchChoice(made.Choices(kind, field), field, word)
 	}
 	phase := func(kind, state string) string {
 		for _, known := range made.Workflows[kind].States() {

@@ -1,16 +1,7 @@
 package vocabulary
 
-import "strings"
-
-// germanFields maps German field labels and other common headings to fields. The first word of each list is the user interface's label,
-// which a frontend test checks.
+// germanFields maps German field labels and other common headings to fields. Current labels need no entry.
 var germanFields = indexAmbiguousSynonyms(germanWords)
-
-// GermanField returns the user interface's German label for a field, or "".
-func GermanField(name string) string {
-	label, _, _ := strings.Cut(germanWords[name], ",")
-	return label
-}
 
 var germanWords = map[string]string{
 	"patched_on":          `Gepatcht am`,
@@ -414,14 +405,3 @@ var otherFields = indexAmbiguousSynonyms(map[string]string{
 	"assignee":     `assigned to`,
 	"duplicate_of": `duplicate`,
 })
-
-// germanKinds holds the user interface's German labels for record kinds.
-var germanKinds = map[string]string{
-	"incident": "Störung", "request": "Anfrage", "problem": "Problem", "change": "Änderung", "task": "Aufgabe", "visit": "Einsatz",
-	"service": "Service",
-	"article": "Artikel", "asset": "Asset", "contract": "Vertrag", "licence": "Lizenz", "supplier": "Lieferant",
-	"supply": "Verbrauchsmaterial", "person": "Person", "team": "Team", "site": "Standort", "location": "Ort", "category": "Kategorie",
-}
-
-// GermanKind returns the user interface's German label for a kind, or "".
-func GermanKind(name string) string { return germanKinds[name] }

@@ -20,7 +20,7 @@ var ticketHeadings = indexSynonyms(map[string]string{
 	ChangedAt: `updated, updated at, updated on, last updated, last update, last update time, sys_updated_on, modified, last modified, dernière modification, mis à jour le, geändert, geändert am,
 		letzte änderung, aktualisiert, aktualisiert am, changed, changed at, changedat`,
 	CallerAddress: `from email, email, e-mail, requester email, customer email, caller email, reporter email, e-mail-adresse, mail, courriel, adresse e-mail, email address`,
-	TicketKind:    `issue type, type, ticket type, task type, kind, typ, tickettyp, vorgangsart, art, type de ticket`,
+	TicketKind:    `issue type, type, ticket type, task type, kind, record type, datensatztyp, typ, tickettyp, vorgangsart, art, type de ticket`,
 	"title":       `title, short description, summary, subject, titel, betreff, kurzbeschreibung, zusammenfassung, titre, objet, sujet, résumé, störung, problem, thema, what, was, issue`,
 	"description": `description, beschreibung, details, detail, problembeschreibung, descriptif, long description, fehlerbeschreibung`,
 	"status":      `status, state, current status, incident state, ticket status, zustand, statut, état, stand, bearbeitungsstatus`,
@@ -149,7 +149,8 @@ func ToolHeading(tool, heading string) string { return toolHeadings[tool][Normal
 
 // commonListHeadings are the columns other than fields that Holdfast's export of any list can have.
 var commonListHeadings = indexSynonyms(map[string]string{
-	"any": `created, createdat, changed, changedat, due, kind, site, erstellt, angelegt, geändert, fällig, art, standort`,
+	"any": `created, createdat, changed, changedat, due, kind, site, erstellt, angelegt, geändert, fällig, art, standort,
+		updated, record type, aktualisiert, datensatztyp`,
 })
 
 // IsCommonListHeading reports whether a column can appear in Holdfast's export of any list.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/priority"
 	"holdfast/backend/engine/workflow"
@@ -115,7 +116,7 @@ func TestRequestAndIncidentTransitions(t *testing.T) {
 
 // The German starter differs only in the texts that people read.
 func TestTheGermanStarterHasTheSameRules(t *testing.T) {
-	tree, err := config.GermanStarter()
+	tree, err := config.StarterIn(i18n.For("de"))
 	if err != nil {
 		t.Fatal(err)
 	}

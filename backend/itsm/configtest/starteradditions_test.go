@@ -6,14 +6,15 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm"
 )
 
 // A site that started with an older starter configuration gets the later additions in its language, and keeps its own changes.
 func TestOlderSiteGetsStarterAdditions(t *testing.T) {
-	for language, begin := range map[string]func() (config.Tree, error){"English": config.Starter, "German": config.GermanStarter} {
-		whole, err := begin()
+	for _, language := range []string{"en", "de"} {
+		whole, err := config.StarterIn(i18n.For(language))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,5 +52,32 @@ func TestInvalidAdditionsAreNotOffered(t *testing.T) {
 	news, err := itsm.ConfigSchema().StarterAdditions(tree)
 	if err != nil || len(news) > 0 {
 		t.Errorf("offered are %v: %v", slices.Collect(maps.Keys(news)), err)
+	}
+}
+
+// The files of a released site differ from today's starter configuration, so its language is recognised by its labels.
+func TestReleasedSiteGetsAdditionsInItsLanguage(t *testing.T) {
+	english, err := config.FirstCommit()
+	if err != nil {
+		t.Fatal(err)
+	}
+	german, err := config.StarterIn(i18n.For("de"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for file, text := range german {
+		german[file] = strings.ReplaceAll(text, "In Bearbeitung", "In Arbeit") + "\n"
+	}
+	for language, tree := range map[string]config.Tree{"en": english, "de": german} {
+		const form = "forms/phone.yaml"
+		delete(tree, form)
+		current, err := config.StarterIn(i18n.For(language))
+		if err != nil {
+			t.Fatal(err)
+		}
+		news, err := itsm.ConfigSchema().StarterAdditions(tree)
+		if err != nil || len(news) != 1 || news[form] != current[form] {
+			t.Errorf("%s: the additions are %v: %v", language, news, err)
+		}
 	}
 }

@@ -1,7 +1,7 @@
 categories:
   - key: access
     label: Zugänge und Konten
-    subcategories: [Neues Konto, Berechtigung, Passwort, Anmeldung mit zweitem Faktor, Austritt]
+    subcategories: [Neues Konto, Berechtigung, Passwort, Multi-Faktor-Authentifizierung, Austritt]
   - key: hardware
     label: Hardware
     subcategories: [Laptop oder PC, Bildschirm, Drucker oder Scanner, Telefon, Dockingstation, Anderes Gerät]
@@ -9,25 +9,25 @@ categories:
     label: Software
     subcategories: [Installation, Lizenz, Fehler, Aktualisierung, Bedienung]
   - key: mail
-    label: Mail und Zusammenarbeit
+    label: E-Mail und Zusammenarbeit
     subcategories: [Postfach, Kalender, Gemeinsames Postfach, Besprechungen und Anrufe, Gemeinsame Dateien]
   - key: network
-    label: Netz und Verbindung
+    label: Netzwerk und Verbindungen
     subcategories: [WLAN, Kabel, VPN, Internet, Namensauflösung, Firewall-Regel]
   - key: server
     label: Server und Cloud
-    subcategories: [Virtuelle Maschine, Container-Plattform, Kapazität, Alarm der Überwachung]
+    subcategories: [Virtuelle Maschine, Container-Plattform, Kapazität, Monitoring-Alarm]
   - key: storage
     label: Speicher und Backup
     subcategories: [Dateifreigabe, Wiederherstellung, Backup fehlgeschlagen, Kontingent]
   - key: database
     label: Datenbanken
-    subcategories: [Leistung, Zugriff, Wiederherstellung, Schemaänderung]
+    subcategories: [Performance, Zugriff, Wiederherstellung, Schemaänderung]
   - key: web
     label: Webhosting
     subcategories: [Seite nicht erreichbar, Zertifikat, Auslieferung (CDN), Bereitstellung]
   - key: security
     label: Sicherheit
-    subcategories: [Verdächtige Mail, Schadsoftware, Verlorenes Gerät, Datenabfluss, Schwachstelle]
+    subcategories: [Verdächtige E-Mail, Schadsoftware, Verlorenes Gerät, Datenabfluss, Schwachstelle]
   - key: other
     label: Sonstiges

@@ -1,55 +1,55 @@
-# Was in Feldern zur Wahl steht, die keine eigene Datei haben.
+# Auswahlwerte für Felder, die keine eigene Datei haben.
 choices:
   channel:
     - key: phone
       label: Telefon
     - key: email
-      label: Mail
+      label: E-Mail
     - key: walk_in
       label: Persönlich
     - key: self_service
-      label: Selbstbedienung
+      label: Self-Service
     - key: chat
       label: Chat
     - key: monitoring
-      label: Überwachung
+      label: Monitoring
   resolution_code:
     - key: solved
-      label: Endgültig gelöst
-      means: Die Ursache ist weg
+      label: Dauerhaft gelöst
+      means: Die Ursache wurde beseitigt
     - key: workaround
-      label: Mit Umweg gelöst
-      means: Die Ursache ist noch da
+      label: Mit Workaround gelöst
+      means: Die Ursache besteht weiterhin
     - key: explained
-      label: Erklärt
-      means: Nichts war kaputt; die Person weiß es jetzt
+      label: Auskunft erteilt
+      means: Es lag kein Fehler vor, die anfragende Person wurde beraten
     - key: duplicate
-      label: Doppelt
+      label: Duplikat
     - key: external
-      label: Von einem Dienstleister gelöst
+      label: Durch Lieferanten gelöst
     - key: not_reproducible
-      label: Nicht nachstellbar
+      label: Nicht reproduzierbar
     - key: went_away
-      label: Von selbst verschwunden
+      label: Tritt nicht mehr auf
   continuity_class:
     - key: critical
       label: Kritisch
-      means: Binnen 4 Stunden zurück
+      means: Wiederanlauf innerhalb von 4 Stunden
     - key: essential
       label: Wesentlich
-      means: Binnen eines Arbeitstags zurück
+      means: Wiederanlauf innerhalb von 1 Arbeitstag
     - key: important
       label: Wichtig
-      means: Binnen dreier Arbeitstage zurück
+      means: Wiederanlauf innerhalb von 3 Arbeitstagen
     - key: deferrable
       label: Aufschiebbar
-      means: Kann zwei Wochen warten
+      means: Wiederanlauf innerhalb von 2 Wochen
   price_model:
     - key: one_off
       label: Einmalig
     - key: monthly
-      label: Je Monat
+      label: Pro Monat
     - key: per_unit
-      label: Je Stück und Monat
+      label: Pro Einheit und Monat
     - key: free
       label: Kostenlos

@@ -1,4 +1,4 @@
-# Die Priorität ergibt sich aus Auswirkung und Dringlichkeit. Mehr von einer macht ein Ticket nie unwichtiger.
+# Die Priorität ergibt sich aus Auswirkung und Dringlichkeit. Ein höherer Wert darf nie zu einer niedrigeren Priorität führen.
 impacts:
   - key: "1"
     label: Hoch
@@ -13,13 +13,13 @@ impacts:
 urgencies:
   - key: "1"
     label: Hoch
-    means: Die Arbeit steht, und es gibt keinen Umweg
+    means: Arbeiten ist nicht möglich, und es gibt keinen Workaround
   - key: "2"
     label: Mittel
-    means: Die Arbeit geht mit Mühe weiter
+    means: Arbeiten ist nur eingeschränkt möglich
   - key: "3"
     label: Niedrig
-    means: Es kann warten
+    means: Nicht zeitkritisch
 
 priorities:
   - key: "1"
@@ -33,7 +33,7 @@ priorities:
   - key: "5"
     label: Sehr niedrig
 
-# Eine Zeile je Auswirkung, darin eine Priorität je Dringlichkeit.
+# Eine Zeile pro Auswirkung, darin eine Priorität pro Dringlichkeit.
 matrix:
   - ["1", "2", "3"]
   - ["2", "3", "4"]

@@ -1,26 +1,26 @@
-# Wer mehrere Rollen hat, darf alles, was eine von ihnen erlaubt. Die Knoten setzen das durch; ein verändertes Programm gewinnt nichts.
+# Eine Person hat die Berechtigungen aller ihrer Rollen. Die Synchronisationsknoten setzen sie durch, auch gegenüber einem veränderten Client.
 roles:
   - key: requester
-    label: Anfragende
-    description: Alle, die um Hilfe bitten.
+    label: Anfragende Person
+    description: Alle, die Störungen melden oder Anfragen stellen.
     may: [ticket.create]
   - key: technician
-    label: Technik
-    description: Bearbeitet Tickets, am Platz oder unterwegs. Darf keine Konfiguration veröffentlichen.
+    label: Techniker
+    description: Bearbeitet Tickets im Service Desk oder vor Ort. Darf keine Konfiguration veröffentlichen.
     may: ["ticket.*", article.edit]
   - key: service-owner
-    label: Serviceverantwortung
-    description: Verantwortet Services, genehmigt Anfragen dazu und pflegt ihre Artikel.
+    label: Serviceverantwortliche Person
+    description: Verantwortet Services, genehmigt Anfragen dazu und pflegt die zugehörigen Artikel.
     may: ["ticket.*", service.edit, "article.*"]
   - key: finance
-    label: Buchhaltung
-    description: Wird auch gefragt, wenn etwas mehr kostet, als das Formular erlaubt.
+    label: Finanzen
+    description: Genehmigt zusätzlich Anfragen, die die Kostengrenze eines Formulars überschreiten.
     may: [ticket.create]
   - key: service-manager
-    label: Leitung des Service Desks
-    description: Verantwortet den Service Desk als Ganzes, seine Personen, seine Zusagen und seine Konfiguration.
+    label: Service-Manager
+    description: Verantwortet den Service Desk einschließlich Personal, SLAs und Konfiguration.
     may: ["ticket.*", "service.*", "article.*", "person.*", "team.*", "site.*", config.publish, record.export]
   - key: administrator
-    label: Administration
-    description: Darf alles, auch Geräte und Knoten verwalten.
+    label: Administrator
+    description: Hat alle Berechtigungen, auch zur Verwaltung von Geräten und Cluster-Mitgliedern.
     may: ["*"]

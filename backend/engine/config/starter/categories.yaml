@@ -1,7 +1,7 @@
 categories:
   - key: access
     label: Access and accounts
-    subcategories: [New account, Permission, Password, Sign-in with a second factor, Leaver]
+    subcategories: [New account, Permission, Password, Multi-factor authentication, Leaver]
   - key: hardware
     label: Hardware
     subcategories: [Laptop or desktop, Monitor, Printer or scanner, Phone, Docking station, Other device]
@@ -9,7 +9,7 @@ categories:
     label: Software
     subcategories: [Installation, Licence, Fault, Update, How to]
   - key: mail
-    label: Mail and collaboration
+    label: Email and collaboration
     subcategories: [Mailbox, Calendar, Shared mailbox, Meetings and calls, Shared files]
   - key: network
     label: Network and connectivity
@@ -28,6 +28,6 @@ categories:
     subcategories: [Site unreachable, Certificate, Content delivery, Deployment]
   - key: security
     label: Security
-    subcategories: [Suspicious mail, Malware, Lost device, Data exposure, Vulnerability]
+    subcategories: [Suspicious email, Malware, Lost device, Data exposure, Vulnerability]
   - key: other
     label: Other

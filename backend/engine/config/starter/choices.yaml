@@ -1,10 +1,10 @@
-# What people can choose in fields that have no file of their own.
+# The choices of fields that have no file of their own.
 choices:
   channel:
     - key: phone
       label: Phone
     - key: email
-      label: Mail
+      label: Email
     - key: walk_in
       label: Walk-in
     - key: self_service
@@ -15,41 +15,41 @@ choices:
       label: Monitoring
   resolution_code:
     - key: solved
-      label: Solved for good
-      means: The cause is gone
+      label: Solved permanently
+      means: The root cause was removed
     - key: workaround
       label: Solved with a workaround
-      means: The cause is still there
+      means: The root cause remains
     - key: explained
-      label: Explained
-      means: Nothing was broken; the caller knows now
+      label: Information provided
+      means: No fault was found and the requester was advised
     - key: duplicate
       label: Duplicate
     - key: external
-      label: Solved by a provider
+      label: Solved by a supplier
     - key: not_reproducible
-      label: Could not be reproduced
+      label: Not reproducible
     - key: went_away
-      label: Went away by itself
+      label: No longer occurs
   continuity_class:
     - key: critical
       label: Critical
-      means: Back within 4 hours
+      means: Recovery within 4 hours
     - key: essential
       label: Essential
-      means: Back within one working day
+      means: Recovery within 1 business day
     - key: important
       label: Important
-      means: Back within three working days
+      means: Recovery within 3 business days
     - key: deferrable
       label: Deferrable
-      means: Can wait for two weeks
+      means: Recovery within 2 weeks
   price_model:
     - key: one_off
       label: One-off
     - key: monthly
       label: Per month
     - key: per_unit
-      label: Per unit and month
+      label: Per unit per month
     - key: free
-      label: Without charge
+      label: Free of charge

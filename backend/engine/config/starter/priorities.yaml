@@ -1,4 +1,4 @@
-# Priority follows from impact and urgency. More of either never makes a ticket less important.
+# Priority is derived from impact and urgency. A higher impact or urgency must never give a lower priority.
 impacts:
   - key: "1"
     label: High
@@ -16,10 +16,10 @@ urgencies:
     means: Work has stopped and there is no workaround
   - key: "2"
     label: Medium
-    means: Work goes on with difficulty
+    means: Work is impaired
   - key: "3"
     label: Low
-    means: It can wait
+    means: Not time-critical
 
 priorities:
   - key: "1"
@@ -33,7 +33,7 @@ priorities:
   - key: "5"
     label: Very low
 
-# A row for each impact, in it a priority for each urgency.
+# One row per impact, with one priority per urgency.
 matrix:
   - ["1", "2", "3"]
   - ["2", "3", "4"]

@@ -1,26 +1,26 @@
-# A person may do what any of their roles may do. The sync nodes enforce this, so a changed program gains nothing.
+# A person has the permissions of all their roles. The sync nodes enforce them, so a modified client cannot bypass them.
 roles:
   - key: requester
     label: Requester
-    description: Everybody who asks for help.
+    description: Anyone who reports incidents or submits requests.
     may: [ticket.create]
   - key: technician
     label: Technician
-    description: Works on tickets, at a desk or in the field. May not publish configuration.
+    description: Works on tickets at the service desk or in the field. Cannot publish configuration.
     may: ["ticket.*", article.edit]
   - key: service-owner
     label: Service owner
-    description: Answers for services, approves requests for them and keeps their articles.
+    description: Is accountable for services, approves requests for them and maintains their articles.
     may: ["ticket.*", service.edit, "article.*"]
   - key: finance
     label: Finance
-    description: Is asked as well about what costs more than a form allows.
+    description: Also approves requests that exceed the cost limit of a form.
     may: [ticket.create]
   - key: service-manager
     label: Service manager
-    description: Answers for the service desk as a whole, its people, its service levels and its configuration.
+    description: Is accountable for the service desk, including its staff, SLAs and configuration.
     may: ["ticket.*", "service.*", "article.*", "person.*", "team.*", "site.*", config.publish, record.export]
   - key: administrator
     label: Administrator
-    description: May do everything, devices and the members of the cluster included.
+    description: Has all permissions, including managing devices and cluster members.
     may: ["*"]

@@ -4,7 +4,6 @@ package connection
 
 import (
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -179,9 +178,7 @@ func ServedKinds() []string { return []string{KindMailbox, KindPortal, KindDirec
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.
 func MatchesKind(word string, kind *record.Kind) bool {
-	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.PluralLabel(), kind.Prefix}, func(name string) bool {
-		return strings.EqualFold(word, name)
-	})
+	return strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Prefix) || kind.HasLabel(word)
 }
 
 // PortalPath is the URL path at which a gateway serves the portal.

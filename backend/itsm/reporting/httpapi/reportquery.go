@@ -157,6 +157,9 @@ func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 		}
 	}
 	if len(keys) == 0 {
+		keys = api.KeysByFormerLabel(known, d.Name(), word)
+	}
+	if len(keys) == 0 {
 		slices.Sort(labels)
 		return nil, fault.New(
 			fault.Invalid, opReport, i18n.T("reporting.unknownValue", "The field {{.field}} has no value “{{.value}}”. Available values: {{.known}}.", "field", d.Name(), "value", word, "known", api.Enumerate(slices.Compact(labels))),

@@ -1,4 +1,4 @@
-label: Rund um die Uhr, jeden Tag
+label: Rund um die Uhr (24/7)
 zone: UTC
 week:
   monday: [00:00-24:00]

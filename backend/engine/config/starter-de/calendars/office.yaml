@@ -1,4 +1,4 @@
-label: Bürozeiten
+label: Geschäftszeiten
 zone: Europe/Berlin
 week:
   monday: [08:00-18:00]
@@ -7,7 +7,7 @@ week:
   thursday: [08:00-18:00]
   friday: [08:00-18:00]
 
-# Einzelne Tage, an denen es anders ist. Ohne „windows“ ist geschlossen.
+# Tage mit abweichenden Zeiten. Ein Tag ohne „windows“ ist geschlossen.
 exceptions:
   - date: 2026-12-24
     name: Heiligabend
@@ -17,7 +17,7 @@ exceptions:
   - date: 2027-03-29
     name: Ostermontag
 
-# Jedes Jahr geschlossen, der letzte Tag eingeschlossen.
+# Jährliche Schließzeiten, einschließlich des letzten Tages.
 closures:
   - from: 01-01
     to: 01-01

@@ -2,7 +2,7 @@ label: Bildschirm
 icon: screen
 attributes:
   - key: diagonal
-    label: Diagonale
+    label: Bildschirmgröße
     type: number
     unit: in
 relations: [connected_to]

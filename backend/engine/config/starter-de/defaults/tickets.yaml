@@ -1,3 +1,3 @@
-# Was ein neues Ticket hat, wenn niemand etwas anderes sagt: So hat jedes eine Priorität und eine Frist. Die Schlüssel stehen in priorities.yaml.
+# Standardwerte für Auswirkung und Dringlichkeit, damit jedes neue Ticket eine Priorität und eine Fälligkeit hat. Die Schlüssel stehen in priorities.yaml.
 impact: "3"
 urgency: "2"

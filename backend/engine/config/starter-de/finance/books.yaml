@@ -1,4 +1,4 @@
-# Was Assets noch wert sind: linear, ab dem Monat des Kaufs. Was für eine Klasse gilt, gilt für alle ihre Arten.
+# Lineare Abschreibung ab dem Kaufmonat. Die Nutzungsdauer einer Klasse in Monaten gilt auch für ihre Unterklassen.
 year_begins: 1
 currency: EUR
 work_days: office

@@ -1,5 +1,5 @@
-label: Ein Laptop
-description: Ein neuer Laptop oder Ersatz, fertig eingerichtet.
+label: Laptop anfordern
+description: Ein neuer Laptop oder ein Ersatzgerät, fertig eingerichtet.
 services: [Computer]
 category: hardware
 subcategory: Laptop oder PC
@@ -8,28 +8,28 @@ currency: EUR
 price_words: {once: einmalig, monthly: monatlich}
 questions:
   - key: reason
-    label: Wofür
+    label: Grund der Anfrage
     type: choice
     required: true
     choices:
-      - {key: new, label: Jemand hat noch keinen}
-      - {key: replacement, label: Als Ersatz}
+      - {key: new, label: Erstausstattung}
+      - {key: replacement, label: Ersatzgerät}
   - key: old
-    label: Nummer oder Name des alten
+    label: Inventarnummer oder Name des alten Laptops
     type: text
     required: true
-    hint: Sie steht auf dem Aufkleber an der Unterseite.
+    hint: Siehe Aufkleber auf der Unterseite.
     when: {reason: [replacement]}
   - key: model
-    label: Welcher
+    label: Modell
     type: choice
     required: true
     choices:
       - {key: standard, label: Standard-Laptop, price: "900"}
-      - {key: light, label: Leichter Laptop für Reisende, price: "1300"}
-      - {key: strong, label: Starker Laptop für Zeichnungen und Video, price: "2100"}
+      - {key: light, label: Leichter Laptop für Reisen, price: "1300"}
+      - {key: strong, label: Leistungsstarker Laptop für CAD und Video, price: "2100"}
   - key: why
-    label: Was er können muss
+    label: Einsatzzweck
     type: long
     required: true
     when: {model: [strong]}
@@ -45,23 +45,23 @@ questions:
 approval:
   days: 5
   groups:
-    - label: Verantwortlich für den Service
+    - label: Serviceverantwortliche Person
       owner: true
-    - label: Buchhaltung
+    - label: Finanzen
       role: finance
       over: "1000"
 tasks:
   - key: order
     label: "Bestellen: {model}"
   - key: set-up
-    label: Einrichten und einmal anmelden
+    label: Laptop einrichten und einmal anmelden
     description: Festplatte verschlüsseln, Updates installieren, Aufkleber an der Unterseite anbringen.
     after: [order]
   - key: hand-over
-    label: Übergeben und eintragen, wer ihn hat
+    label: Laptop übergeben und Ausgabe erfassen
     after: [set-up]
   - key: take-back
-    label: Den alten ({old}) zurücknehmen und löschen
+    label: Alten Laptop ({old}) zurücknehmen und löschen
     after: [hand-over]
     when: {reason: [replacement]}
-done: Der Laptop ist übergeben. Wenn etwas fehlt, hilft der Service Desk.
+done: Der Laptop wurde übergeben. Bitte wenden Sie sich an den Service Desk, falls etwas fehlt.

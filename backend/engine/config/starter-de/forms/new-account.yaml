@@ -1,16 +1,16 @@
-label: Ein Konto für neue Beschäftigte
-description: Alles, womit sich jemand am ersten Tag anmelden kann.
+label: Konto für neue Beschäftigte anfordern
+description: Alles, was neue Beschäftigte für die Anmeldung am ersten Arbeitstag benötigen.
 services: [Konten und Passwörter]
 category: access
 subcategory: Neues Konto
 title: Konto für {name}
 questions:
   - key: name
-    label: Name
+    label: Name der neuen Person
     type: text
     required: true
   - key: start
-    label: Erster Tag
+    label: Erster Arbeitstag
     type: date
     required: true
   - key: team
@@ -18,42 +18,42 @@ questions:
     type: text
     required: true
   - key: like
-    label: Rechte wie
+    label: Gleiche Berechtigungen wie
     type: text
-    hint: Jemand mit denselben Aufgaben. Programme und Ordner werden übernommen.
+    hint: Eine Person mit denselben Aufgaben. Ihr Zugriff auf Anwendungen und Ordner wird übernommen.
   - key: kind
-    label: Art des Vertrags
+    label: Beschäftigungsart
     type: choice
     required: true
     choices:
       - {key: employee, label: Angestellt}
       - {key: temporary, label: Befristet oder extern}
   - key: until
-    label: Letzter Tag
+    label: Letzter Arbeitstag
     type: date
     required: true
     hint: An diesem Tag wird das Konto geschlossen.
     when: {kind: [temporary]}
   - key: more
-    label: Was noch gebraucht wird
+    label: Weitere Anforderungen
     type: long
 approval:
   days: 3
   groups:
-    - label: Verantwortlich für den Service
+    - label: Serviceverantwortliche Person
       owner: true
 tasks:
   - key: account
     label: Konto und Postfach für {name} anlegen
   - key: rights
-    label: Rechte wie {like} vergeben
+    label: Gleiche Berechtigungen wie {like} vergeben
     after: [account]
     when: {like: ["*"]}
   - key: end
-    label: Konto endet am {until}
+    label: Ablauf des Kontos auf {until} setzen
     after: [account]
     when: {kind: [temporary]}
   - key: password
-    label: Erstes Passwort persönlich an {name} geben
+    label: Initialpasswort persönlich an {name} übergeben
     after: [account, rights, end]
 done: Das Konto für {name} ist bereit.

@@ -1,5 +1,5 @@
-label: Ein Telefon
-description: Ein Mobiltelefon, ein Vertrag dafür oder beides.
+label: Telefon anfordern
+description: Ein Mobiltelefon, ein Mobilfunkvertrag oder beides.
 services: [Telefone und Mobilfunk]
 category: hardware
 subcategory: Telefon
@@ -8,7 +8,7 @@ currency: EUR
 price_words: {once: einmalig, monthly: monatlich}
 questions:
   - key: what
-    label: Was gebraucht wird
+    label: Was benötigen Sie?
     type: choice
     required: true
     choices:
@@ -16,21 +16,21 @@ questions:
       - {key: phone, label: Nur das Telefon, price: "350"}
       - {key: contract, label: Nur der Vertrag, monthly: "18"}
   - key: number
-    label: Rufnummer, die bleiben soll
+    label: Zu übernehmende Rufnummer
     type: text
-    hint: Leer lassen für eine neue.
+    hint: Für eine neue Rufnummer leer lassen.
     when: {what: [both, contract]}
   - key: abroad
-    label: Auch im Ausland
+    label: Nutzung im Ausland
     type: flag
     monthly: "7"
     when: {what: [both, contract]}
 approval:
   days: 5
   groups:
-    - label: Verantwortlich für den Service
+    - label: Serviceverantwortliche Person
       owner: true
-    - label: Buchhaltung
+    - label: Finanzen
       role: finance
       over: "1000"
 tasks:
@@ -39,13 +39,13 @@ tasks:
     when: {what: [both, phone]}
   - key: contract
     label: Vertrag bestellen
-    description: Mit der Rufnummer, die bleiben soll, falls es eine gibt.
+    description: Die bestehende Rufnummer übernehmen, falls angegeben.
     when: {what: [both, contract]}
   - key: set-up
-    label: Telefon einrichten, mit Sperre und Fernlöschung
+    label: Telefon mit Bildschirmsperre und Fernlöschung einrichten
     after: [phone, contract]
     when: {what: [both, phone]}
   - key: hand-over
     label: An {caller} übergeben
     after: [set-up]
-done: Für {caller} ist alles übergeben. Geht das Telefon verloren, sofort den Service Desk anrufen.
+done: Die Bestellung für {caller} wurde übergeben. Rufen Sie bei Verlust des Telefons bitte sofort den Service Desk an.

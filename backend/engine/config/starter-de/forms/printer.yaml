@@ -1,4 +1,4 @@
-label: Ein Drucker
+label: Drucker anfordern
 description: Ein Drucker für einen Raum oder ein Team.
 services: [Drucker und Scanner]
 category: hardware
@@ -8,43 +8,43 @@ currency: EUR
 price_words: {once: einmalig, monthly: monatlich}
 questions:
   - key: place
-    label: Wo er stehen soll
+    label: Aufstellort
     type: text
     required: true
   - key: people
-    label: Wie viele ihn benutzen
+    label: Anzahl der Benutzer
     type: number
     required: true
     min: 1
   - key: model
-    label: Welcher
+    label: Modell
     type: choice
     required: true
     choices:
-      - {key: desk, label: Schwarzweiß für einen Schreibtisch, price: "190"}
-      - {key: team, label: Farbe für ein Team, monthly: "45"}
+      - {key: desk, label: Schwarzweiß-Arbeitsplatzdrucker, price: "190"}
+      - {key: team, label: Farbdrucker für ein Team, monthly: "45"}
   - key: scan
-    label: Er soll auch scannen
+    label: Scanfunktion erforderlich
     type: flag
 approval:
   days: 5
   groups:
-    - label: Verantwortlich für den Service
+    - label: Serviceverantwortliche Person
       owner: true
-    - label: Buchhaltung
+    - label: Finanzen
       role: finance
       over: "1000"
 tasks:
   - key: order
     label: "Bestellen: {model}"
   - key: put-up
-    label: "Aufstellen und anschließen: {place}"
+    label: "Drucker aufstellen und anschließen: {place}"
     after: [order]
   - key: scan
-    label: Scannen ins Postfach einrichten
+    label: Scan-to-E-Mail einrichten
     after: [put-up]
     when: {scan: ["yes"]}
   - key: tell
-    label: Testseite drucken und den Leuten dort Bescheid geben
+    label: Testseite drucken und Benutzer informieren
     after: [put-up, scan]
-done: "Der Drucker ist bereit: {place}. Wird der Toner knapp, hilft die Nummer auf dem Aufkleber."
+done: "Der Drucker ist einsatzbereit: {place}. Geben Sie bei Tonerbestellungen die Nummer auf dem Aufkleber an."

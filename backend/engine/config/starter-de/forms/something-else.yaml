@@ -1,21 +1,21 @@
-label: Etwas anderes
-description: Was dieser Service sonst noch für Sie tun kann.
+label: Allgemeine Anfrage
+description: Für alle Anfragen zu diesem Service, für die es kein eigenes Formular gibt.
 services: ["*"]
 title: "{what}"
 questions:
   - key: what
-    label: Was Sie brauchen
+    label: Was benötigen Sie?
     type: text
     required: true
   - key: why
-    label: Wofür
+    label: Begründung
     type: long
-    hint: Das liest, wer darüber entscheidet.
+    hint: Diese Angabe wird den Genehmigenden angezeigt.
   - key: until
-    label: Gebraucht bis
+    label: Benötigt bis
     type: date
 approval:
   days: 5
   groups:
-    - label: Verantwortlich für den Service
+    - label: Serviceverantwortliche Person
       owner: true

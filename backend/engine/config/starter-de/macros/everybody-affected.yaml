@@ -1,6 +1,6 @@
-label: Immer mehr Leute melden es
+label: Als Massenstörung eskalieren
 kinds: [incident]
 digit: 3
 then:
   fields: {impact: "1", urgency: "1"}
-  note: Mehrere haben das gemeldet. Wer es übernimmt, sagt bitte auch dem Service-Verantwortlichen Bescheid.
+  note: Mehrere Benutzer haben diese Störung gemeldet. Bitte informieren Sie bei der Übernahme auch die Serviceverantwortlichen.

@@ -1,12 +1,12 @@
-label: Übernehmen und anfangen
+label: Mir zuweisen und Bearbeitung starten
 kinds: [incident]
 digit: 1
 then:
   status: in_progress
   fields: {assignee: me}
   reply: |
-    Hallo {caller},
+    Guten Tag {caller},
 
-    ich kümmere mich jetzt um „{title}“ ({number}) und melde mich.
+    ich bearbeite jetzt „{title}“ ({number}) und halte Sie auf dem Laufenden.
 
     {me}

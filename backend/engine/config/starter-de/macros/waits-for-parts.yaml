@@ -1,13 +1,13 @@
-label: Ein Teil ist bestellt
+label: Ersatzteil bestellt
 kinds: [incident, request]
 digit: 2
 then:
   status: on_hold
-  fields: {hold_reason: Wartet auf ein Teil}
+  fields: {hold_reason: Wartet auf Ersatzteil}
   tags: [Teil bestellt]
   reply: |
-    Hallo {caller},
+    Guten Tag {caller},
 
-    für „{title}“ haben wir ein Teil bestellt. Sobald es da ist, geht es weiter.
+    für „{title}“ haben wir ein Ersatzteil bestellt. Wir setzen die Bearbeitung fort, sobald es eingetroffen ist.
 
     {me}

@@ -1,14 +1,14 @@
-label: Nachfragen und warten
+label: Weitere Informationen anfordern
 text: |
   Guten Tag {caller},
 
-  damit wir bei „{title}“ weiterkommen, brauchen wir noch:
+  um „{title}“ weiter bearbeiten zu können, benötigen wir folgende Informationen:
 
   1. 
 
-  Sobald Sie antworten, geht es weiter.
+  Sobald uns Ihre Antwort vorliegt, setzen wir die Bearbeitung fort.
 
   {me}
 status: on_hold
 fields:
-  hold_reason: Wartet auf die Antwort
+  hold_reason: Wartet auf Antwort der anfragenden Person

@@ -1,7 +1,7 @@
-label: Jemand kommt vorbei
+label: Techniker ist unterwegs
 text: |
   Guten Tag {caller},
 
-  heute kommt jemand wegen {number} zu Ihnen. Passt es nicht mehr, antworten Sie bitte.
+  heute kommt ein Techniker wegen {number} zu Ihnen. Falls der Termin nicht mehr passt, antworten Sie bitte auf diese Nachricht.
 
   {me}

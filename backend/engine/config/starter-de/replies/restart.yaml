@@ -3,6 +3,6 @@ kind: incident
 text: |
   Guten Tag {caller},
 
-  bitte starten Sie den Computer neu und versuchen Sie es noch einmal. Tritt es wieder auf, antworten Sie mit dem, was auf dem Bildschirm steht.
+  bitte starten Sie Ihren Computer neu und versuchen Sie es erneut. Falls der Fehler weiterhin auftritt, teilen Sie uns bitte mit, was auf dem Bildschirm angezeigt wird.
 
   {me}

@@ -1,5 +1,5 @@
-# Für Services, ohne die der Betrieb steht. Ein Service nennt diese Datei als seine Zusage.
-label: Kritische Services, rund um die Uhr
+# Für geschäftskritische Services. Wählen Sie diese Richtlinie dazu als SLA-Richtlinie des Service aus.
+label: Kritische Services (24/7)
 kind: incident
 calendar: always
 promises:

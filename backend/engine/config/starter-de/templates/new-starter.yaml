@@ -1,8 +1,8 @@
-label: Neue Kollegin, neuer Kollege
+label: Eintritt
 kind: request
-description: Alles, was jemand Neues am ersten Tag braucht.
+description: Alles, was neue Beschäftigte am ersten Arbeitstag benötigen.
 fields:
-  title: "Neu im Team: "
+  title: "Eintritt: "
   category: access
   subcategory: Neues Konto
   impact: "3"

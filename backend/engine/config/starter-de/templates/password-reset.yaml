@@ -1,15 +1,15 @@
 label: Passwort zurücksetzen
 kind: incident
-description: Jemand kann sich nicht anmelden.
+description: Ein Benutzer kann sich nicht anmelden.
 fields:
-  title: Anmeldung geht nicht
+  title: Anmeldung nicht möglich
   category: access
   subcategory: Passwort
   impact: "3"
   urgency: "1"
   channel: phone
   description: |
-    Welches Konto, und welche Meldung erscheint?
+    Welches Konto ist betroffen, und wie lautet die Fehlermeldung?
 
     Identität geprüft durch:
 tags: [Anmeldung]

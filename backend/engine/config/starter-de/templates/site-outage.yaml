@@ -1,14 +1,14 @@
-label: Standort ohne Netz
+label: Netzwerkausfall am Standort
 kind: incident
-description: Ein ganzer Standort ist abgeschnitten. Folgen Sie der Anleitung „Standort vom Netz abgeschnitten“.
+description: Ein ganzer Standort ist offline. Folgen Sie dem Runbook „Netzwerkausfall am Standort beheben“.
 fields:
-  title: "Standort ohne Netz: "
+  title: "Netzwerkausfall am Standort: "
   category: network
   impact: "1"
   urgency: "1"
   channel: phone
   description: |
-    Seit wann, und was geht noch?
+    Seit wann besteht der Ausfall, und was funktioniert noch?
 
     - Kabel:
     - WLAN:

@@ -1,4 +1,4 @@
-# Der Weg einer Störung. Eine geschlossene wird nie wieder geöffnet: Legen Sie eine neue an, die auf sie verweist.
+# Der Workflow für Störungen. Eine geschlossene Störung kann nicht wieder geöffnet werden: Erstellen Sie stattdessen ein Folgeticket.
 states:
   - key: new
     label: Neu
@@ -10,7 +10,7 @@ states:
     phase: open
     required: [team, assignee]
   - key: in_progress
-    label: In Arbeit
+    label: In Bearbeitung
     phase: open
   - key: on_hold
     label: Zurückgestellt
@@ -35,7 +35,7 @@ transitions:
     label: Zuweisen
   - from: new
     to: in_progress
-    label: Arbeit beginnen
+    label: Bearbeitung starten
   - from: new
     to: on_hold
     label: Zurückstellen
@@ -44,7 +44,7 @@ transitions:
     label: Abbrechen
   - from: assigned
     to: in_progress
-    label: Arbeit beginnen
+    label: Bearbeitung starten
   - from: assigned
     to: on_hold
     label: Zurückstellen
@@ -59,7 +59,7 @@ transitions:
     label: Zurückstellen
   - from: in_progress
     to: assigned
-    label: Übergeben
+    label: Neu zuweisen
   - from: in_progress
     to: cancelled
     label: Abbrechen

@@ -1,4 +1,4 @@
-# Der Weg einer Anfrage. Nichts wird ausgegeben, bevor es jemand genehmigt hat.
+# Der Workflow für Anfragen. Eine Anfrage muss vor der Umsetzung genehmigt werden.
 states:
   - key: new
     label: Neu
@@ -17,7 +17,7 @@ states:
     phase: paused
     required: [reject_reason]
   - key: in_fulfilment
-    label: Wird erfüllt
+    label: In Umsetzung
     phase: open
     required: [team]
   - key: on_hold
@@ -40,7 +40,7 @@ states:
 transitions:
   - from: new
     to: awaiting_approval
-    label: Um Genehmigung bitten
+    label: Genehmigung anfordern
   - from: new
     to: cancelled
     label: Abbrechen
@@ -57,7 +57,7 @@ transitions:
     label: Abbrechen
   - from: approved
     to: in_fulfilment
-    label: Erfüllung beginnen
+    label: Umsetzung starten
   - from: approved
     to: cancelled
     label: Abbrechen
@@ -81,4 +81,4 @@ transitions:
     label: Schließen
   - from: fulfilled
     to: in_fulfilment
-    label: Wieder aufnehmen
+    label: Wieder öffnen

@@ -1,4 +1,4 @@
-label: 24 hours a day, every day
+label: Around the clock (24/7)
 zone: UTC
 week:
   monday: [00:00-24:00]

@@ -1,4 +1,4 @@
-label: Office hours
+label: Business hours
 zone: Europe/Berlin
 week:
   monday: [08:00-18:00]
@@ -7,7 +7,7 @@ week:
   thursday: [08:00-18:00]
   friday: [08:00-18:00]
 
-# Single dates on which it is different. Windows left out means closed.
+# Dates with different hours. A date without windows is closed.
 exceptions:
   - date: 2026-12-24
     name: Christmas Eve
@@ -17,7 +17,7 @@ exceptions:
   - date: 2027-03-29
     name: Easter Monday
 
-# Days closed in every year, the last one included.
+# Annual closures, including the last day.
 closures:
   - from: 01-01
     to: 01-01

@@ -25,6 +25,6 @@ attributes:
     label: Disk encrypted
     type: yes_no
   - key: virus_guard_current
-    label: Virus guard up to date
+    label: Antivirus up to date
     type: yes_no
 relations: [hosts, connected_to, depends_on, needed_by, backed_up_by]

@@ -1,8 +1,8 @@
-label: Screen
+label: Monitor
 icon: screen
 attributes:
   - key: diagonal
-    label: Diagonal
+    label: Screen size
     type: number
     unit: in
 relations: [connected_to]

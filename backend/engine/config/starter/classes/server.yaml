@@ -6,6 +6,6 @@ attributes:
     label: Processors
     type: number
   - key: cores
-    label: Cores of a processor
+    label: Cores per processor
     type: number
 relations: [hosts, connected_to, depends_on, needed_by, backed_up_by, backs_up]

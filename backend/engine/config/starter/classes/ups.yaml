@@ -6,6 +6,6 @@ attributes:
     type: number
     unit: VA
   - key: battery_changed_on
-    label: Battery changed on
+    label: Battery replaced on
     type: date
 relations: [connected_to, needed_by]

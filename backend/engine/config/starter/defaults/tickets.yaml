@@ -1,3 +1,3 @@
-# What a new ticket has where nobody says otherwise, so that each has a priority and a due time. The keys are those of priorities.yaml.
+# The default impact and urgency, so that every new ticket has a priority and a due date. The keys are defined in priorities.yaml.
 impact: "3"
 urgency: "2"

@@ -1,4 +1,4 @@
-# What assets are still worth: straight line, from the month in which they were bought. A class holds for all sorts of it.
+# Straight-line depreciation from the month of purchase. The useful life of a class, in months, also applies to its subclasses.
 year_begins: 1
 currency: EUR
 work_days: office

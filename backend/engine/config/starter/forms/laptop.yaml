@@ -1,5 +1,5 @@
-label: A laptop
-description: A new or a replacement laptop, set up and ready to work with.
+label: Request a laptop
+description: A new or replacement laptop, set up and ready to use.
 services: [Computers]
 category: hardware
 subcategory: Laptop or desktop
@@ -8,33 +8,33 @@ currency: EUR
 price_words: {once: once, monthly: monthly}
 questions:
   - key: reason
-    label: What is it for
+    label: Reason for the request
     type: choice
     required: true
     choices:
-      - {key: new, label: Somebody has none}
-      - {key: replacement, label: It replaces another one}
+      - {key: new, label: First laptop}
+      - {key: replacement, label: Replacement}
   - key: old
-    label: Number or name of the old one
+    label: Asset tag or name of the old laptop
     type: text
     required: true
-    hint: It stands on the label underneath.
+    hint: See the label on the underside.
     when: {reason: [replacement]}
   - key: model
-    label: Which one
+    label: Model
     type: choice
     required: true
     choices:
       - {key: standard, label: Standard laptop, price: "900"}
-      - {key: light, label: Light laptop for those who travel, price: "1300"}
-      - {key: strong, label: Strong laptop for drawings and video, price: "2100"}
+      - {key: light, label: Lightweight laptop for travel, price: "1300"}
+      - {key: strong, label: High-performance laptop for CAD and video, price: "2100"}
   - key: why
-    label: What it has to do
+    label: Intended use
     type: long
     required: true
     when: {model: [strong]}
   - key: screens
-    label: Extra screens
+    label: Additional monitors
     type: number
     max: 2
     price: "180"
@@ -45,7 +45,7 @@ questions:
 approval:
   days: 5
   groups:
-    - label: Owner of the service
+    - label: Service owner
       owner: true
     - label: Finance
       role: finance
@@ -54,14 +54,14 @@ tasks:
   - key: order
     label: "Order: {model}"
   - key: set-up
-    label: Set it up and sign it in once
-    description: Encrypt the disk, install the updates, and stick the label underneath.
+    label: Set up the laptop and sign in once
+    description: Encrypt the disk, install updates and attach the asset label to the underside.
     after: [order]
   - key: hand-over
-    label: Hand it over and note who has it
+    label: Hand over the laptop and check it out to the user
     after: [set-up]
   - key: take-back
-    label: Take back the old one ({old}) and wipe it
+    label: Collect and wipe the old laptop ({old})
     after: [hand-over]
     when: {reason: [replacement]}
-done: The laptop is handed over. Tell the service desk if anything is missing.
+done: The laptop has been handed over. Please contact the service desk if anything is missing.

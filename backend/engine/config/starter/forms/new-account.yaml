@@ -1,5 +1,5 @@
-label: An account for a new starter
-description: Everything that somebody needs to sign in on their first day.
+label: Request an account for a new starter
+description: Everything that a new colleague needs to sign in on their first day.
 services: [Accounts and passwords]
 category: access
 subcategory: New account
@@ -18,11 +18,11 @@ questions:
     type: text
     required: true
   - key: like
-    label: Same rights as
+    label: Same access as
     type: text
-    hint: A colleague who does the same work. Their applications and folders are copied.
+    hint: A colleague in the same role. Their access to applications and folders is copied.
   - key: kind
-    label: Kind of contract
+    label: Employment type
     type: choice
     required: true
     choices:
@@ -35,25 +35,25 @@ questions:
     hint: The account is closed on that day.
     when: {kind: [temporary]}
   - key: more
-    label: What else is needed
+    label: Additional requirements
     type: long
 approval:
   days: 3
   groups:
-    - label: Owner of the service
+    - label: Service owner
       owner: true
 tasks:
   - key: account
-    label: Create the account and mailbox of {name}
+    label: Create the account and mailbox for {name}
   - key: rights
-    label: Give it the rights of {like}
+    label: Grant the same access as {like}
     after: [account]
     when: {like: ["*"]}
   - key: end
-    label: Have the account end on {until}
+    label: Set the account to expire on {until}
     after: [account]
     when: {kind: [temporary]}
   - key: password
-    label: Give the first password to {name} in person
+    label: Give the initial password to {name} in person
     after: [account, rights, end]
-done: The account of {name} is ready.
+done: The account for {name} is ready.

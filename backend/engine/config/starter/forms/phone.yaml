@@ -1,5 +1,5 @@
-label: A phone
-description: A mobile phone, a contract for one, or both.
+label: Request a phone
+description: A mobile phone, a mobile contract or both.
 services: [Phones and mobile contracts]
 category: hardware
 subcategory: Phone
@@ -8,7 +8,7 @@ currency: EUR
 price_words: {once: once, monthly: monthly}
 questions:
   - key: what
-    label: What is needed
+    label: What do you need?
     type: choice
     required: true
     choices:
@@ -16,19 +16,19 @@ questions:
       - {key: phone, label: Phone only, price: "350"}
       - {key: contract, label: Contract only, monthly: "18"}
   - key: number
-    label: Number to keep
+    label: Phone number to keep
     type: text
-    hint: Leave it empty for a new one.
+    hint: Leave empty to get a new number.
     when: {what: [both, contract]}
   - key: abroad
-    label: Used abroad
+    label: International roaming
     type: flag
     monthly: "7"
     when: {what: [both, contract]}
 approval:
   days: 5
   groups:
-    - label: Owner of the service
+    - label: Service owner
       owner: true
     - label: Finance
       role: finance
@@ -39,13 +39,13 @@ tasks:
     when: {what: [both, phone]}
   - key: contract
     label: Order the contract
-    description: With the number that stays, if there is one.
+    description: Port the existing number, if one was given.
     when: {what: [both, contract]}
   - key: set-up
-    label: Set up the phone, with lock and remote wipe
+    label: Set up the phone with screen lock and remote wipe
     after: [phone, contract]
     when: {what: [both, phone]}
   - key: hand-over
-    label: Hand it over to {caller}
+    label: Hand over to {caller}
     after: [set-up]
-done: Everything for {caller} is handed over. If the phone is ever lost, call the service desk at once.
+done: The order for {caller} has been handed over. If the phone is lost, call the service desk immediately.

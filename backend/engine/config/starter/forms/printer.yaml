@@ -1,4 +1,4 @@
-label: A printer
+label: Request a printer
 description: A printer for a room or a team.
 services: [Printers and scanners]
 category: hardware
@@ -8,28 +8,28 @@ currency: EUR
 price_words: {once: once, monthly: monthly}
 questions:
   - key: place
-    label: Where it is to stand
+    label: Installation location
     type: text
     required: true
   - key: people
-    label: How many people will use it
+    label: Number of users
     type: number
     required: true
     min: 1
   - key: model
-    label: Which one
+    label: Model
     type: choice
     required: true
     choices:
-      - {key: desk, label: Black and white for a desk, price: "190"}
-      - {key: team, label: Colour for a team, monthly: "45"}
+      - {key: desk, label: Black-and-white desktop printer, price: "190"}
+      - {key: team, label: Colour workgroup printer, monthly: "45"}
   - key: scan
-    label: It has to scan as well
+    label: Scanning required
     type: flag
 approval:
   days: 5
   groups:
-    - label: Owner of the service
+    - label: Service owner
       owner: true
     - label: Finance
       role: finance
@@ -38,13 +38,13 @@ tasks:
   - key: order
     label: "Order: {model}"
   - key: put-up
-    label: "Put it up and connect it: {place}"
+    label: "Install and connect the printer: {place}"
     after: [order]
   - key: scan
-    label: Set up scanning to mailboxes
+    label: Set up scan to email
     after: [put-up]
     when: {scan: ["yes"]}
   - key: tell
-    label: Print a test page and tell the people there
+    label: Print a test page and notify the users
     after: [put-up, scan]
-done: "The printer is ready: {place}. When the toner runs low, its number is on the label."
+done: "The printer is ready: {place}. To order toner, quote the number on the printer's label."

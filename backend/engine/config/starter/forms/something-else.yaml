@@ -1,21 +1,21 @@
-label: Something else
-description: Whatever this service can do for you and no other form asks for.
+label: General request
+description: Any request for this service that no other form covers.
 services: ["*"]
 title: "{what}"
 questions:
   - key: what
-    label: What do you need
+    label: What do you need?
     type: text
     required: true
   - key: why
-    label: What for
+    label: Justification
     type: long
-    hint: Whoever decides on it reads this.
+    hint: This is shown to the approvers.
   - key: until
     label: Needed by
     type: date
 approval:
   days: 5
   groups:
-    - label: Owner of the service
+    - label: Service owner
       owner: true

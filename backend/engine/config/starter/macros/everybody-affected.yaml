@@ -1,6 +1,6 @@
-label: More and more people report it
+label: Escalate as widespread
 kinds: [incident]
 digit: 3
 then:
   fields: {impact: "1", urgency: "1"}
-  note: Several people have reported this. Whoever takes it over, tell the service owner too.
+  note: Several users have reported this issue. The assignee should also notify the service owner.

@@ -1,4 +1,4 @@
-label: Take it over and begin
+label: Assign to me and start work
 kinds: [incident]
 digit: 1
 then:
@@ -7,6 +7,6 @@ then:
   reply: |
     Hello {caller},
 
-    I am looking into “{title}” ({number}) now and will be in touch.
+    I am now working on “{title}” ({number}) and will keep you updated.
 
     {me}

@@ -1,13 +1,13 @@
-label: A part is ordered
+label: Part ordered
 kinds: [incident, request]
 digit: 2
 then:
   status: on_hold
-  fields: {hold_reason: Waits for a part}
+  fields: {hold_reason: Awaiting a part}
   tags: [part ordered]
   reply: |
     Hello {caller},
 
-    we have ordered a part for “{title}” and go on as soon as it is here.
+    We have ordered a part for “{title}” and will continue as soon as it arrives.
 
     {me}

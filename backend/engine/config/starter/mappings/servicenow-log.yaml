@@ -1,10 +1,10 @@
-# How an event log of incidents from ServiceNow becomes incidents with their history: one row is one state of one incident.
+# Maps a ServiceNow incident event log to incidents with their history. Each row is one state of one incident.
 label: ServiceNow incident event log
 missing: "?"
 date_format: DD-MM-YYYY hh:mm
 zone: UTC
 
-# Columns that say which incident, which step of it, when and by whom.
+# The columns that identify the incident, the step, its time and its author.
 number: number
 step: sys_mod_count
 step_at: sys_updated_at
@@ -23,16 +23,16 @@ states:
   Resolved: resolved
   Closed: closed
 
-# The log has no title of its own.
+# The log has no title column, so the title is built from these columns.
 title: [u_symptom, category, subcategory]
 
-# In the order in which a step sets them. Values that are not listed stay as they are, or mean none where listed_only says so.
+# Fields are set in this order. Unlisted values are imported unchanged, or left empty if listed_only is set.
 fields:
   - column: incident_state
     field: hold_reason
     listed_only: true
     values:
-      Awaiting User Info: Waiting for the caller
+      Awaiting User Info: Waiting for the requester
       Awaiting Problem: Waiting for a problem
       Awaiting Vendor: Waiting for a supplier
       Awaiting Evidence: Waiting for evidence
@@ -84,7 +84,7 @@ fields:
   - column: closed_code
     field: resolution_code
 
-# What the source said, kept to compare with.
+# Source columns that are stored with the incident for comparison.
 facts:
   - made_sla
   - reopen_count

@@ -1,14 +1,14 @@
-label: Ask back and wait
+label: Request more information
 text: |
   Hello {caller},
 
-  to go on with “{title}” we need to know:
+  To continue with “{title}” we need the following information:
 
   1. 
 
-  Answer this and we take it up again.
+  We will resume work as soon as we receive your reply.
 
   {me}
 status: on_hold
 fields:
-  hold_reason: Waits for the caller's answer
+  hold_reason: Awaiting the requester's reply

@@ -1,7 +1,7 @@
-label: Somebody is on the way
+label: Technician on the way
 text: |
   Hello {caller},
 
-  somebody comes to you today about {number}. If it no longer suits you, answer this.
+  A technician will visit you today about {number}. If this is no longer convenient, please reply to this message.
 
   {me}

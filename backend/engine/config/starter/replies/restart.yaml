@@ -3,6 +3,6 @@ kind: incident
 text: |
   Hello {caller},
 
-  please restart the computer and try again. Does it happen all the same, answer with what you see on the screen.
+  Please restart your computer and try again. If the issue persists, reply with a description of what you see on the screen.
 
   {me}

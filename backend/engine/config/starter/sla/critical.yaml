@@ -1,5 +1,5 @@
-# For services that the business cannot do without. A service names it as its service level.
-label: Critical services, around the clock
+# For business-critical services. To apply it, select it as the SLA policy of a service.
+label: Critical services (24/7)
 kind: incident
 calendar: always
 promises:

@@ -1,6 +1,6 @@
 label: New starter
 kind: request
-description: Everything that a new colleague needs on the first day.
+description: Everything that a new colleague needs on their first day.
 fields:
   title: "New starter: "
   category: access

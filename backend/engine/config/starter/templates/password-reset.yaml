@@ -1,6 +1,6 @@
 label: Password reset
 kind: incident
-description: Somebody cannot sign in.
+description: A user cannot sign in.
 fields:
   title: Cannot sign in
   category: access
@@ -9,7 +9,7 @@ fields:
   urgency: "1"
   channel: phone
   description: |
-    Which account, and which message does it show?
+    Which account is affected, and what is the error message?
 
-    Identity checked by:
+    Identity verified by:
 tags: [sign-in]

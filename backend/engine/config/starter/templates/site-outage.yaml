@@ -1,14 +1,14 @@
-label: Site without network
+label: Site network outage
 kind: incident
-description: A whole site is cut off. Follow the runbook "Site cut off from the network".
+description: A whole site is offline. Follow the runbook “Recover from a site network outage”.
 fields:
-  title: "Site without network: "
+  title: "Site network outage: "
   category: network
   impact: "1"
   urgency: "1"
   channel: phone
   description: |
-    Since when, and what still works?
+    When did the outage start, and what still works?
 
     - wired:
     - wireless:

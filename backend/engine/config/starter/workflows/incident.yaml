@@ -1,4 +1,4 @@
-# The life cycle of incidents. A closed incident never reopens: make a follow-up instead.
+# The incident workflow. A closed incident cannot be reopened: create a follow-up instead.
 states:
   - key: new
     label: New
@@ -59,7 +59,7 @@ transitions:
     label: Put on hold
   - from: in_progress
     to: assigned
-    label: Hand over
+    label: Reassign
   - from: in_progress
     to: cancelled
     label: Cancel

@@ -1,4 +1,4 @@
-# The life cycle of requests. Nothing is handed out before somebody has approved it.
+# The request workflow. A request must be approved before it is fulfilled.
 states:
   - key: new
     label: New
@@ -40,7 +40,7 @@ states:
 transitions:
   - from: new
     to: awaiting_approval
-    label: Ask for approval
+    label: Request approval
   - from: new
     to: cancelled
     label: Cancel
@@ -63,7 +63,7 @@ transitions:
     label: Cancel
   - from: rejected
     to: new
-    label: Submit again
+    label: Resubmit
   - from: rejected
     to: cancelled
     label: Cancel
@@ -81,4 +81,4 @@ transitions:
     label: Close
   - from: fulfilled
     to: in_fulfilment
-    label: Take up again
+    label: Reopen

@@ -1,11 +1,11 @@
-label: Fehler und Abhilfe
+label: Fehlerbehebung
 kind: article
 fields:
   body: |
-    ## Wann das hilft
-    Was man sieht, mit den Worten der Meldung.
+    ## Symptome
+    Beschreiben Sie, was Benutzer sehen, einschließlich der genauen Fehlermeldung.
 
-    ## Was zu tun ist
+    ## Lösung
     1.
 
-    ## Warum es geschieht
+    ## Ursache

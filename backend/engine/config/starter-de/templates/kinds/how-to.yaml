@@ -1,14 +1,14 @@
-label: So geht es
+label: Anleitung
 kind: article
 fields:
   body: |
-    Für wen das ist, und was es bringt.
+    Beschreiben Sie, an wen sich die Anleitung richtet und was sie bewirkt.
 
-    ## Vorher
+    ## Voraussetzungen
     -
 
     ## Schritte
     1.
 
-    ## Wenn es nicht klappt
-    Was man versucht, und wen man mit welchen Angaben fragt.
+    ## Fehlerbehebung
+    Beschreiben Sie, was zu versuchen ist, wer weiterhilft und welche Angaben benötigt werden.

@@ -1,6 +1,6 @@
 label: Austritt
 kind: request
-description: Was zu tun ist, wenn jemand geht. Entsteht von selbst, wenn eine Person inaktiv wird.
+description: Checkliste für den Austritt. Sie wird automatisch erstellt, wenn eine Person deaktiviert wird.
 fields:
   title: "Austritt: "
   category: access
@@ -8,5 +8,5 @@ tags: [offboarding]
 tasks:
   - title: Alle Konten schließen
   - title: Geräte, Schlüssel und Ausweis zurücknehmen
-  - title: Postfach, Dateien und offene Arbeit übergeben
+  - title: Postfach, Dateien und offene Vorgänge übergeben
   - title: Lizenzen freigeben

@@ -1,24 +1,24 @@
 label: Defekte Festplatte tauschen
 kind: change
-description: Eine Platte eines Verbunds, der ohne sie weiterläuft. Vorab genehmigt, niemand merkt etwas.
+description: Tausch einer Festplatte in einem redundanten Verbund. Vorab genehmigt, ohne Auswirkung auf Benutzer.
 fields:
   type: standard
   title: "Festplatte tauschen: "
   outage: "no"
-  reason: Der Verbund läuft, doch ein weiterer Ausfall kostet die Daten.
+  reason: Der Verbund läuft ohne Redundanz, und ein weiterer Ausfall würde zu Datenverlust führen.
   plan: |
-    1. Die Platte an Lämpchen und Seriennummer finden.
-    2. Herausnehmen, die neue einsetzen.
-    3. Den Verbund beobachten, bis er wieder vollständig ist.
-  test_plan: Der Verbund meldet sich vollständig, das Lämpchen ist aus.
-  backout_plan: Die alte Platte kommt wieder hinein, der Verbund bleibt, wie er war.
+    1. Festplatte anhand von Fehler-LED und Seriennummer identifizieren.
+    2. Festplatte entnehmen und die neue einsetzen.
+    3. Verbund überwachen, bis der Rebuild abgeschlossen ist.
+  test_plan: Der Verbund meldet einen fehlerfreien Zustand, und die Fehler-LED ist aus.
+  backout_plan: Die alte Festplatte wieder einsetzen. Der Verbund bleibt im bisherigen Zustand.
 tasks:
-  - title: Das letzte Backup ist vollständig
-    part: Vorher
+  - title: Letzte Sicherung prüfen
+    part: Vorbereitung
     compulsory: true
-  - title: Platte tauschen
-    part: Arbeit
-  - title: Warten, bis der Verbund wieder vollständig ist
-    part: Arbeit
-  - title: Neue Seriennummer beim Asset eintragen
-    part: Nachher
+  - title: Festplatte tauschen
+    part: Umsetzung
+  - title: Abschluss des Rebuilds abwarten
+    part: Umsetzung
+  - title: Neue Seriennummer am Asset erfassen
+    part: Nachbereitung

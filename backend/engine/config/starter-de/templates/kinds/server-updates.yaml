@@ -1,24 +1,24 @@
-label: Sicherheitsupdates eines Servers
+label: Sicherheitsupdates für Server
 kind: change
-description: Die Updates des Herstellers, ein Server nach dem anderen, in seiner Wartungszeit.
+description: Installation der Herstellerupdates, Server für Server im jeweiligen Wartungsfenster.
 fields:
   type: standard
   title: "Sicherheitsupdates: "
   outage: "yes"
-  reason: Bekannte Lücken werden geschlossen.
+  reason: Bekannte Sicherheitslücken werden geschlossen.
   plan: |
-    1. Einen Snapshot anlegen.
-    2. Updates einspielen, neu starten.
-    3. Ausprobieren, was darauf läuft.
-  test_plan: Jeder Service darauf antwortet.
-  backout_plan: Zurück zum Snapshot.
+    1. Snapshot erstellen.
+    2. Updates installieren und neu starten.
+    3. Services auf dem Server testen.
+  test_plan: Alle Services auf dem Server antworten.
+  backout_plan: Auf den Snapshot zurücksetzen.
 tasks:
-  - title: Snapshot anlegen
-    part: Vorher
+  - title: Snapshot erstellen
+    part: Vorbereitung
     compulsory: true
-  - title: Updates einspielen und neu starten
-    part: Arbeit
-  - title: Jeden Service ausprobieren, der darauf läuft
-    part: Nachher
+  - title: Updates installieren und neu starten
+    part: Umsetzung
+  - title: Alle Services auf dem Server testen
+    part: Nachbereitung
   - title: Snapshot nach drei Tagen entfernen
-    part: Nachher
+    part: Nachbereitung

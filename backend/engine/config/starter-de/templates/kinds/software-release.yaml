@@ -1,26 +1,26 @@
 label: Software-Release
 kind: release
-description: Mehrere Änderungen eines Programms, die zusammen ausgerollt werden.
+description: Mehrere Changes an einer Anwendung, die gemeinsam ausgerollt werden.
 fields:
   title: "Release: "
   backout_plan: |
-    Die vorige Version bleibt greifbar. Wer über den Rückweg entscheidet, bis wann, und wie lange er dauert:
+    Die vorherige Version bleibt verfügbar. Geben Sie an, wer bis wann über den Rückfall entscheidet und wie lange er dauert:
 tasks:
-  - title: Alles läuft auf dem Testsystem zusammen
+  - title: Integrationstest auf dem Testsystem bestehen
     part: Test
     compulsory: true
-  - title: Leute, die täglich damit arbeiten, haben es ausprobiert
+  - title: Abnahmetest mit Benutzern bestehen
     part: Test
     compulsory: true
-  - title: Der Rückweg ist ausprobiert
+  - title: Rückfallplan testen
     part: Test
     compulsory: true
-  - title: Der Service Desk weiß, was sich ändert und was gefragt wird
+  - title: Service Desk über Neuerungen und zu erwartende Fragen informieren
     part: Schulung
     compulsory: true
-  - title: Artikel und Bilder zeigen die neue Version
+  - title: Artikel und Screenshots aktualisieren
     part: Schulung
-  - title: Ausrollen
+  - title: Release ausrollen
     part: Rollout
-  - title: Drei Tage auf Störungen achten
+  - title: Störungen drei Tage lang beobachten
     part: Rollout

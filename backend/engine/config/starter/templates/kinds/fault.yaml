@@ -1,11 +1,11 @@
-label: Fault and remedy
+label: Troubleshooting
 kind: article
 fields:
   body: |
-    ## When this helps
-    What people see, with the words of the message.
+    ## Symptoms
+    Describe what users see, including the exact error message.
 
-    ## What to do
+    ## Solution
     1.
 
-    ## Why it happens
+    ## Cause

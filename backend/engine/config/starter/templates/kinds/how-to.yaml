@@ -1,8 +1,8 @@
-label: How something is done
+label: How-to guide
 kind: article
 fields:
   body: |
-    For whom this is, and what it gives them.
+    Describe who this guide is for and what it achieves.
 
     ## Before you begin
     -
@@ -10,5 +10,5 @@ fields:
     ## Steps
     1.
 
-    ## When it does not work
-    What to try, and whom to ask with which details.
+    ## Troubleshooting
+    Describe what to try, whom to contact and which details to provide.

@@ -1,12 +1,12 @@
 label: Leaver
 kind: request
-description: What has to be done when somebody leaves. It is made by itself when a person becomes inactive.
+description: Offboarding checklist. It is created automatically when a person is deactivated.
 fields:
   title: "Leaver: "
   category: access
 tags: [offboarding]
 tasks:
   - title: Close all accounts
-  - title: Take back devices, keys and badge
+  - title: Collect devices, keys and badge
   - title: Hand over mailbox, files and open work
-  - title: Free the licences
+  - title: Release the licences

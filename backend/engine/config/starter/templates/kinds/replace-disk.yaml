@@ -1,24 +1,24 @@
 label: Replace a failed disk
 kind: change
-description: One disk of a set that goes on without it. Approved beforehand; nobody notices.
+description: Replaces one disk of a redundant array. Pre-approved, with no impact on users.
 fields:
   type: standard
   title: "Replace a disk: "
   outage: "no"
-  reason: The set works, but another loss would take its data.
+  reason: The array is degraded, and another disk failure would cause data loss.
   plan: |
-    1. Find the disk by its light and its serial number.
-    2. Take it out, put the new one in.
-    3. Watch the set until it is whole.
-  test_plan: The set says that it is whole, and the light is off.
-  backout_plan: The old disk goes back in; the set stays as it was.
+    1. Identify the disk by its fault LED and serial number.
+    2. Remove the disk and insert the replacement.
+    3. Monitor the array until the rebuild is complete.
+  test_plan: The array reports a healthy state and the fault LED is off.
+  backout_plan: Reinsert the old disk. The array remains in its previous state.
 tasks:
-  - title: The last backup is whole
-    part: Before
+  - title: Verify the latest backup
+    part: Preparation
     compulsory: true
   - title: Replace the disk
-    part: Work
-  - title: Wait until the set is whole again
-    part: Work
-  - title: Write the new serial number down at the asset
-    part: After
+    part: Implementation
+  - title: Wait for the rebuild to complete
+    part: Implementation
+  - title: Record the new serial number on the asset
+    part: Follow-up

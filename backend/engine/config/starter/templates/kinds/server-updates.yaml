@@ -1,24 +1,24 @@
-label: Security updates of a server
+label: Server security updates
 kind: change
-description: The maker's updates, one server after the other, in its time for maintenance.
+description: Installs vendor updates on one server at a time, during its maintenance window.
 fields:
   type: standard
   title: "Security updates: "
   outage: "yes"
-  reason: Known holes are closed.
+  reason: Closes known vulnerabilities.
   plan: |
-    1. Make a snapshot.
-    2. Install the updates, start anew.
-    3. Try what runs on it.
-  test_plan: Each service on it answers.
-  backout_plan: Go back to the snapshot.
+    1. Take a snapshot.
+    2. Install the updates and restart.
+    3. Test the services on the server.
+  test_plan: Every service on the server responds.
+  backout_plan: Revert to the snapshot.
 tasks:
-  - title: Make a snapshot
-    part: Before
+  - title: Take a snapshot
+    part: Preparation
     compulsory: true
-  - title: Install the updates and start anew
-    part: Work
-  - title: Try each service that runs on it
-    part: After
+  - title: Install the updates and restart
+    part: Implementation
+  - title: Test every service on the server
+    part: Follow-up
   - title: Remove the snapshot after three days
-    part: After
+    part: Follow-up

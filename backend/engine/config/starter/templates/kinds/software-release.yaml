@@ -1,26 +1,26 @@
 label: Software release
 kind: release
-description: Several changes of a program that go out together.
+description: Several changes to an application that are deployed together.
 fields:
   title: "Release: "
   backout_plan: |
-    The version before stays at hand. Who decides to go back, until when, and how long it takes:
+    Keep the previous version available. State who decides on a backout, by when, and how long it takes:
 tasks:
-  - title: All that it contains works together on the test system
+  - title: Pass the integration test on the test system
     part: Test
     compulsory: true
-  - title: People who use it daily have tried it
+  - title: Pass the user acceptance test
     part: Test
     compulsory: true
-  - title: The way back has been tried
+  - title: Test the backout plan
     part: Test
     compulsory: true
-  - title: The service desk knows what changes and what will be asked
+  - title: Brief the service desk on the changes and likely questions
     part: Training
     compulsory: true
-  - title: Articles and pictures show the new version
+  - title: Update articles and screenshots
     part: Training
-  - title: Roll it out
+  - title: Deploy the release
     part: Deployment
-  - title: Watch incidents for three days
+  - title: Monitor incidents for three days
     part: Deployment

@@ -1,0 +1,3 @@
+label: Access point
+parent: network_device
+icon: access-point

@@ -1,0 +1,3 @@
+label: Desktop
+parent: computer
+icon: desktop

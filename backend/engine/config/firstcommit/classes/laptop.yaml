@@ -1,0 +1,3 @@
+label: Laptop
+parent: computer
+icon: laptop

@@ -1,0 +1,16 @@
+label: Network device
+icon: network
+attributes:
+  - key: ports
+    label: Ports
+    type: number
+  - key: firmware
+    label: Firmware
+    type: text
+  - key: ip_address
+    label: IP address
+    type: text
+  - key: mac_address
+    label: MAC address
+    type: text
+relations: [connected_to, depends_on, needed_by]

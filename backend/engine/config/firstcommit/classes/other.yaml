@@ -1,0 +1,2 @@
+label: Other device
+icon: device

@@ -1,0 +1,3 @@
+label: Tablet
+parent: computer
+icon: tablet

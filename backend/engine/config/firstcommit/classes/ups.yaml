@@ -1,0 +1,11 @@
+label: UPS
+icon: ups
+attributes:
+  - key: power
+    label: Power
+    type: number
+    unit: VA
+  - key: battery_changed_on
+    label: Battery changed on
+    type: date
+relations: [connected_to, needed_by]

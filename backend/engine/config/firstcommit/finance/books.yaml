@@ -1,0 +1,17 @@
+# What assets are still worth: straight line, from the month in which they were bought. A class holds for all sorts of it.
+year_begins: 1
+currency: EUR
+work_days: office
+written_off:
+  computer: 36
+  tablet: 36
+  phone: 36
+  screen: 60
+  printer: 60
+  server: 60
+  network_device: 60
+  access_point: 60
+  storage: 60
+  ups: 60
+  rack: 120
+  software: 36

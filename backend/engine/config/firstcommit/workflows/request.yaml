@@ -1,0 +1,84 @@
+# The life cycle of requests. Nothing is handed out before somebody has approved it.
+states:
+  - key: new
+    label: New
+    phase: open
+    initial: true
+    required: [title, caller, channel]
+  - key: awaiting_approval
+    label: Awaiting approval
+    phase: open
+    required: [service]
+  - key: approved
+    label: Approved
+    phase: open
+  - key: rejected
+    label: Rejected
+    phase: paused
+    required: [reject_reason]
+  - key: in_fulfilment
+    label: In fulfilment
+    phase: open
+    required: [team]
+  - key: on_hold
+    label: On hold
+    phase: paused
+    required: [hold_reason]
+  - key: fulfilled
+    label: Fulfilled
+    phase: resolved
+    closes_after_days: 10
+    required: [resolution_text]
+  - key: closed
+    label: Closed
+    phase: closed
+  - key: cancelled
+    label: Cancelled
+    phase: closed
+    required: [cancel_reason]
+
+transitions:
+  - from: new
+    to: awaiting_approval
+    label: Ask for approval
+  - from: new
+    to: cancelled
+    label: Cancel
+  - from: awaiting_approval
+    to: approved
+    label: Approve
+    roles: [service-owner, service-manager, administrator]
+  - from: awaiting_approval
+    to: rejected
+    label: Reject
+    roles: [service-owner, service-manager, administrator]
+  - from: awaiting_approval
+    to: cancelled
+    label: Cancel
+  - from: approved
+    to: in_fulfilment
+    label: Start fulfilment
+  - from: approved
+    to: cancelled
+    label: Cancel
+  - from: rejected
+    to: new
+    label: Submit again
+  - from: rejected
+    to: cancelled
+    label: Cancel
+  - from: in_fulfilment
+    to: on_hold
+    label: Put on hold
+  - from: in_fulfilment
+    to: fulfilled
+    label: Fulfil
+  - from: on_hold
+    to: in_fulfilment
+    label: Resume
+  - from: fulfilled
+    to: closed
+    label: Close
+  - from: fulfilled
+    to: in_fulfilment
+    label: Take up again

@@ -1,0 +1,46 @@
+package exchange
+
+import (
+	"slices"
+
+	"holdfast/backend/core/formerlabel"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+// MatchChoice returns the key of the choice that a cell names, or "". The site's own keys and labels come first, then their
+// translations, and then the labels of earlier releases.
+func MatchChoice(choices []config.Choice, field, word string) string {
+	for _, namesOf := range []func(config.Choice) []string{
+		func(c config.Choice) []string { return []string{c.Key, c.Label} },
+		func(c config.Choice) []string { return i18n.Translations(c.Label)[1:] },
+		func(c config.Choice) []string { return formerlabel.OfChoice(field, c.Key) },
+	} {
+		for _, choice := range choices {
+			if slices.ContainsFunc(namesOf(choice), func(name string) bool { return IsSameName(word, name) }) {
+				return choice.Key
+			}
+		}
+	}
+	return ""
+}
+
+// fieldByOtherLabel returns the importable field that has the heading as a released or translated label, or "".
+func fieldByOtherLabel(kind *record.Kind, heading string) string {
+	plain := vocabulary.Normalise(heading)
+	for _, field := range kind.Fields {
+		if hasOtherLabel(kind, field, plain) && canImportField(kind, field.Name) {
+			return field.Name
+		}
+	}
+	return ""
+}
+
+// hasOtherLabel reports whether a normalised heading is a released or translated label of the field.
+func hasOtherLabel(kind *record.Kind, field record.Definition, plain string) bool {
+	isHeading := func(label string) bool { return label != field.Label && vocabulary.Normalise(label) == plain }
+	return slices.ContainsFunc(formerlabel.OfField(kind.Name, field.Name), isHeading) ||
+		slices.ContainsFunc(i18n.Translations(field.Label), isHeading)
+}
