@@ -60,7 +60,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	want := [][]string{
 		{
 			"Title",
-			"Cause",
+			"Root cause",
 			"Workaround",
 			"Known error",
 			"Owner",

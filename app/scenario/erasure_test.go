@@ -60,7 +60,7 @@ func TestAPastedPasswordIsErasedEverywhere(t *testing.T) {
 		return []string{"redact", id, "--data", d.folder, "--field", field, "--item", item, "--why", "A password was pasted.", "--for-good"}
 	}
 	if sentence := expectFailure(t, "forbidden", removal(c.b, "description", "")...); !strings.Contains(
-		sentence, "remove content for good",
+		sentence, "erase content permanently",
 	) {
 		t.Errorf("a technician is told: %s", sentence)
 	}

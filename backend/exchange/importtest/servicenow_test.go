@@ -171,7 +171,7 @@ func TestOnHoldStatesGetAHoldReason(t *testing.T) {
 			reasons = append(reasons, m.Value.AsText())
 		}
 	}
-	if want := []string{"Waiting for a supplier", "Waiting for the caller", ""}; !slices.Equal(reasons, want) {
+	if want := []string{"Waiting for a supplier", "Waiting for the requester", ""}; !slices.Equal(reasons, want) {
 		t.Errorf("the incident is held for %q, want %q", reasons, want)
 	}
 }

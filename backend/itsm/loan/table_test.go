@@ -14,9 +14,9 @@ import (
 func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 	p := apptest.New(t)
 	table := strings.Join([]string{
-		"Loan no;Title;Borrower;Back on;Deposit;State;Tags;Notes;Created;Closed",
-		"L-1;Projector;Low, Ben;24.12.2026;50,00 €;Lent out;lens, heavy;Handle with care;01.12.2026;",
-		"L-2;Camera;Ana Petrović;05.12.2026;;Back;;;02.12.2026 09:30;05.12.2026 16:00",
+		"Loan no;Title;Borrower;Return date;Deposit;State;Tags;Notes;Created;Closed",
+		"L-1;Projector;Low, Ben;24.12.2026;50,00 €;On loan;lens, heavy;Handle with care;01.12.2026;",
+		"L-2;Camera;Ana Petrović;05.12.2026;;Returned;;;02.12.2026 09:30;05.12.2026 16:00",
 	}, "\n")
 	corrections := api.ImportCorrections{Key: new(string)}
 	*corrections.Key = "Loan no"
@@ -25,9 +25,9 @@ func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 		t.Fatalf("it did %+v", imported.Plan)
 	}
 	want := [][]string{
-		{"Number", "Title", "Borrower", "Back on", "Deposit", "Status", "Tags", "Former numbers", "Closed at", "Created"},
-		{"LOA-LYO-00001", "Projector", "Ben Low", "2026-12-24", "50.00", "Lent out", "lens; heavy", "L-1", "", "2026-12-01"},
-		{"LOA-LYO-00002", "Camera", "Ana Petrović", "2026-12-05", "", "Back", "", "L-2", "2026-12-05 16:00", "2026-12-02 09:30"},
+		{"Number", "Title", "Borrower", "Return date", "Deposit", "Status", "Tags", "Former numbers", "Closed at", "Created"},
+		{"LOA-LYO-00001", "Projector", "Ben Low", "2026-12-24", "50.00", "On loan", "lens; heavy", "L-1", "", "2026-12-01"},
+		{"LOA-LYO-00002", "Camera", "Ana Petrović", "2026-12-05", "", "Returned", "", "L-2", "2026-12-05 16:00", "2026-12-02 09:30"},
 	}
 	columns := "&columns=number&columns=title&columns=borrower&columns=back_on&columns=deposit&columns=status&columns=tags&columns=former_numbers&columns=closed_at&columns=createdAt"
 	written, got := p.ExportTable(t, "kind=loan&sort=number"+columns)

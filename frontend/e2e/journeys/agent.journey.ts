@@ -43,7 +43,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
   await journey.step('A known caller rings', async () => {
     await keys.press('c');
     await keys.type('VPN drops');
-    await keys.to('Caller');
+    await keys.to('Requester');
     await keys.type('nora');
     await expect(page.getByRole('option').first()).toContainText('Nora Okafor');
     await keys.press('Enter', 'Control+Enter');
@@ -61,8 +61,8 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     await expect(page.getByRole('option').first()).toContainText(/netw/i);
     await keys.press('Enter');
     await keys.to('Resolution code');
-    await keys.type('Expl');
-    await expect(page.getByRole('option').first()).toContainText('Explained');
+    await keys.type('Info');
+    await expect(page.getByRole('option').first()).toContainText('Information provided');
     await keys.press('Enter');
     await keys.press('Tab');
     await keys.type('Restarted the client');
@@ -84,7 +84,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     async () => {
       await page.keyboard.press('r');
       await page.keyboard.type('/ask');
-      await page.getByRole('option', { name: /Ask back and wait/ }).waitFor();
+      await page.getByRole('option', { name: /Ask for more information/ }).waitFor();
       await page.keyboard.press('Enter');
       const box = page.getByRole('textbox', { name: 'Write to the caller…' });
       await expect(box).toHaveValue(/^Hello Nora Okafor,/);
@@ -97,10 +97,10 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
   await journey.step('Two keys make several changes with a text, and undoing takes all of it back', async () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('m');
-    await page.getByRole('dialog').getByText('Take it over and begin').waitFor();
+    await page.getByRole('dialog').getByText('Assign to me and start work').waitFor();
     await page.keyboard.press('1');
     await expect(ticket.status).toHaveAccessibleName('Change status: In progress');
-    await expect(ticket.conversation).toContainText('I am looking into “VPN drops”');
+    await expect(ticket.conversation).toContainText('I am now working on “VPN drops”');
     await page.keyboard.press('Control+z');
     await expect(ticket.status).toHaveAccessibleName('Change status: On hold');
   });
@@ -131,7 +131,7 @@ journey('A ticket is made with its files, and answered with an article', async (
     .getByLabel('Attach files')
     .and(page.locator('input'))
     .setInputFiles({ name: 'log.txt', mimeType: 'text/plain', buffer: Buffer.from('tunnel down') });
-  await new NewTicket(page).choose('Caller', 'Ada');
+  await new NewTicket(page).choose('Requester', 'Ada');
   await page.keyboard.press('Control+Enter');
   await expect(page.getByRole('list', { name: 'Attached files' })).toContainText('log.txt');
   const help = page.getByRole('region', { name: 'Articles that may help' });
@@ -203,7 +203,7 @@ journey('Many tickets are changed at once, with a preview and one undo', async (
   await page.getByRole('option', { name: 'Status', exact: true }).click();
   await dialog.getByRole('combobox', { name: 'Status' }).click();
   await page.getByRole('option', { name: 'On hold' }).click();
-  await dialog.getByRole('textbox', { name: 'Reason for hold' }).fill('The electrician comes on Monday');
+  await dialog.getByRole('textbox', { name: 'Hold reason' }).fill('The electrician comes on Monday');
   await expect(dialog.getByRole('status')).toContainText('12 tickets will change');
   await dialog.getByRole('button', { name: 'Change them' }).click();
   await expect(list.row('On hold')).toHaveCount(12);
@@ -213,13 +213,13 @@ journey('Many tickets are changed at once, with a preview and one undo', async (
   await page.keyboard.press('x');
   await page.getByRole('button', { name: 'Send a ready text…' }).click();
   await dialog.getByRole('combobox', { name: 'Ready texts' }).click();
-  await page.getByRole('option', { name: 'Ask back and wait' }).click();
+  await page.getByRole('option', { name: 'Ask for more information' }).click();
   await expect(dialog.getByRole('status')).toContainText('1 ticket will change');
   await dialog.getByRole('button', { name: 'Send', exact: true }).click();
   await expect(list.row('On hold')).toHaveCount(1);
   await expect(dialog).toBeHidden();
   await page.keyboard.press('m');
-  await expect(dialog.getByRole('button', { name: /Take it over and begin/ })).toBeFocused();
+  await expect(dialog.getByRole('button', { name: /Assign to me and start work/ })).toBeFocused();
   await page.keyboard.press('2');
   await expect(dialog.getByRole('status')).toContainText('1 ticket will change');
   await expect(dialog.getByRole('button', { name: 'Do it' })).toBeFocused();

@@ -10,9 +10,9 @@ import { expect, journey } from '../support/world';
 journey.use({ program: readEnvironment().specimen });
 
 const table = [
-  'Loan no;Title;Borrower;Back on;State',
-  'L-1;Camera;Ada Lovelace;05.12.2026;Back',
-  'L-2;Tripod;Ada Lovelace;24.12.2026;Lent out',
+  'Loan no;Title;Borrower;Return date;State',
+  'L-1;Camera;Ada Lovelace;05.12.2026;Returned',
+  'L-2;Tripod;Ada Lovelace;24.12.2026;On loan',
 ].join('\n');
 
 journey('a kind that is only defined is listed, written, found, linked, imported and remembered', async ({ world }) => {
@@ -48,11 +48,11 @@ journey('a kind that is only defined is listed, written, found, linked, imported
   await frame.openPalette();
   await page.keyboard.type('Projector');
   await frame.palette.getByRole('option', { name: /LOA-LYO-00001/ }).click();
-  await page.getByRole('button', { name: 'Change status: Lent out' }).click();
-  await page.getByRole('menuitem', { name: 'Take back' }).click();
-  await expect(page.getByRole('button', { name: 'Change status: Back' })).toBeVisible();
+  await page.getByRole('button', { name: 'Change status: On loan' }).click();
+  await page.getByRole('menuitem', { name: 'Check in' }).click();
+  await expect(page.getByRole('button', { name: 'Change status: Returned' })).toBeVisible();
   await page.getByRole('tab', { name: 'History' }).click();
-  await expect(page.getByRole('tabpanel', { name: 'History' }).getByRole('deletion')).toHaveText(['Lent out']);
+  await expect(page.getByRole('tabpanel', { name: 'History' }).getByRole('deletion')).toHaveText(['On loan']);
 
   // A table of others.
   const exchange = new Exchange(page);
@@ -77,7 +77,7 @@ journey('a kind that is only defined is listed, written, found, linked, imported
   await frame.goTo('Loans');
   await page.getByRole('button', { name: 'Shown as: List' }).click();
   await page.getByRole('menuitemradio', { name: 'Status' }).first().click();
-  const out = page.getByRole('region', { name: /^Loans: Lent out/ });
+  const out = page.getByRole('region', { name: /^Loans: On loan/ });
   await expect(out.getByRole('link', { name: /Tripod/ })).toBeVisible();
   await page.getByRole('button', { name: 'Save view…' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Out and back');

@@ -46,12 +46,12 @@ journey(
     await expect(b.page.getByText('Moderate · 33 of 100 (18 of 54 points)')).toBeVisible();
     await b.device.call('POST', `/records/${firmware.id}/changes`, { changes: [{ op: 'transition', to: 'assess' }] });
     await b.page.getByRole('button', { name: /Assessment/ }).click();
-    await b.page.getByRole('menuitem', { name: 'Ask for approval' }).click();
+    await b.page.getByRole('menuitem', { name: 'Request approval' }).click();
     const asking = b.page.getByRole('dialog');
     await asking.getByLabel('Implementation plan').fill('Load it, start anew');
     await asking.getByLabel('Test plan').fill('Call the cellar');
-    await asking.getByLabel('Back-out plan').fill('Load the old one');
-    await asking.getByRole('button', { name: 'Ask for approval' }).click();
+    await asking.getByLabel('Backout plan').fill('Load the old one');
+    await asking.getByRole('button', { name: 'Request approval' }).click();
     await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not answered', soon);
 
     const waiting = a.page.getByRole('list', { name: 'Waits for your approval' });
@@ -93,7 +93,7 @@ journey(
       fields: { title: 'Weekly board', chair: person.id },
     });
     await open(b.page, `/meetings/${board.id}`);
-    await step(b.page, 'Scheduled', 'Begin the meeting');
+    await step(b.page, 'Scheduled', 'Start meeting');
     await expect(part(b.page, 'To decide')).toContainText('Waits for Ada Lovelace');
     await expect(b.page.getByRole('button', { name: 'Approve: New firmware' })).toHaveCount(0);
     await b.page.getByLabel('Minutes: New firmware').fill('After the cables');
@@ -123,12 +123,12 @@ journey(
       backout_plan: 'Load the old firmware',
     });
     await open(b.page, `/changes/${id}`);
-    await step(b.page, 'New', 'Ask for approval');
+    await step(b.page, 'New', 'Request approval');
     await expect(part(b.page, 'Approval')).toContainText('Ada Lovelace has not answered');
     await open(a.page, '/my-work');
     await a.page.getByRole('button', { name: 'Approve: Patch the exchange' }).click({ timeout: 60_000 });
 
-    await step(b.page, 'Scheduled', 'Begin');
+    await step(b.page, 'Scheduled', 'Start implementation');
     await press(b.page, 'Tell those affected that it has begun');
     await press(b.page, 'Send the notice');
     await expect(a.page.getByText('Work on “Patch the exchange” has started').first()).toBeVisible();
@@ -184,21 +184,21 @@ journey(
     await open(b.page, `/releases/${id}`);
     await press(b.page, 'Write the release notes');
     await expect(part(b.page, 'Release notes')).toContainText('Calls drop');
-    await step(b.page, 'In planning', 'Build');
-    await step(b.page, 'Being built', 'Test');
-    await step(b.page, 'In test', 'Ask for approval');
+    await step(b.page, 'In planning', 'Start development');
+    await step(b.page, 'In development', 'Start testing');
+    await step(b.page, 'In testing', 'Request approval');
     await open(a.page, '/my-work');
     await press(a.page, 'Approve: Exchange 12');
 
     await press(b.page, /^Change status: Approved/);
-    const rollOut = b.page.getByRole('menuitem', { name: 'Roll out' });
+    const rollOut = b.page.getByRole('menuitem', { name: 'Deploy' });
     await expect(rollOut).toBeDisabled();
     await expect(rollOut).toContainText('Try the way back');
-    await expect(b.page.getByRole('menuitem', { name: 'Plan anew' })).toBeFocused();
+    await expect(b.page.getByRole('menuitem', { name: 'Reschedule' })).toBeFocused();
     await b.page.keyboard.press('Escape');
     await part(b.page, 'Tasks').getByRole('checkbox').click();
     await expect(part(b.page, 'Tasks').getByRole('checkbox')).toBeChecked();
-    await step(b.page, 'Approved', 'Roll out');
-    await expect(b.page.getByRole('button', { name: /^Change status: Being rolled out/ })).toBeVisible();
+    await step(b.page, 'Approved', 'Deploy');
+    await expect(b.page.getByRole('button', { name: /^Change status: In deployment/ })).toBeVisible();
   },
 );

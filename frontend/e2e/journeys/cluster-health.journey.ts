@@ -92,8 +92,8 @@ journey('a step that came too late is tried again, and put aside with its text o
   const { a, b } = await world.office();
   const [here, there] = await shared(a, b, 'Since Monday');
   await apart(a, b, async () => {
-    await there.step('Cancel', { text: 'Reason for cancelling', words: 'The caller gave up, says Blaise' });
-    await here.step('Cancel', { text: 'Reason for cancelling', words: 'Bought a new one, says Ada' });
+    await there.step('Cancel', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
+    await here.step('Cancel', { text: 'Cancellation reason', words: 'Bought a new one, says Ada' });
   });
   await a.frame.goTo('Sync');
   await expect(a.page.getByText('Everything is synced. 1 sync conflict needs your decision.')).toBeVisible();

@@ -114,7 +114,7 @@ journey(
     );
     await page.getByRole('listitem').filter({ hasText: 'The whole floor is dark' }).getByRole('button').click();
     await press(page, 'Accept');
-    for (const name of ['Incident lead', 'Technical lead', 'Communication', 'Scribe']) {
+    for (const name of ['Incident lead', 'Technical lead', 'Communications lead', 'Scribe']) {
       await page.getByRole('dialog').getByRole('combobox', { name }).fill('Ada L');
       await page.getByRole('option', { name: 'Ada Lovelace' }).click();
     }
@@ -130,9 +130,9 @@ journey(
 
     await navigateInApp(page, '/continuity/cut-off');
     await press(page, 'Enter a slip');
-    await page.getByRole('textbox', { name: 'Number on paper' }).fill('LYO-KXQFM-07');
+    await page.getByRole('textbox', { name: 'Paper form number' }).fill('LYO-KXQFM-07');
     await page.getByRole('textbox', { name: 'Title' }).fill('The till is dead');
-    await page.getByRole('textbox', { name: 'Caller as written' }).fill('Ms Roux');
+    await page.getByRole('textbox', { name: 'Requester name (as entered)' }).fill('Ms Roux');
     await page.keyboard.press('Control+Enter');
     await expect
       .poll(() => device.call('GET', '/search?q=LYO-KXQFM-07'))

@@ -33,7 +33,7 @@ journey(
     const chain = page.getByRole('list', { name: 'Renewals' }).getByRole('listitem');
     await expect(chain).toHaveCount(2);
     await expect(chain.first()).toContainText('Active');
-    await step(page, 'Have it reviewed', 'Under review');
+    await step(page, 'Submit for review', 'Under review');
     await step(page, 'Approve', 'Approved');
     await open(page, '/my-work');
     await expect(page.getByRole('heading', { name: 'What changed lately' })).toBeVisible();

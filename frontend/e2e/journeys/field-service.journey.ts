@@ -97,12 +97,12 @@ journey(
 
     // What is corrected afterwards shows beside the signature.
     await phone.getByRole('button', { name: 'Correct the times of Ada Lovelace' }).tap();
-    await phone.getByRole('button', { name: 'Edit: Left at' }).tap();
+    await phone.getByRole('button', { name: 'Edit: Finished at' }).tap();
     const later = new Date(Date.now() + 3_600_000 - new Date().getTimezoneOffset() * 60_000);
     const [day = '', time = ''] = later.toISOString().split('T');
-    await phone.getByLabel('Left at', { exact: true }).fill(day);
-    await phone.getByLabel('Left at: time of day').fill(time.slice(0, 5));
-    await phone.getByLabel('Left at: time of day').press('Enter');
+    await phone.getByLabel('Finished at', { exact: true }).fill(day);
+    await phone.getByLabel('Finished at: time of day').fill(time.slice(0, 5));
+    await phone.getByLabel('Finished at: time of day').press('Enter');
     await expect(phone.getByText(/changed after this signature/)).toBeVisible();
   },
 );

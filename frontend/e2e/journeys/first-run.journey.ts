@@ -22,8 +22,8 @@ journey('a new site is started in the browser and gets its first ticket by keybo
   await form.open();
   await page.keyboard.type('VPN drops every hour');
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByText('Caller is required.')).toBeVisible();
-  await expect(form.field('Caller')).toBeFocused();
+  await expect(page.getByText('Requester is required.')).toBeVisible();
+  await expect(form.field('Requester')).toBeFocused();
   await page.keyboard.type('Ada');
   await page.getByRole('option', { name: 'Ada Lovelace' }).waitFor();
   await page.keyboard.press('ArrowDown');

@@ -33,7 +33,7 @@ journey(
     await page.getByRole('button', { name: 'Repeated outages: Billing' }).click();
     await press(page, 'New alternative');
     await page.getByRole('dialog').getByRole('textbox', { name: 'Title' }).fill('A second line');
-    await page.getByRole('textbox', { name: 'Cost a year' }).fill('5000');
+    await page.getByRole('textbox', { name: 'Annual cost' }).fill('5000');
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('row', { name: 'A second line' })).toContainText('5,000.00');
     await changed(
@@ -45,7 +45,7 @@ journey(
     await expect(page.getByRole('row', { name: 'Do nothing' })).toContainText('10 high');
     expect(await accessibilityViolations(page, false)).toEqual([]);
     await page.getByRole('button', { name: 'Identified' }).click();
-    await page.getByRole('menuitem', { name: 'Accept the risk' }).click();
+    await page.getByRole('menuitem', { name: 'Accept risk' }).click();
     await page.getByRole('textbox', { name: 'Reason for the decision' }).fill('The line costs more');
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('button', { name: 'Accepted' })).toBeVisible();
@@ -105,9 +105,9 @@ journey(
     await a.page.getByText('Autumn review').click();
     await changed(a, review, { op: 'transition', to: 'closed' });
     const lines = a.page.getByRole('region', { name: 'Accesses to review' }).getByRole('listitem');
-    await expect(lines).toContainText(['To be taken away', 'To be taken away', 'To be taken away']);
+    await expect(lines).toContainText(['To be revoked', 'To be revoked', 'To be revoked']);
     await b.device.call('POST', '/sync/resume');
-    await expect(lines).toContainText(['Granted', 'To be taken away', 'To be taken away']);
+    await expect(lines).toContainText(['Granted', 'To be revoked', 'To be revoked']);
   },
 );
 
@@ -164,8 +164,8 @@ journey('a breach that is reported late says why, in the form of that step', asy
   await follow(page, 'Privacy');
   await follow(page, 'Data breaches');
   await page.getByText('Lost stick').click();
-  await page.getByRole('button', { name: 'Being assessed' }).click();
-  await page.getByRole('menuitem', { name: 'It is reported' }).click();
+  await page.getByRole('button', { name: 'Under assessment' }).click();
+  await page.getByRole('menuitem', { name: 'Mark as reported' }).click();
   await page.getByRole('textbox', { name: 'Reason for the delay' }).fill('Nobody was in');
   await page.keyboard.press('Control+Enter');
   await expect(page.getByText('Told after the 72 hours')).toBeVisible();

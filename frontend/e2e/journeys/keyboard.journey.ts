@@ -25,7 +25,7 @@ journey('What is typed goes where its author means it', async ({ world }) => {
     await page.keyboard.press('Tab');
     await page.keyboard.type('Paper sticks out.');
     await expect(page.getByRole('textbox', { name: 'Description' })).toHaveValue('Paper sticks out.');
-    await new NewTicket(page).choose('Caller', 'Nora New');
+    await new NewTicket(page).choose('Requester', 'Nora New');
     await new NewTicket(page).choose('Channel', 'Pho');
     await expect(new NewTicket(page).field('Channel')).toHaveValue('Phone');
     await page.keyboard.press('Control+Enter');

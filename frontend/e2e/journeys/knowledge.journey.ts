@@ -12,9 +12,9 @@ journey(
     await a.page.goto(new URL('/knowledge/new', a.page.url()).href);
     await a.page.getByRole('textbox', { name: 'Title' }).fill('The projector stays dark');
     await a.page.getByRole('combobox', { name: 'Template' }).click();
-    await a.page.getByRole('option', { name: 'Fault and remedy' }).click();
+    await a.page.getByRole('option', { name: 'Troubleshooting' }).click();
     const text = a.page.getByRole('textbox', { name: 'Text' });
-    await expect(text).toHaveValue(/## What to do/);
+    await expect(text).toHaveValue(/## Solution/);
     await expect(a.page.getByRole('combobox', { name: 'Owner' })).toHaveValue('Ada Lovelace');
     await text.fill('Press the power key.\n\nWait a minute.\n\nCall 4711.');
     await a.page.getByRole('button', { name: 'Create article' }).click();

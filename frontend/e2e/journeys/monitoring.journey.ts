@@ -9,7 +9,7 @@ journey('a check that fails leads to its incident, and a source gets its token',
   await page.getByRole('textbox', { name: 'Title' }).fill('Own API');
   // Without a token it is refused.
   await page.getByRole('textbox', { name: 'Address to check' }).fill(new URL('/api/v1/me', page.url()).href);
-  await page.getByLabel('Failures until an alert').fill('1');
+  await page.getByLabel('Failures before alerting').fill('1');
   await page.keyboard.press('Control+Enter');
   await expect(page.getByRole('region', { name: 'What the nodes found' })).toContainText('The server responded with status 401.');
   expect(await accessibilityViolations(page, false)).toEqual([]);

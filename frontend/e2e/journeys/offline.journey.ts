@@ -44,12 +44,12 @@ journey(
     await here.step('Resolve', {
       text: 'Resolution',
       words: 'Ada changed the fuser',
-      choice: ['Resolution code', 'Solved for good'],
+      choice: ['Resolution code', 'Solved permanently'],
     });
     await there.rename('Blank pages, says Blaise');
     await there.describe('The printer prints blank pages since Tuesday');
     await there.say('note', 'Blaise called the vendor');
-    await there.step('Cancel', { text: 'Reason for cancelling', words: 'The caller gave up, says Blaise' });
+    await there.step('Cancel', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
     await expect(here.pending).not.toHaveCount(0);
     await expect(a.frame.chip).toHaveText(/ · \d changes waiting$/);
 

@@ -86,16 +86,16 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await fits(eva, 'IT status');
 
     await eva.getByRole('link', { name: 'Catalogue' }).click();
-    await eva.getByRole('link', { name: 'An account for a new starter' }).click();
+    await eva.getByRole('link', { name: 'Request an account for a new starter' }).click();
     await eva.getByLabel('Name of the new colleague').fill('Noor');
     await eva.getByLabel('First day').fill('2040-01-02');
     await eva.getByLabel('Team').fill('Billing');
     await expect(eva.getByLabel('Last day')).toBeHidden();
-    await eva.getByLabel('Kind of contract').selectOption('temporary');
+    await eva.getByLabel('Employment type').selectOption('temporary');
     await expect(eva.getByLabel('Last day')).toBeVisible();
     await eva.getByRole('button', { name: 'Submit request' }).click();
     await expect(eva.getByLabel('Last day')).toHaveAccessibleDescription(/This field is required/);
-    await fits(eva, /An account/);
+    await fits(eva, /Request an account/);
     await eva.getByLabel('Last day').fill('2040-06-30');
     await eva.getByRole('button', { name: 'Submit request' }).click();
     await fits(eva, 'Account for Noor');

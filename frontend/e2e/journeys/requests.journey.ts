@@ -30,11 +30,11 @@ async function computers(a: Desktop, b: Desktop): Promise<string> {
 async function ask(a: Desktop, service: string, model: string): Promise<string> {
   const { page } = a;
   await page.goto(new URL(`/catalogue/${service}`, page.url()).href);
-  await page.getByRole('region', { name: 'Request this' }).getByRole('link', { name: 'A laptop' }).click();
-  await page.getByRole('radio', { name: 'Somebody has none' }).check();
-  await expect(page.getByLabel('Number or name of the old one')).toHaveCount(0);
+  await page.getByRole('region', { name: 'Request this' }).getByRole('link', { name: 'Request a laptop' }).click();
+  await page.getByRole('radio', { name: 'First laptop' }).check();
+  await expect(page.getByLabel('Asset tag or name of the old laptop')).toHaveCount(0);
   await page.getByRole('radio', { name: model }).check();
-  await page.getByLabel('Extra screens').fill('2');
+  await page.getByLabel('Additional monitors').fill('2');
   return page.url();
 }
 
@@ -45,9 +45,9 @@ journey(
     const service = await computers(a, b);
     await ask(a, service, 'Standard laptop');
     await expect(a.page.getByText('once 1260.00 EUR')).toBeVisible();
-    await a.page.getByLabel('Extra screens').fill('99');
+    await a.page.getByLabel('Additional monitors').fill('99');
     await expect(a.page.getByText(/^Write a number from 0 to \d\.$/)).toBeVisible();
-    await a.page.getByLabel('Extra screens').fill('2');
+    await a.page.getByLabel('Additional monitors').fill('2');
     await a.frame.workOffline(true);
     await a.page.getByRole('button', { name: 'Send the request' }).click();
     await expect(a.page.getByText('This request is not shared yet.')).toBeVisible();
@@ -55,7 +55,7 @@ journey(
 
     const card = a.page.getByRole('region', { name: 'Approval' });
     await expect(card).toContainText('Blaise Pascal has not answered yet', soon);
-    await expect(a.page.getByText('Extra screens: 2 (once 360.00 EUR)')).toBeVisible();
+    await expect(a.page.getByText('Additional monitors: 2 (once 360.00 EUR)')).toBeVisible();
     await expect(card.getByRole('button', { name: 'Approve' })).toHaveCount(0);
 
     const waiting = b.page.getByRole('list', { name: 'Waits for your approval' });
@@ -76,24 +76,24 @@ journey(
     await expect(tasks).toContainText('after “Order: Standard laptop”', soon);
     for (const title of [
       'Order: Standard laptop',
-      'Set it up and sign it in once',
-      'Hand it over and note who has it',
+      'Set up the laptop and sign in once',
+      'Hand over the laptop and check it out to the user',
     ]) {
       const box = tasks.getByRole('checkbox', { name: `Done: ${title}` });
       await box.click();
       await expect(box).toBeChecked(soon);
     }
     await expect(a.page.getByRole('button', { name: /Fulfilled/ }).first()).toBeVisible(soon);
-    await expect(a.page.getByText('The laptop is handed over.').first()).toBeVisible();
+    await expect(a.page.getByText('The laptop has been handed over.').first()).toBeVisible();
 
-    await ask(a, service, 'Strong laptop');
+    await ask(a, service, 'High-performance laptop');
     await a.page.getByRole('button', { name: 'Send the request' }).click();
     await expect(a.page.getByText('This needs an answer.')).toBeVisible();
-    await a.page.getByLabel('What it has to do').fill('Cut films');
+    await a.page.getByLabel('Intended use').fill('Cut films');
     await a.page.getByRole('button', { name: 'Send the request' }).click();
     await b.page.goto(new URL('/my-work', b.page.url()).href);
-    await expect(waiting).toContainText('Strong laptop', soon);
-    await waiting.getByRole('link', { name: /^Strong laptop/ }).focus();
+    await expect(waiting).toContainText('High-performance laptop', soon);
+    await waiting.getByRole('link', { name: /^High-performance laptop/ }).focus();
     await b.page.keyboard.press('d');
     await b.page.getByLabel('Why you refuse').fill('The one in room 12 is free');
     await b.page.keyboard.press('Enter');

@@ -4,7 +4,7 @@ import { expect, journey } from '../support/world';
 
 const calendar = 'calendars/office.yaml';
 const level = 'sla/standard.yaml';
-const comment = '# Single dates on which it is different.';
+const comment = '# Dates with different hours.';
 const holidays = `BEGIN:VCALENDAR
 VERSION:2.0
 PRODID:-//Journey//EN

@@ -21,10 +21,10 @@ journey('a site in Auckland shows its own days and times on a computer in Los An
   await expect(page.getByText('Mar 10, 2027, 09:00').first()).toBeVisible();
 
   await page.goto(`${origin}/assets/${laptop.id}`);
-  const purchase = page.getByRole('button', { name: 'Edit: Bought on' });
+  const purchase = page.getByRole('button', { name: 'Edit: Purchase date' });
   await expect(purchase).toHaveText('Mar 10, 2026');
   await purchase.click();
-  await page.getByLabel('Bought on', { exact: true }).fill('2026-03-12');
+  await page.getByLabel('Purchase date', { exact: true }).fill('2026-03-12');
   await page.keyboard.press('Enter');
   await expect(purchase).toHaveText('Mar 12, 2026');
   const bought = () =>

@@ -31,7 +31,7 @@ export class NewTicket {
   async write(ticket: { title: string; caller: string; channel?: string }): Promise<void> {
     await this.open();
     await this.page.keyboard.type(ticket.title);
-    await this.choose('Caller', ticket.caller);
+    await this.choose('Requester', ticket.caller);
     await this.choose('Channel', ticket.channel ?? 'Phone');
     await this.page.keyboard.press('Control+Enter');
   }

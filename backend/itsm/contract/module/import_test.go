@@ -31,7 +31,7 @@ func TestContractListIsImported(t *testing.T) {
 	})
 	for i, want := range []map[string]string{
 		{"title": "Feuerlöscher", "supplier": "Brightline", "status": "Draft", "yearly_cost": "300.00"},
-		{"title": "Reinigung", "supplier": "Northwave", "status": "Active", "renewal": "It ends", "yearly_cost": "14400.00"},
+		{"title": "Reinigung", "supplier": "Northwave", "status": "Active", "renewal": "No renewal", "yearly_cost": "14400.00"},
 	} {
 		for field, value := range want {
 			if got := found.Records[i].Display[field]; got != value {

@@ -67,7 +67,7 @@ func TestAPriceAppliesFromItsDate(t *testing.T) {
 	b.p.Set(t, b.contract, "price", 12000)
 	b.assertMonths("charge?where=customer=Ward", "100 100 120")
 	apptest.AssertContains(t, b.p.Body(t, "/records/"+b.contract+"/billing-history"),
-		`"100.00 EUR · A month"`, `"from":"2026-03-10"`)
+		`"100.00 EUR · Per month"`, `"from":"2026-03-10"`)
 	for _, one := range []struct {
 		from any
 		want string

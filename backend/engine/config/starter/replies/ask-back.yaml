@@ -1,4 +1,4 @@
-label: Request more information
+label: Ask for more information
 text: |
   Hello {caller},
 
