@@ -60,6 +60,12 @@ func (im *Imports) importInventory(ctx context.Context, existing *exchange.Direc
 	return err
 }
 
+const (
+	conflictNoteHeading = "The inventory reports different values. The manually edited values were kept.\n"
+	// conflictNoteSeed is hashed into the note's id. Changing it would add a second note to devices that have one.
+	conflictNoteSeed = "The inventory says otherwise; what was written here stays.\n"
+)
+
 // conflictNoteSource adds a note to a device, once, with the inventory's values for the fields that keep a local edit.
 type conflictNoteSource struct {
 	exchange.Source
@@ -80,13 +86,13 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 		return item, nil
 	}
 	kind, _ := n.imports.config.Kinds().Kind(asset.Asset)
-	words := "The inventory says otherwise; what was written here stays.\n"
+	values := ""
 	for _, field := range kind.Fields {
 		if slices.Contains(item.Kept, strings.ToLower(field.Label)) {
-			words += strings.TrimSuffix("\n- "+field.Label+": "+row[field.Name], ": ")
+			values += strings.TrimSuffix("\n- "+field.Label+": "+row[field.Name], ": ")
 		}
 	}
-	note := uuid.NewSHA1(item.Record, []byte(words))
+	note := uuid.NewSHA1(item.Record, []byte(conflictNoteSeed+values))
 	existing, err := n.imports.config.Store.View(item.Record)
 	if err != nil || existing == nil ||
 		slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {
@@ -95,7 +101,7 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	item.Skip, item.Space = i18n.Text{}, existing.Space
 	item.Mutations = append(item.Mutations, record.Mutation{
 		Op: record.OpAppend, Record: item.Record, Field: trait.FieldNotes, Item: note,
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(words)}),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(conflictNoteHeading + values)}),
 	})
 	return item, nil
 }

@@ -135,8 +135,8 @@ func TestInvalidDueTimeArguments(t *testing.T) {
 		{explainArgs(calendarsFolder, "A", start, "4"), 2, "has no unit"},
 		{explainArgs(calendarsFolder, "A", start, "4h", "--target-unit", "days"), 2, "--target-unit must be open or working-days"},
 		{explainArgs(calendarsFolder, "A", start, "4h", "--pause", "2026-03-09T12:00/2026-03-09T11:00"), 2, "is not a valid pause"},
-		{explainArgs(calendarsFolder, "Z", start, "4h"), 1, "There are: A, A7, B, C, D, E, F."},
-		{explainArgs(filepath.Join(broken, "nothing"), "A", start, "4h"), 1, "There is no folder"},
+		{explainArgs(calendarsFolder, "Z", start, "4h"), 1, "Available calendars: A, A7, B, C, D, E, F."},
+		{explainArgs(filepath.Join(broken, "nothing"), "A", start, "4h"), 1, "does not exist"},
 		{explainArgs(t.TempDir(), "A", start, "4h"), 1, "There is no calendar in this folder"},
 		{explainArgs(broken, "never", start, "4h"), 1, "line 3"},
 	} {

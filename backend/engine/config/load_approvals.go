@@ -12,18 +12,18 @@ import (
 // approvalShape describes an approval policy. extra adds the entries that a group of approvers has only in some files.
 func approvalShape(description string, extra ...Field) Shape {
 	return Object(description,
-		Optional("days", Integer("after which whoever may approve by their role may decide alone")),
-		Required("groups", List("each has to agree", Object("", append([]Field{
-			Required("label", Text("what people call them")),
+		Optional("days", Integer("days after which anyone whose role may approve can decide alone")),
+		Required("groups", List("every group must approve", Object("", append([]Field{
+			Required("label", Text("the display name")),
 			Optional("owner", Flag("the owner of the service")),
-			Optional("role", Text("everybody with this role: its key")),
-			Optional("team", Text("everybody in the team of this name")),
-			Optional("people", List("", Text("a login, an e-mail address or a name"))),
-			Optional("quorum", Text("how many have to agree: any, all, a number such as 2, or a share such as 50 %; left out: any")),
-			Optional("advisory", Flag("whether their votes are advice that decides nothing")),
+			Optional("role", Text("a role's key: everyone with this role")),
+			Optional("team", Text("a team's name: all its members")),
+			Optional("people", List("", Text("a login, an email address or a name"))),
+			Optional("quorum", Text("the approvals required: any, all, a number such as 2, or a percentage such as 50 %; default: any")),
+			Optional("advisory", Flag("whether the group's votes are only advisory")),
 			Optional("over", Text("only when the first year costs more than this, such as 1000")),
 			Optional("asset_owner", Flag("the owner of each asset that the record names")),
-			Optional("colleagues", Flag("everybody in the team that has the record")),
+			Optional("colleagues", Flag("all members of the record's team")),
 		}, extra...)...))),
 	)
 }

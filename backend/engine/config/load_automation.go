@@ -14,39 +14,39 @@ import (
 func automationShape() Shape {
 	conditions := func(description string) Shape {
 		return MapOf(
-			description, List("one of them is enough", Text("a choice's key, a name, a part of a text, yes, no, or none for nothing")),
+			description, List("any of these values matches", Text("a choice's key, a name, part of a text, yes, no, or none for an empty field")),
 		)
 	}
 	return Object(
 		"",
-		Required("label", Text("what it does, as people would say it")),
-		Optional("kinds", List("left out: incidents and requests", Text("a kind of record"))),
+		Required("label", Text("the rule's display name")),
+		Optional("kinds", List("default: incidents and requests", Text("a record type"))),
 		Required(
 			"when",
 			List(
-				"what has to happen",
+				"the triggers",
 				OneOf(
-					"changed: so that the conditions hold; answered: by whoever asked; quiet: for the time in after",
+					"changed: the conditions become true; answered: the requester replies; quiet: inactive for the time in after",
 					automation.Events()...,
 				),
 			),
 		),
-		Optional("after", Text("with quiet: how long nobody has touched it, such as 4 hours or 3 working days")),
-		Optional("calendar", Text("in whose open time that is; left out: open all the time")),
-		Optional("if", conditions("all have to hold, by the name of the field")),
-		Optional("unless", conditions("none may hold, by the name of the field")),
-		Required("then", actionShape("what whoever asked is told. {caller}, {number}, {title} and {service} are filled in")),
+		Optional("after", Text("with quiet: the period of inactivity, such as 4 hours or 3 working days")),
+		Optional("calendar", Text("the calendar whose business hours count; default: 24/7")),
+		Optional("if", conditions("conditions that must all be true, by field name")),
+		Optional("unless", conditions("conditions that must all be false, by field name")),
+		Required("then", actionShape("the reply to the requester; placeholders: {caller}, {number}, {title}, {service}")),
 	)
 }
 
 // actionShape describes the action of a rule or macro. reply is the description of its reply field.
 func actionShape(reply string) Shape {
-	return Object("what is done",
-		Optional("status", Text("the state that it goes to")),
-		Optional("fields", MapOf("values by the name of the field", Text("a choice's key, a name or a text"))),
+	return Object("the actions",
+		Optional("status", Text("the new status")),
+		Optional("fields", MapOf("values by field name", Text("a choice's key, a name or a text"))),
 		Optional("tags", List("", Text("a tag"))),
 		Optional("reply", Text(reply)),
-		Optional("note", Text("what colleagues are told, with the same words filled in")),
+		Optional("note", Text("an internal note, with the same placeholders")),
 	)
 }
 

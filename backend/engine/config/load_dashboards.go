@@ -14,13 +14,13 @@ import (
 // dashboardShape describes a dashboard file, whose tiles may show the known metrics.
 func dashboardShape(known metrics.Catalogue) Shape {
 	return Object("",
-		Required("label", Text("what people look for")),
-		Optional("roles", List("to whom it is offered; left out: to everybody", Text("a role's key"))),
+		Required("label", Text("the display name")),
+		Optional("roles", List("the roles that see it; default: all", Text("a role's key"))),
 		Required("period", Text("such as 30d, last_month, 12m")),
-		Required("tiles", List("in their order", Object("",
-			Required("figure", OneOf("what it shows", known.Names()...)),
+		Required("tiles", List("in display order", Object("",
+			Required("figure", OneOf("the metric", known.Names()...)),
 			Optional("by", Text("such as team, or time")),
-			Optional("where", List("of which records", Text("such as priority=1"))),
+			Optional("where", List("filters", Text("such as priority=1"))),
 		))),
 	)
 }

@@ -48,10 +48,10 @@ var customFieldKey = regexp.MustCompile(`^[a-z][a-z0-9_]{0,40}$`)
 // fieldsShape describes a file of custom fields and the kinds that have them.
 func (s *Schema) fieldsShape() Shape {
 	return Object("",
-		Required("kinds", List("the kinds of records that have the fields", Text("one of "+strings.Join(s.KindNames(), ", ")))),
-		Required("fields", List("in the order in which people see them", CustomFieldShape(
+		Required("kinds", List("the record types that have the fields", Text("one of "+strings.Join(s.KindNames(), ", ")))),
+		Required("fields", List("in display order", CustomFieldShape(
 			Optional(
-				"shown_when", MapOf("by the name of another field: the values with which this one is asked for", List("", Text("a value"))),
+				"shown_when", MapOf("by the name of another field: the values for which this field is shown", List("", Text("a value"))),
 			),
 		))),
 	)
@@ -60,23 +60,23 @@ func (s *Schema) fieldsShape() Shape {
 // CustomFieldShape describes a custom field. extra adds the entries that only some files allow.
 func CustomFieldShape(extra ...Field) Shape {
 	return Object("", append([]Field{
-		Required("key", Text("stable: records hold it; small letters, digits and _")),
-		Required("label", Text("what people call it")),
+		Required("key", Text("stored in records, so it must not change; lowercase letters, digits and _")),
+		Required("label", Text("the display name")),
 		Required(
 			"type",
 			OneOf(
-				"what it holds", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord,
+				"the field type", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord,
 				fieldYesNo,
 			),
 		),
-		Optional("unit", Text("of a number: what it counts, such as GB")),
-		Optional("choices", List("of a choice: what can be chosen", Object("",
-			Required("key", Text("stable: records hold it")), Required("label", Text("what people call it")),
-			Optional("means", Text("one line that helps to choose")),
+		Optional("unit", Text("for a number: its unit, such as GB")),
+		Optional("choices", List("for a choice field: its choices", Object("",
+			Required("key", Text("stored in records, so it must not change")), Required("label", Text("the display name")),
+			Optional("means", Text("a one-line hint")),
 		))),
-		Optional("record", Text("of a record: its kind")),
+		Optional("record", Text("for a reference: the record type")),
 		Optional("required", Flag("whether a new record must have it")),
-		Optional("unique", Flag("whether no two records may have the same value; of a text or number")),
+		Optional("unique", Flag("for a text or number: whether its values must be unique")),
 	}, extra...)...)
 }
 

@@ -10,10 +10,10 @@ import (
 // macroShape describes a macro file.
 func macroShape() Shape {
 	return Object("",
-		Required("label", Text("what people look for")),
-		Optional("kinds", List("left out: incidents and requests", Text("a kind of record"))),
-		Optional("digit", Integer("the key from 1 to 9 that does it once the list is open; left out: the next free one")),
-		Required("then", actionShape("what whoever asked is told. {caller}, {number}, {title}, {service} and {me} are filled in")),
+		Required("label", Text("the display name")),
+		Optional("kinds", List("default: incidents and requests", Text("a record type"))),
+		Optional("digit", Integer("the shortcut from 1 to 9 in the macro list; default: the next free digit")),
+		Required("then", actionShape("the reply to the requester; placeholders: {caller}, {number}, {title}, {service}, {me}")),
 	)
 }
 

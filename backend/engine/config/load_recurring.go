@@ -11,17 +11,17 @@ import (
 // recurringShape describes the file of a recurring record: its schedule and the fields that it is created with.
 func (s *Schema) recurringShape() Shape {
 	return Object("",
-		Required("label", Text("what people call it")),
-		Required("every", OneOf("how often it comes", automation.Periods()...)),
-		Optional("interval", Integer("every how many of them: 2 weeks are every other week")),
+		Required("label", Text("the display name")),
+		Required("every", OneOf("the frequency", automation.Periods()...)),
+		Optional("interval", Integer("the interval: 2 with week means every other week")),
 		Optional("days", List("of a week: monday; of a month: 15, last, first monday, last friday; of a year: 12-24", Text("a day"))),
 		Required("at", Text("the time of day, such as 08:00")),
-		Required("calendar", Text("a calendar's key: its closed days and its time zone count")),
-		Optional("closed", OneOf("what becomes of a closed day; left out: "+string(automation.ShiftAfter), automation.Shifts()...)),
-		Optional("from", Text("the first day that counts, such as 2026-12-24")),
-		Optional("kind", Text("the kind of record that is made; left out: "+s.DefaultRecurringKind)),
-		Optional("sites", List("left out: each site", Text("a site's code"))),
-		Required("fields", MapOf("what it says, by the name of the field", Text("a choice's key, a name or a text"))),
+		Required("calendar", Text("the key of the calendar that supplies the closed days and the time zone")),
+		Optional("closed", OneOf("what happens on a closed day; default: "+string(automation.ShiftAfter), automation.Shifts()...)),
+		Optional("from", Text("the start date, such as 2026-12-24")),
+		Optional("kind", Text("the record type to create; default: "+s.DefaultRecurringKind)),
+		Optional("sites", List("default: each site", Text("a site's code"))),
+		Required("fields", MapOf("values by field name", Text("a choice's key, a name or a text"))),
 		Optional("tags", List("", Text("a tag"))),
 	)
 }

@@ -43,27 +43,27 @@ const defaultApprovalState = "awaiting_approval"
 func slaOptionsShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	return Object("",
-		Optional("keep_informed", Flag("whether the next update is due again after each answer, also when the customer asks nothing")),
+		Optional("keep_informed", Flag("whether each reply restarts the next-update target, even without a new message from the requester")),
 		Optional(
 			"when_reopened",
 			OneOf(
-				"the time for a solution: what was left of it, or all of it again; left out: "+reopenResumes, reopenResumes, reopenRestarts,
+				"whether the resolution target resumes or restarts; default: "+reopenResumes, reopenResumes, reopenRestarts,
 			),
 		),
 		Optional("approval", target),
-		Optional("approval_state", Text("the state in which a ticket waits for the decision; left out: "+defaultApprovalState)),
+		Optional("approval_state", Text("the status in which a ticket awaits approval; default: "+defaultApprovalState)),
 		Optional("steps", List(
-			"on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution",
+			"escalation steps, each logged once on the ticket; default: 50%, 75%, 90% and 100% of the resolution target",
 			Object("",
-				Required("clock", OneOf("which one", slaMetricNames()...)),
+				Required("clock", OneOf("the SLA target", slaMetricNames()...)),
 				Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
 			),
 		)),
-		Optional("agreements", List("how long teams and suppliers may have a ticket", Object("",
+		Optional("agreements", List("operational level agreements with teams and suppliers", Object("",
 			Required("team", Text("the team's name")),
 			Required("within", target),
-			Optional("calendar", Text("a calendar's key; left out: open all the time")),
-			Optional("priorities", List("left out: all", Text("a priority's key"))),
+			Optional("calendar", Text("a calendar's key; default: 24/7")),
+			Optional("priorities", List("default: all", Text("a priority's key"))),
 		))),
 	)
 }

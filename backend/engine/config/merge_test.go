@@ -68,12 +68,12 @@ func TestMergeConflicts(t *testing.T) {
 			"same lines", "",
 		},
 		{
-			"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md", "removed here",
+			"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md", "removed in this version",
 			"ours",
 		},
 		{
 			"removed there", []config.FileEdit{set("b.md", "B\n")}, []config.FileEdit{{Path: "b.md", Remove: true}}, "b.md",
-			"removed there", "theirs",
+			"removed in the other", "theirs",
 		},
 		{"both added", []config.FileEdit{set("c.md", "ours\n")}, []config.FileEdit{set("c.md", "theirs\n")}, "c.md", "same lines", "base"},
 		{

@@ -14,7 +14,8 @@ const (
 	ShapeChoice  ShapeType = "choice" // one of Choices
 )
 
-// Shape describes a value in a configuration file, for validation and for the editor. Means is its description for users.
+// Shape describes a value in a configuration file, for validation and for the editor. Means documents the value for readers of the
+// schema; no screen shows it, so it is not translated.
 type Shape struct {
 	Type    ShapeType `json:"type"`
 	Means   string    `json:"means,omitempty"`
@@ -30,8 +31,8 @@ type Field struct {
 	Shape    Shape  `json:"shape"`
 }
 
-// Object returns the shape of a mapping with a fixed set of fields. Here and in the other constructors, description explains the value
-// to users.
+// Object returns the shape of a mapping with a fixed set of fields. Here and in the other constructors, description documents the
+// value.
 func Object(description string, fields ...Field) Shape {
 	return Shape{Type: ShapeObject, Means: description, Fields: fields}
 }

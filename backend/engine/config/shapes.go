@@ -101,7 +101,7 @@ func (s *Schema) engineFiles() []FileShape {
 		{filesApprovals, i18n.T("config.aboutApprovals", "The approvers of records that are not requested through a form, such as contracts. The file name is the record type's key."), false,
 			approvalShape("",
 				Optional(
-					"when", MapOf("only where each field named says one of these", List("", Text("a choice's key, as of a change's risk"))),
+					"when", MapOf("only if each listed field has one of these values", List("", Text("a choice's key, such as a change's risk level"))),
 				)),
 			220,
 		},
@@ -143,26 +143,26 @@ func WorkflowShape() Shape {
 	}
 	fields := List("fields of the ticket that must be filled", Text("a field's name"))
 	return Object("",
-		Required("states", List("in the order in which people see them", Object("",
-			Required("key", Text("stable: tickets hold it")),
-			Required("label", Text("what people call it")),
-			Required("phase", OneOf("what it means to clocks and figures", phases...)),
-			Optional("initial", Flag("whether tickets start here; one state does")),
+		Required("states", List("in display order", Object("",
+			Required("key", Text("stored in tickets, so it must not change")),
+			Required("label", Text("the display name")),
+			Required("phase", OneOf("how SLAs and metrics treat the status", phases...)),
+			Optional("initial", Flag("whether this is the initial status; exactly one must be")),
 			Optional("required", fields),
-			Optional("closes_after_days", Integer("days of 24 hours after which a resolved ticket closes by itself; left out: never")),
+			Optional("closes_after_days", Integer("24-hour days after which a resolved ticket closes automatically; default: never")),
 			Optional(
-				"tasks_done", OneOf("which tasks have to be done before; left out: none", workflow.CompulsoryTasks, workflow.AllTasks),
+				"tasks_done", OneOf("which tasks must be completed first; default: none", workflow.CompulsoryTasks, workflow.AllTasks),
 			),
 		))),
-		Required("transitions", List("the steps that are allowed; all others are not", Object("",
+		Required("transitions", List("the allowed transitions", Object("",
 			Required("from", Text("a state's key")),
 			Required("to", Text("a state's key")),
-			Required("label", Text("what the button says")),
+			Required("label", Text("the button's label")),
 			Optional("required", fields),
-			Optional("roles", List("who may take the step; left out: everybody who may edit tickets", Text("a role's key"))),
-			Optional("taken_on", Text("a field with a day: once it begins, the step is taken by itself")),
-			Optional("taken_after", Text("the same, once that day is over")),
-			Optional("when", MapOf("only where each field named says one of these; left out: always", List("", Text("a choice's key")))),
+			Optional("roles", List("the roles that may use the transition; default: everyone who may edit tickets", Text("a role's key"))),
+			Optional("taken_on", Text("a date field: the transition runs automatically when that day begins")),
+			Optional("taken_after", Text("a date field: the transition runs automatically when that day ends")),
+			Optional("when", MapOf("only if each listed field has one of these values; default: always", List("", Text("a choice's key")))),
 		))),
 	)
 }
@@ -171,15 +171,15 @@ func WorkflowShape() Shape {
 func prioritiesShape() Shape {
 	scale := func(description string) Shape {
 		return List(description+", the most serious first", Object("",
-			Required("key", Text("stable: tickets hold it")),
-			Required("label", Text("what people call it")),
-			Optional("means", Text("one line that helps to choose")),
+			Required("key", Text("stored in tickets, so it must not change")),
+			Required("label", Text("the display name")),
+			Optional("means", Text("a one-line hint")),
 		))
 	}
 	return Object("",
-		Required("impacts", scale("whom it hits")),
-		Required("urgencies", scale("how long it can wait")),
-		Required("priorities", scale("what comes of both")),
+		Required("impacts", scale("the impact levels")),
+		Required("urgencies", scale("the urgency levels")),
+		Required("priorities", scale("the priority levels")),
 		Required("matrix", List("a row for each impact", List("a priority for each urgency", Text("a priority's key")))),
 	)
 }
@@ -187,26 +187,26 @@ func prioritiesShape() Shape {
 // ticketDefaultsShape describes the file with the default impact and urgency of new tickets.
 func ticketDefaultsShape() Shape {
 	return Object("",
-		Optional("impact", Text("an impact's key; left out: the least serious one")),
-		Optional("urgency", Text("an urgency's key; left out: the one in the middle")),
+		Optional("impact", Text("an impact's key; default: the least serious one")),
+		Optional("urgency", Text("an urgency's key; default: the one in the middle")),
 	)
 }
 
 // categoriesShape describes the file with the ticket categories and their subcategories.
 func categoriesShape() Shape {
 	return Object("", Required("categories", List("", Object("",
-		Required("key", Text("stable: tickets hold it")),
-		Required("label", Text("what people call it")),
+		Required("key", Text("stored in tickets, so it must not change")),
+		Required("label", Text("the display name")),
 		Optional("subcategories", List("", Text("a name"))),
 	))))
 }
 
 // choicesShape describes the file with the lists of choices, by field name.
 func choicesShape() Shape {
-	return Object("", Required("choices", MapOf("by the name of the field", List("", Object("",
-		Required("key", Text("stable: records hold it")),
-		Required("label", Text("what people call it")),
-		Optional("means", Text("one line that helps to choose")),
+	return Object("", Required("choices", MapOf("by field name", List("", Object("",
+		Required("key", Text("stored in records, so it must not change")),
+		Required("label", Text("the display name")),
+		Optional("means", Text("a one-line hint")),
 	)))))
 }
 
@@ -217,9 +217,9 @@ func rolesShape() Shape {
 		actions += ", " + a.Name
 	}
 	return Object("", Required("roles", List("", Object("",
-		Required("key", Text("stable: people's records hold it")),
-		Required("label", Text("what people call it")),
-		Optional("description", Text("whom it is for")),
+		Required("key", Text("stored in people's records, so it must not change")),
+		Required("label", Text("the display name")),
+		Optional("description", Text("who the role is for")),
 		Required("may", List("actions; \"ticket.*\" for all of an area", Text("one of "+actions))),
 	))))
 }
@@ -238,24 +238,24 @@ func (s *Schema) rightsShape() Shape {
 
 // calendarShape describes the file of a business calendar: its time zone, weekly hours, exceptions and yearly closures.
 func calendarShape() Shape {
-	windows := List("none: closed", Text("a time of opening such as 08:00-18:00; it may end the next day, as 22:00-06:00"))
+	windows := List("none: closed", Text("a time range such as 08:00-18:00; it may end on the next day, as in 22:00-06:00"))
 	week := make([]Field, 0, len(weekdays()))
 	for _, day := range weekdays() {
 		week = append(week, Optional(day, windows))
 	}
 	return Object("",
-		Required("label", Text("what people call it")),
+		Required("label", Text("the display name")),
 		Required("zone", Text("an IANA time zone such as Europe/Berlin")),
 		Required("week", Object("days left out are closed", week...)),
-		Optional("exceptions", List("single dates on which it is different", Object("",
+		Optional("exceptions", List("single dates with different hours", Object("",
 			Required("date", Text("such as 2026-12-24")),
-			Required("name", Text("what the day is called")),
+			Required("name", Text("the day's name")),
 			Optional("windows", windows),
 		))),
-		Optional("closures", List("days closed in every year, the last included; may go over New Year", Object("",
+		Optional("closures", List("annual closures, including the last day; they may span New Year", Object("",
 			Required("from", Text("month and day, such as 12-24")),
 			Required("to", Text("month and day, such as 01-02")),
-			Required("name", Text("what the time is called")),
+			Required("name", Text("the closure's name")),
 		))),
 	)
 }
@@ -263,18 +263,18 @@ func calendarShape() Shape {
 // slaShape describes the file of an SLA policy, with its targets for each priority.
 func (s *Schema) slaShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
-	calendar := Text("a calendar's key; left out: open all the time")
+	calendar := Text("a calendar's key; default: 24/7")
 	return Object("",
-		Required("label", Text("what people call it")),
-		Required("kind", OneOf("what it is for", s.ticketKinds()...)),
-		Optional("default", Flag("whether it holds where a service names no other")),
+		Required("label", Text("the display name")),
+		Required("kind", OneOf("the ticket type", s.ticketKinds()...)),
+		Optional("default", Flag("whether this is the default SLA policy")),
 		Optional("calendar", calendar),
 		Optional(
-			"on_change", OneOf("what a change of priority or service does to a running clock; left out: retroactive", sla.ChangeRules()...),
+			"on_change", OneOf("what a change of priority or service does to a running clock; default: retroactive", sla.ChangeRules()...),
 		),
 		Required("promises", List("one for each priority", Object("",
 			Required("priority", Text("a priority's key")),
-			Optional("calendar", Text("another calendar's key for this priority; \"none\" for open all the time")),
+			Optional("calendar", Text("another calendar's key for this priority; \"none\" for 24/7")),
 			Optional("first_response", target),
 			Optional("next_update", target),
 			Optional("resolution", target),
@@ -285,17 +285,17 @@ func (s *Schema) slaShape() Shape {
 // templateShape describes the file of a record template for one of the given kinds.
 func templateShape(kinds ...string) Shape {
 	return Object("",
-		Required("label", Text("what people call it")),
-		Required("kind", OneOf("what it makes", kinds...)),
+		Required("label", Text("the display name")),
+		Required("kind", OneOf("the record type to create", kinds...)),
 		Optional("description", Text("when to use it")),
-		Required("fields", MapOf("values by the name of the field", Text("a value"))),
+		Required("fields", MapOf("values by field name", Text("a value"))),
 		Optional("tags", List("", Text("a tag"))),
-		Optional("tasks", List("what has to be done for it, in this order", Object("",
-			Required("title", Text("what is to be done")),
+		Optional("tasks", List("the tasks, in order", Object("",
+			Required("title", Text("the task's title")),
 			Optional("description", Text("how")),
-			Optional("team", Text("who does it: a team's name; left out: whoever has the record")),
-			Optional("part", Text("what it is done among, such as Test")),
-			Optional("compulsory", Flag("whether the record goes on only once it is done, where its life cycle asks for that")),
+			Optional("team", Text("a team's name; default: whoever the record is assigned to")),
+			Optional("part", Text("the task's phase, such as Test")),
+			Optional("compulsory", Flag("whether the task blocks the statuses that require completed tasks")),
 		))),
 	)
 }
@@ -303,12 +303,12 @@ func templateShape(kinds ...string) Shape {
 // replyShape describes the file of a canned response.
 func replyShape() Shape {
 	return Object("",
-		Required("label", Text("what people look for")),
-		Optional("kind", Text("the kind of record that it is for; left out: every one that people talk on")),
-		Required("text", Text("what is sent. {caller}, {number}, {title}, {service} and {me} are filled in")),
-		Optional("note", Flag("whether it is for colleagues alone")),
-		Optional("status", Text("the state that the record goes to with it")),
-		Optional("fields", MapOf("values by the name of the field, those included that the state asks for", Text("a value"))),
+		Required("label", Text("the display name")),
+		Optional("kind", Text("the record type; default: all that have a conversation")),
+		Required("text", Text("the text; placeholders: {caller}, {number}, {title}, {service}, {me}")),
+		Optional("note", Flag("whether it is an internal note")),
+		Optional("status", Text("the new status")),
+		Optional("fields", MapOf("values by field name, including those that the status requires", Text("a value"))),
 		Optional("tags", List("", Text("a tag"))),
 	)
 }
@@ -317,7 +317,7 @@ func replyShape() Shape {
 func letterheadShape() Shape {
 	return Object("",
 		Required("organisation", Text("the name that customers know")),
-		Optional("lines", List("below it, such as the address and a phone number; left out: the address of the site", Text("a line"))),
+		Optional("lines", List("further lines, such as the address and a phone number; default: the site's address", Text("a line"))),
 	)
 }
 
@@ -325,34 +325,34 @@ func letterheadShape() Shape {
 func mappingShape() Shape {
 	column := Text("a column's name")
 	return Object("",
-		Required("label", Text("what people call it")),
+		Required("label", Text("the display name")),
 		Required("missing", Text("what stands for \"no value\"")),
 		Required("date_format", Text("such as DD-MM-YYYY hh:mm")),
 		Required("zone", Text("the IANA time zone of the dates")),
 		Required("number", column), Required("step", column), Required("step_at", column), Required("step_by", column),
 		Required("opened_at", column), Required("opened_by", column),
 		Required("state", column),
-		Required("states", MapOf("the source's states and ours", Text("a state's key"))),
+		Required("states", MapOf("from the source's statuses to Holdfast's", Text("a state's key"))),
 		Required("title", List("columns that make the title", column)),
 		Required("fields", List("in the order in which a step sets them", Object("",
 			Required("column", column),
 			Required("field", Text("a field of the incident")),
-			Optional("kind", Text("the kind of record that the column names")),
-			Optional("values", MapOf("the source's values and ours; others stay as they are", Text("a value"))),
+			Optional("kind", Text("the record type that the column refers to")),
+			Optional("values", MapOf("from the source's values to Holdfast's; other values are kept", Text("a value"))),
 			Optional("listed_only", Flag("whether all other values mean none")),
 		))),
-		Optional("facts", List("columns kept as they are, to compare with", column)),
+		Optional("facts", List("columns that are stored unchanged, for comparison", column)),
 	)
 }
 
 // runbookShape describes the front matter of a runbook.
 func runbookShape() Shape {
 	return Object("",
-		Required("title", Text("what people call it")),
+		Required("title", Text("the display name")),
 		Optional("summary", Text("when to use it")),
 		Optional("roles", List("who carries it out", Text("a role's key"))),
-		Optional("minutes", Integer("how long it takes as a rule")),
-		Optional("review", Text("the date by which somebody reads it again, such as 2027-01-31")),
+		Optional("minutes", Integer("the typical duration")),
+		Optional("review", Text("the next review date, such as 2027-01-31")),
 	)
 }
 

@@ -35,32 +35,32 @@ func TestMay(t *testing.T) {
 		allowed bool
 		reason  string
 	}{
-		{"requester", policy.TicketCreate, true, "The role Requester may create tickets."},
+		{"requester", policy.TicketCreate, true, "The role “Requester” has the permission “create tickets”."},
 		{
 			"requester", policy.TicketEdit, false,
-			"Your role (Requester) may not edit tickets; this needs Technician or Service manager or admin.",
+			"Your role (Requester) does not have the permission “edit tickets”. Required role: Technician, Service manager or admin.",
 		},
-		{"technician", policy.TicketImport, true, "The role Technician may import tickets."},
+		{"technician", policy.TicketImport, true, "The role “Technician” has the permission “import tickets”."},
 		{
 			"technician", policy.ConfigPublish, false,
-			"Your role (Technician) may not publish configuration; this needs Service manager or admin.",
+			"Your role (Technician) does not have the permission “publish configuration”. Required role: Service manager or admin.",
 		},
-		{"requester technician", policy.ArticleEdit, true, "The role Technician may edit articles."},
-		{"admin", "something.new", true, "The role admin may do something.new."},
-		{"technician", "something.new", false, "Your role (Technician) may not do something.new; this needs admin."},
+		{"requester technician", policy.ArticleEdit, true, "The role “Technician” has the permission “edit articles”."},
+		{"admin", "something.new", true, "The role “admin” has the permission “something.new”."},
+		{"technician", "something.new", false, "Your role (Technician) does not have the permission “something.new”. Required role: admin."},
 		{
 			"",
 			policy.TicketEdit,
 			false,
-			"You have no role that this site knows, so you may not edit tickets; this needs Technician or Service manager or admin.",
+			"You have no role at this site, so you do not have the permission “edit tickets”. Required role: Technician, Service manager or admin.",
 		},
 		{
 			"ghost",
 			policy.TicketCreate,
 			false,
-			"You have no role that this site knows, so you may not create tickets; this needs Requester or Technician or Service manager or admin.",
+			"You have no role at this site, so you do not have the permission “create tickets”. Required role: Requester, Technician, Service manager or admin.",
 		},
-		{"technician", "ticketing.edit", false, "Your role (Technician) may not do ticketing.edit; this needs admin."},
+		{"technician", "ticketing.edit", false, "Your role (Technician) does not have the permission “ticketing.edit”. Required role: admin."},
 	}
 	for _, c := range cases {
 		if got := p.May(strings.Fields(c.held), c.action); got.Allowed != c.allowed || got.Reason.String() != c.reason {
@@ -78,8 +78,8 @@ func TestFindings(t *testing.T) {
 		spoil            func(r []policy.Role) []policy.Role
 	}{
 		{"no key", "roles[0]", "has no key", func(r []policy.Role) []policy.Role { r[0].Key = ""; return r }},
-		{"twice", "roles[1].key", `"requester" is defined twice`, func(r []policy.Role) []policy.Role { r[1].Key = "requester"; return r }},
-		{"nobody could repair it", "roles", "nobody could ever change this", func(r []policy.Role) []policy.Role { return r[:2] }},
+		{"twice", "roles[1].key", `“requester” is defined twice`, func(r []policy.Role) []policy.Role { r[1].Key = "requester"; return r }},
+		{"nobody could repair it", "roles", "nobody could change it again", func(r []policy.Role) []policy.Role { return r[:2] }},
 	}
 	for _, c := range cases {
 		spoilt := c.spoil(roles())

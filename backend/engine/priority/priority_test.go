@@ -66,12 +66,12 @@ func TestFindings(t *testing.T) {
 	}{
 		"urgency lowers":  {definition(5, "1 3 2 / 2 3 4 / 3 4 5"), "matrix[0][2]", "Raising the urgency from Level 3 to Level 2"},
 		"impact lowers":   {definition(5, "2 3 4 / 1 3 4 / 3 4 5"), "matrix[1][0]", "Raising the impact from Level 2 to Level 1"},
-		"unknown":         {definition(2, "1 2 / 2 3"), "matrix[1][1]", `no priority "3"`},
-		"row too short":   {definition(5, "1 2 3 / 2 3 / 3 4 5"), "matrix[1]", "This row has 2 priorities"},
-		"row missing":     {short, "matrix", "The matrix has 1 rows"},
-		"key twice":       {doubled, "impacts[1].key", `"1" is defined twice`},
+		"unknown":         {definition(2, "1 2 / 2 3"), "matrix[1][1]", `no priority “3”`},
+		"row too short":   {definition(5, "1 2 3 / 2 3 / 3 4 5"), "matrix[1]", "Priorities: 2, urgencies: 3"},
+		"row missing":     {short, "matrix", "Rows: 1,"},
+		"key twice":       {doubled, "impacts[1].key", `“1” is defined twice`},
 		"key missing":     {nameless, "urgencies[0].key", "has no key"},
-		"no scale at all": {priority.Definition{}, "impacts", "The scale of impacts is empty"},
+		"no scale at all": {priority.Definition{}, "impacts", "The scale “impacts” is empty"},
 	} {
 		findings := priority.Check(c.d)
 		if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What.String(), c.what) {

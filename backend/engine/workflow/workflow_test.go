@@ -44,10 +44,10 @@ func TestAllowed(t *testing.T) {
 	m := machine(t, definition())
 	cases := []struct{ from, to, refusal string }{
 		{"new", "hold", ""}, {"done", "closed", ""}, {"hold", "new", ""},
-		{"hold", "done", "It is On hold and cannot become Done from there; it can become New."},
-		{"new", "new", "It is New and cannot become New from there; it can become On hold, Done."},
-		{"new", "nonsense", "It is New and cannot become nonsense from there; it can become On hold, Done."},
-		{"closed", "new", "It is Closed, which is final."},
+		{"hold", "done", "The status cannot change from “On hold” to “Done”. Available statuses: New."},
+		{"new", "new", "The status cannot change from “New” to “New”. Available statuses: On hold, Done."},
+		{"new", "nonsense", "The status cannot change from “New” to “nonsense”. Available statuses: On hold, Done."},
+		{"closed", "new", "The status “Closed” is final and cannot be changed."},
 	}
 	for _, c := range cases {
 		err := m.Allowed(c.from, c.to)
@@ -145,30 +145,30 @@ func TestFindings(t *testing.T) {
 		what    string
 		allowed bool
 	}{
-		{"no initial", func(d *workflow.Definition) { d.States[0].Initial = false }, "states", "No state is initial", false},
+		{"no initial", func(d *workflow.Definition) { d.States[0].Initial = false }, "states", "no initial status", false},
 		{
-			"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial", "A second state is initial",
+			"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial", "Only one status can be the initial status",
 			false,
 		},
-		{"state twice", func(d *workflow.Definition) { d.States[1].Key = "new" }, "states[1].key", `"new" is defined twice`, false},
+		{"state twice", func(d *workflow.Definition) { d.States[1].Key = "new" }, "states[1].key", `“new” is defined twice`, false},
 		{"no key", func(d *workflow.Definition) { d.States[1].Key = "" }, "states[1]", "has no key", false},
-		{"phase", func(d *workflow.Definition) { d.States[1].Phase = "asleep" }, "states[1].phase", "no known phase", true},
-		{"unknown from", func(d *workflow.Definition) { d.Transitions[0].From = "x" }, "transitions[0].from", `no state "x"`, true},
-		{"unknown to", func(d *workflow.Definition) { d.Transitions[0].To = "x" }, "transitions[0].to", `no state "x"`, true},
+		{"phase", func(d *workflow.Definition) { d.States[1].Phase = "asleep" }, "states[1].phase", "no valid phase", true},
+		{"unknown from", func(d *workflow.Definition) { d.Transitions[0].From = "x" }, "transitions[0].from", `no status “x”`, true},
+		{"unknown to", func(d *workflow.Definition) { d.Transitions[0].To = "x" }, "transitions[0].to", `no status “x”`, true},
 		{"to itself", func(d *workflow.Definition) { d.Transitions[0].To = "new" }, "transitions[0].to", "to itself", false},
 		{"step twice", func(d *workflow.Definition) { d.Transitions[1] = d.Transitions[0] }, "transitions[1]", "defined twice", false},
 		{
 			"unreachable", func(d *workflow.Definition) { d.Transitions[0].To = "closed" }, "states[1].key",
-			`No record can reach the state "hold"`, false,
+			`The status “hold” cannot be reached`, false,
 		},
 		{
 			"no way out",
 			func(d *workflow.Definition) { d.Transitions = slices.Delete(d.Transitions, 2, 3) },
 			"states[1].key",
-			`no way out of the state "hold"`,
+			`No closed status can be reached from the status “hold”`,
 			false,
 		},
-		{"empty", func(d *workflow.Definition) { *d = workflow.Definition{} }, "states", "No state is initial", false},
+		{"empty", func(d *workflow.Definition) { *d = workflow.Definition{} }, "states", "no initial status", false},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

@@ -101,7 +101,7 @@ func TestFreshdeskProblemIsAnIncident(t *testing.T) {
 func TestPersonNamedOnlyInRejectedRowIsNotCreated(t *testing.T) {
 	const table = "Number,Title,Status,Agent\n1,A,parked,Nobody Known\n1,A,done,Ben Low\n2,B,new,Ben Low\n"
 	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
-	const want = `line 2: The column Status says "parked", which is no state here. Say which one it stands for.
+	const want = `line 2: The value “parked” in the column Status is not a known status. Map it to a status.
 person Ben Low
 incident A
   assignee: Ben Low

@@ -44,7 +44,7 @@ func TestNumbersInATableLinkRecords(t *testing.T) {
 			t.Errorf("%s is linked with %v, want %v", title, got, want)
 		}
 	}
-	if !slices.Equal(items[0].LeftOut, []string{"links to what is not here"}) {
+	if !slices.Equal(items[0].LeftOut, []string{"links to unknown records"}) {
 		t.Errorf("of an incident that is not here it says %q", items[0].LeftOut)
 	}
 }

@@ -20,7 +20,7 @@ func TestAnnotationRowsAreSkipped(t *testing.T) {
 	} {
 		items, _ := newTableFixture(t, nil).read(t, head+more, exchange.TableMapping{})
 		got, note, _ := strings.Cut(formatItems(items), "line 4: ")
-		if got != want || !strings.Contains(note, "no row of it") {
+		if got != want || !strings.Contains(note, "not a data row") {
 			t.Errorf("%s: it became\n%s%s", name, got, note)
 		}
 	}
@@ -48,7 +48,7 @@ func TestSpreadsheetNumberFormats(t *testing.T) {
 		}
 	}
 	items, _ := newTableFixture(t, nil).read(t, "Number,Title\n1.23457E+11,Printer\n1.23457E+11,Screen\n", exchange.TableMapping{})
-	if len(items) != 2 || !strings.Contains(items[0].Problem.String(), "left out digits") || !strings.Contains(items[1].Problem.String(), "left out digits") {
+	if len(items) != 2 || !strings.Contains(items[0].Problem.String(), "shortened by the spreadsheet") || !strings.Contains(items[1].Problem.String(), "shortened by the spreadsheet") {
 		t.Errorf("rounded numbers became\n%s", formatItems(items))
 	}
 }

@@ -15,7 +15,7 @@ func TestUnknownWordsAreNamedAndNeverMadeUp(t *testing.T) {
 	const table = "Title,Status,Priority,Category\nA,parked,High,Hardware\nB,done,whenever,Coffee\n"
 	s := newTableFixture(t, nil)
 	items, layout := s.read(t, table, exchange.TableMapping{})
-	const want = `line 2: The column Status says "parked", which is no state here. Say which one it stands for.
+	const want = `line 2: The value “parked” in the column Status is not a known status. Map it to a status.
 category Coffee
 incident B
   category: "Coffee"
@@ -107,7 +107,7 @@ func TestDatesThatCanBeReadInTwoWaysAreAsked(t *testing.T) {
 		t.Errorf("beside a column that tells it became\n%s", got)
 	}
 	items, _ = s.read(t, "Title,Created\nA,soon\n", exchange.TableMapping{})
-	if got := formatItems(items); got != "line 2: The column Created says \"soon\", which is no date. Write it as 2026-04-03 14:05.\n" {
+	if got := formatItems(items); got != "line 2: The value “soon” in the column Created is not a date. Use a format such as 2026-04-03 14:05.\n" {
 		t.Errorf("no date became\n%s", got)
 	}
 }

@@ -24,7 +24,7 @@ func TestARowThatComesTwiceIsOneRecord(t *testing.T) {
 			}
 			skipped += item.Skip.String()
 		}
-		if fresh != want || !strings.Contains(skipped, "further up") {
+		if fresh != want || !strings.Contains(skipped, "earlier in the file") {
 			t.Errorf("%d records are made of, skipped with %q\n%s", fresh, skipped, table)
 		}
 	}

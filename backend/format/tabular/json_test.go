@@ -50,7 +50,7 @@ func TestInvalidJSONReportsItsLine(t *testing.T) {
 	for content, place := range map[string]string{
 		"{\"title\":\"A\"}\n{\"title\":\"B\"}\n{\"title\":\"C\n": "line 3",
 		"[{\"title\":\"A\"},\n7]":                                "line 2",
-		"{\"action\":\"none\",\"result\":[]}":                    "without a list",
+		"{\"action\":\"none\",\"result\":[]}":                    "no list of records",
 	} {
 		_, err := tabular.Open(strings.NewReader(content), tabular.Options{})
 		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(fault.SentenceOf(err), place) {

@@ -187,7 +187,7 @@ func TestUnreadableRowsAreReportedWithTheirLine(t *testing.T) {
 		}
 	}
 	if len(problems) != 2 || !strings.HasPrefix(problems[0], "|||The line has 2 columns") ||
-		!strings.HasPrefix(problems[1], "|||||A quote") {
+		!strings.HasPrefix(problems[1], "|||||A quotation mark") {
 		t.Errorf("the problems are %q", problems)
 	}
 	for _, content := range []string{"", "\n\n", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1 old", "PK\x03\x04 damaged"} {

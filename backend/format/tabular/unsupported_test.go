@@ -31,16 +31,16 @@ func TestUnsupportedFormatIsNamed(t *testing.T) {
 	locked := old + strings.Repeat("\x00", 600) + "E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"
 	for file, want := range map[string]string{
 		"%PDF-1.7\n%\xe2\xe3":             "a PDF",
-		"\x89PNG\r\n\x1a\n\x00\x00":       "a picture",
-		"\xff\xd8\xff\xe0\x00\x10JFIF":    "a picture",
-		"BM\x36\x00\x00\x00\x00":          "a picture",
-		old + strings.Repeat("\x00", 600): "before 2007",
-		locked:                            "has a password",
-		zipWith(t, "mimetype", "content.xml", "META-INF/manifest.xml"): "OpenDocument table (.ods)",
+		"\x89PNG\r\n\x1a\n\x00\x00":       "an image",
+		"\xff\xd8\xff\xe0\x00\x10JFIF":    "an image",
+		"BM\x36\x00\x00\x00\x00":          "an image",
+		old + strings.Repeat("\x00", 600): "Excel 97–2003",
+		locked:                            "password-protected",
+		zipWith(t, "mimetype", "content.xml", "META-INF/manifest.xml"): "OpenDocument spreadsheet (.ods)",
 		zipWith(t, "[Content_Types].xml", "word/document.xml"):         "a text document",
-		zipWith(t, "tickets.csv"):                                      "is packed",
-		"\x1f\x8b\x08\x00\x00":                                         "is packed",
-		"<html><table><tr><td>Number</td></tr></table>":                "a web page",
+		zipWith(t, "tickets.csv"):                                      "compressed archive",
+		"\x1f\x8b\x08\x00\x00":                                         "compressed archive",
+		"<html><table><tr><td>Number</td></tr></table>":                "HTML or XML",
 	} {
 		_, err := tabular.Open(strings.NewReader(file), tabular.Options{})
 		if !strings.Contains(fault.SentenceOf(err), want) || !strings.Contains(fault.SentenceOf(err), ". ") {

@@ -61,7 +61,7 @@ func TestFieldThatIsNeverShownIsANotice(t *testing.T) {
 	tree["fields/a.yaml"] = "kinds: [incident, asset]\nfields:\n  - {key: shelf, label: Shelf, type: text, shown_when: {category: [hardware]}}\n"
 	made := load(t, tree)
 	if len(made.Notices) != 1 || made.Notices[0].Line != 3 ||
-		made.Notices[0].What.String() != `Asset has no field "category"; it never asks for Shelf there.` {
+		made.Notices[0].What.String() != `The record type “Asset” has no field “category”, so “Shelf” is never shown there.` {
 		t.Errorf("notices %+v", made.Notices)
 	}
 }
@@ -80,8 +80,8 @@ fields:
 		told = append(told, fmt.Sprintf("%d: %s (%s)", notice.Line, notice.What.String(), strings.Join(notice.Allowed, " ")))
 	}
 	if want := []string{
-		`4: area of Problem is never "nett"; that never asks for Vendor. (net srv)`,
-		`5: status of Problem is never "analysys"; that never asks for Case. (new assess analysis fixing resolved closed duplicate cancelled)`,
+		`4: The field “area” of the record type “Problem” is never “nett”, so this value never shows “Vendor”. (net srv)`,
+		`5: The field “status” of the record type “Problem” is never “analysys”, so this value never shows “Case”. (new assess analysis fixing resolved closed duplicate cancelled)`,
 	}; !slices.Equal(told, want) {
 		t.Errorf("told %q, want %q", told, want)
 	}

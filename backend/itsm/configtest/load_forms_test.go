@@ -16,8 +16,8 @@ func TestInvalidFormsAreReported(t *testing.T) {
 		t.Fatal(err)
 	}
 	for written, said := range map[string]string{
-		"over: \"1000\"": "A price is written", "after: [order]": "No task before", "[replacement]}\ndone": "is no answer",
-		"owner: true": "names nobody", `price: "900"`: "A price is written", "model: [strong]": "is no answer", "label: Finance": "most",
+		"over: \"1000\"": "Enter a price", "after: [order]": "No earlier task", "[replacement]}\ndone": "is not a valid answer",
+		"owner: true": "has no approvers", `price: "900"`: "Enter a price", "model: [strong]": "is not a valid answer", "label: Finance": "“most” is not a valid",
 	} {
 		wrong := maps.Clone(tree)
 		become := map[string]string{

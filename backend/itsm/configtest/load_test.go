@@ -229,52 +229,52 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			"    phase: paused",
 			"    phase: pausd",
 			"@pausd",
-			"phase needs one of open, paused, resolved, closed.",
+			"“phase” must be one of: open, paused, resolved, closed.",
 			"open paused resolved closed",
 		},
-		{"workflows/incident.yaml", "    label: On hold", "    lable: On hold", "", `"label" is missing here.`, ""},
+		{"workflows/incident.yaml", "    label: On hold", "    lable: On hold", "", `“label” is missing here.`, ""},
 		{
 			"workflows/incident.yaml",
 			"    to: assigned\n    label: Assign",
 			"    to: assignd\n    label: Assign",
 			"",
-			`There is no state "assignd".`,
+			`There is no status “assignd”.`,
 			"new assigned",
 		},
 		{
 			"workflows/incident.yaml", "  - from: resolved\n    to: closed\n    label: Close\n", "", "",
-			`No record can reach the state "closed"`, "",
+			`The status “closed” cannot be reached`, "",
 		},
 		{
-			"workflows/request.yaml", "roles: [service-owner,", "roles: [service-ower,", "", `There is no role "service-ower".`,
+			"workflows/request.yaml", "roles: [service-owner,", "roles: [service-ower,", "", `There is no role “service-ower”.`,
 			"requester technician",
 		},
-		{"workflows/request.yaml", "    initial: true\n", "", "3:3", "No state is initial", ""},
+		{"workflows/request.yaml", "    initial: true\n", "", "3:3", "no initial status", ""},
 		{"priorities.yaml", `  - ["2", "3", "4"]`, `  - ["2", "1", "4"]`, "", "would lower the priority here.", ""},
-		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, "", `There is no priority "6".`, "1 2 3 4 5"},
-		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4"]`, "", "This row has 2 priorities", ""},
+		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, "", `There is no priority “6”.`, "1 2 3 4 5"},
+		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4"]`, "", "Priorities: 2, urgencies: 3", ""},
 		{"roles.yaml", `may: ["*"]`, `may: [ticket.edit, ticket.edit`, "", "cannot be read as YAML", ""},
-		{"categories.yaml", "  - key: hardware", "  - key: access", "", `"access" is given twice.`, ""},
-		{"choices.yaml", "    - key: email", "    - key: phone", "", `"phone" is given twice.`, ""},
-		{"calendars/office.yaml", "zone: Europe/Berlin", "zone: Europe/Berlim", "2:7", `There is no time zone "Europe/Berlim"`, ""},
-		{"calendars/office.yaml", "monday: [08:00-18:00]", "monday: [8-18]", "4:12", `"8-18" is not a time of opening`, ""},
-		{"calendars/office.yaml", "date: 2026-12-24", "date: 2026-02-30", "", `"2026-02-30" is not a date`, ""},
-		{"calendars/office.yaml", "to: 12-26", "to: 26-12", "", `"26-12" is not a month and a day`, ""},
-		{"sla/standard.yaml", "calendar: office", "calendar: offce", "4:11", `There is no calendar "offce".`, "always none office"},
-		{"sla/standard.yaml", "resolution: 4 hours", "resolution: 4", "", `The target "4" has no unit.`, "minutes hours"},
+		{"categories.yaml", "  - key: hardware", "  - key: access", "", `“access” is defined twice.`, ""},
+		{"choices.yaml", "    - key: email", "    - key: phone", "", `“phone” is defined twice.`, ""},
+		{"calendars/office.yaml", "zone: Europe/Berlin", "zone: Europe/Berlim", "2:7", `There is no time zone “Europe/Berlim”`, ""},
+		{"calendars/office.yaml", "monday: [08:00-18:00]", "monday: [8-18]", "4:12", `“8-18” is not a time range`, ""},
+		{"calendars/office.yaml", "date: 2026-12-24", "date: 2026-02-30", "", `“2026-02-30” is not a date`, ""},
+		{"calendars/office.yaml", "to: 12-26", "to: 26-12", "", `“26-12” is not a month and a day`, ""},
+		{"sla/standard.yaml", "calendar: office", "calendar: offce", "4:11", `There is no calendar “offce”.`, "always none office"},
+		{"sla/standard.yaml", "resolution: 4 hours", "resolution: 4", "", `The target “4” has no unit.`, "minutes hours"},
 		{
-			"sla/standard.yaml", "resolution: 3 working days", "resolution: 3 days", "", `The target "3 days" has an unknown unit.`,
+			"sla/standard.yaml", "resolution: 3 working days", "resolution: 3 days", "", `The target “3 days” has an unknown unit.`,
 			"minutes hours",
 		},
-		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "7"`, "", `There is no priority "7".`, "1 2 3 4 5"},
-		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "1"`, "", `The priority "1" is promised twice.`, ""},
-		{"sla/standard.yaml", "default: true", "default: perhaps", "3:10", "default needs true or false.", ""},
-		{"templates/password-reset.yaml", "category: access", "category: acess", "", `There is no choice "acess".`, "access hardware"},
-		{"mappings/servicenow-log.yaml", "Resolved: resolved", "Resolved: solved", "", `There is no state "solved".`, "new assigned"},
-		{"mappings/servicenow-log.yaml", "DD-MM-YYYY hh:mm", "day first", "", `"day first" is not a date format`, ""},
-		{"runbooks/site-cut-off.md", "minutes: 45", "minutes: soon", "5:10", "minutes needs a whole number.", ""},
-		{"runbooks/site-cut-off.md", "roles: [technician,", "roles: [techie,", "4:9", `There is no role "techie".`, "requester"},
-		{"runbooks/site-cut-off.md", "---\ntitle", "title", "1:1", "A runbook begins with a head", ""},
+		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "7"`, "", `There is no priority “7”.`, "1 2 3 4 5"},
+		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "1"`, "", `The SLA targets for the priority “1” are defined twice.`, ""},
+		{"sla/standard.yaml", "default: true", "default: perhaps", "3:10", "“default” must be true or false.", ""},
+		{"templates/password-reset.yaml", "category: access", "category: acess", "", `There is no choice “acess”.`, "access hardware"},
+		{"mappings/servicenow-log.yaml", "Resolved: resolved", "Resolved: solved", "", `There is no status “solved”.`, "new assigned"},
+		{"mappings/servicenow-log.yaml", "DD-MM-YYYY hh:mm", "day first", "", `“day first” is not a date format`, ""},
+		{"runbooks/site-cut-off.md", "minutes: 45", "minutes: soon", "5:10", "“minutes” must be a whole number.", ""},
+		{"runbooks/site-cut-off.md", "roles: [technician,", "roles: [techie,", "4:9", `There is no role “techie”.`, "requester"},
+		{"runbooks/site-cut-off.md", "---\ntitle", "title", "1:1", "A runbook must start with front matter", ""},
 	}
 	for _, c := range cases {
 		t.Run(c.file+" "+c.new, func(t *testing.T) {
@@ -315,18 +315,18 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 	for _, c := range []struct{ file, old, new, what, allowed string }{
 		{
 			"workflows/incident.yaml", "    label: On hold", "    label: On hold\n    colour: red",
-			`"colour" is not known here and does nothing.`, "key label phase initial required",
+			`“colour” is not recognised here and is ignored.`, "key label phase initial required",
 		},
 		{
 			"workflows/incident.yaml", "    required: [hold_reason]", "    required: [hold_reasn]",
-			`There is no field "hold_reasn"; it is passed over.`, "number former_numbers title",
+			`There is no field “hold_reasn”. It is ignored.`, "number former_numbers title",
 		},
 		{
 			"roles.yaml", "may: [ticket.create]", "may: [ticket.create, rocket.launch]",
-			`There is no action "rocket.launch"; it grants nothing.`, "ticket.create",
+			`There is no permission “rocket.launch”, so this entry grants nothing.`, "ticket.create",
 		},
-		{"templates/password-reset.yaml", "  title: Cannot", "  titel: Cannot", `There is no field "titel"; it is passed over.`, ""},
-		{"calendars/office.yml", "", "x: y\n", "A file of this name has no meaning here. It is passed over.", "calendars/*.yaml"},
+		{"templates/password-reset.yaml", "  title: Cannot", "  titel: Cannot", `There is no field “titel”. It is ignored.`, ""},
+		{"calendars/office.yml", "", "x: y\n", "This file name is not recognised, so the file is ignored.", "calendars/*.yaml"},
 	} {
 		tree := starter(t)
 		tree[c.file] = strings.Replace(tree[c.file], c.old, c.new, 1)
@@ -459,7 +459,7 @@ func TestOnlyOneServiceLevelIsTheDefault(t *testing.T) {
 	tree := starter(t)
 	tree["sla/critical.yaml"] += "default: true\n"
 	_, problems := itsm.ConfigSchema().Load(tree)
-	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What.String(), `"critical" is it already`) {
+	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What.String(), `“critical” already is`) {
 		t.Errorf("%+v", problems)
 	}
 }
@@ -548,7 +548,7 @@ func FuzzLoad(f *testing.F) {
 			t.Fatalf("neither or both: %v", problems)
 		}
 		for _, p := range problems {
-			if p.File == "" || p.Line < 1 || p.Column < 1 || p.What.String() == "" {
+			if p.File == "" || p.Line < 1 || p.Column < 1 || p.What.IsZero() {
 				t.Fatalf("a problem without a place or words: %+v", p)
 			}
 		}

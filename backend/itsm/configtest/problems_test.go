@@ -42,20 +42,20 @@ fields:
 `
 	_, mistakes, notices := itsm.ConfigSchema().Check(tree)
 	want := []string{
-		`3: "Floor" is no key: it takes small letters, digits and _, and begins with a letter.`,
-		"4: type needs one of text, long_text, number, money, date, choice, person, record, yes_no. Did you mean number?",
-		"5: A choice needs choices.",
-		`6: "label" is missing here.`,
-		"7: unique needs true or false.",
-		`8: There is no kind of record "persn". Did you mean person?`,
+		`3: “Floor” is not a valid key. Use lowercase letters, digits and _, and start with a letter.`,
+		"4: “type” must be one of: text, long_text, number, money, date, choice, person, record, yes_no. Did you mean number?",
+		"5: A choice field needs at least one choice.",
+		`6: “label” is missing here.`,
+		"7: “unique” must be true or false.",
+		`8: There is no record type “persn”. Did you mean person?`,
 	}
 	if got := formatProblems(mistakes, file); !slices.Equal(got, want) {
 		t.Errorf("mistakes:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	want = []string{
-		`1: There is no kind of record "problm"; it is passed over. Did you mean problem?`,
-		`6: "lable" is not known here and does nothing. Did you mean label?`,
-		`7: "requried" is not known here and does nothing. Did you mean required?`,
+		`1: There is no record type “problm”. It is ignored. Did you mean problem?`,
+		`6: “lable” is not recognised here and is ignored. Did you mean label?`,
+		`7: “requried” is not recognised here and is ignored. Did you mean required?`,
 	}
 	if got := formatProblems(notices, file); !slices.Equal(got, want) {
 		t.Errorf("notices:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
@@ -65,12 +65,12 @@ fields:
 // Follow-on errors are not reported, such as the transitions of a state with a misspelt key, or the files that name an unreadable role.
 func TestFollowOnProblemsAreSuppressed(t *testing.T) {
 	for _, c := range []struct{ file, text, written, want string }{
-		{"workflows/incident.yaml", "key: assigned", "kee: assigned", `"key" is missing here.`},
-		{"workflows/incident.yaml", "initial: true", "initial: yess", "initial needs true or false."},
-		{"workflows/incident.yaml", "transitions:", "transition:", `"transitions" is missing here.`},
-		{"roles.yaml", "key: technician", "key: [technician]", "key needs a text."},
-		{"priorities.yaml", "matrix:", "matrx:", `"matrix" is missing here.`},
-		{"categories.yaml", "key:", "kye:", `"key" is missing here.`},
+		{"workflows/incident.yaml", "key: assigned", "kee: assigned", `“key” is missing here.`},
+		{"workflows/incident.yaml", "initial: true", "initial: yess", "“initial” must be true or false."},
+		{"workflows/incident.yaml", "transitions:", "transition:", `“transitions” is missing here.`},
+		{"roles.yaml", "key: technician", "key: [technician]", "“key” must be text."},
+		{"priorities.yaml", "matrix:", "matrx:", `“matrix” is missing here.`},
+		{"categories.yaml", "key:", "kye:", `“key” is missing here.`},
 	} {
 		tree := starter(t)
 		if !strings.Contains(tree[c.file], c.text) {

@@ -36,7 +36,7 @@ type Run struct {
 func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {
-		run.Failure = "It was about to run again because of what it had done itself, and was stopped."
+		run.Failure = "The rule was stopped because its own actions would have triggered it again."
 	}
 	return run
 }

@@ -222,8 +222,8 @@ func TestExplanationNamesWhatCounted(t *testing.T) {
 	}
 	text := got.Explanation.String()
 	for _, part := range []string{
-		"8 hours from Thu 2026-04-02 15:00 by the calendar A (Europe/Berlin).", "Counted: Thu 2026-04-02 15:00 to Thu 2026-04-02 18:00.",
-		"Counted: Tue 2026-04-07 08:00 to Tue 2026-04-07 13:00.", "Special day: 2026-04-03, holiday.", "Special day: 2026-04-06, holiday.",
+		"8 hours from Thu 2 Apr 2026 15:00, calendar A (Europe/Berlin).", "Counted: Thu 2 Apr 2026 15:00 to Thu 2 Apr 2026 18:00.",
+		"Counted: Tue 7 Apr 2026 08:00 to Tue 7 Apr 2026 13:00.", "Special day: 3 Apr 2026, holiday.", "Special day: 6 Apr 2026, holiday.",
 	} {
 		if !strings.Contains(text, part) {
 			t.Errorf("%q is missing in:\n%s", part, text)

@@ -6349,6 +6349,10 @@ export interface components {
             kept: {
                 [key: string]: number;
             };
+            /** @description the display text for each reason and field in reasons, lacking, leftOut and kept */
+            labels?: {
+                [key: string]: string;
+            };
             /** @description the number of new records with a missing required value, by field */
             lacking: {
                 [key: string]: number;

@@ -70,20 +70,20 @@ func classChoices(c *config.Configuration, _ string) []config.Choice {
 func classShape() config.Shape {
 	return config.Object(
 		"",
-		config.Required("label", config.Text("what people call one of them")),
-		config.Optional("parent", config.Text("the key of the class that it is a sort of: it has that one's attributes too")),
-		config.Optional("icon", config.OneOf("its picture in lists", asset.Icons()...)),
+		config.Required("label", config.Text("the display name, in the singular")),
+		config.Optional("parent", config.Text("the key of the parent class, whose attributes it inherits")),
+		config.Optional("icon", config.OneOf("its icon in lists", asset.Icons()...)),
 		config.Optional(
-			"attributes", config.List("what is known of them beside the fields that all assets have", config.CustomFieldShape()),
+			"attributes", config.List("the attributes in addition to the standard asset fields", config.CustomFieldShape()),
 		),
 		config.Optional(
 			"relations",
 			config.List(
-				"what they can be to other assets and to services; left out: as the parent has it, or all",
+				"the allowed relationships to assets and services; default: those of the parent, or all",
 				config.Text("one of "+strings.Join(meaning.Relations(), ", ")),
 			),
 		),
-		config.Optional("unused", config.Flag("whether nobody chooses the class any more; assets that have it keep it")),
+		config.Optional("unused", config.Flag("whether the class is retired; existing assets keep it")),
 	)
 }
 

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -54,8 +55,8 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 		imported.Result.Failed != 2 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	for i, want := range []string{`"HF7K2M2", as line 3 does`, `"13/2/26", which is no date`} {
-		if reason := imported.Result.Errors[i].Reason; !strings.Contains(reason.String(), want) {
+	for i, want := range []string{`“HF7K2M2” .* also appears in line 3,`, `“13/2/26” .* is not a date`} {
+		if reason := imported.Result.Errors[i].Reason; !regexp.MustCompile(want).MatchString(reason.String()) {
 			t.Errorf("line %d: %s", imported.Result.Errors[i].Line, reason)
 		}
 	}

@@ -18,26 +18,26 @@ import (
 // periodShape describes the structure of the configuration file of a maintenance window or blackout.
 func periodShape() config.Shape {
 	return config.Object("",
-		config.Required("label", config.Text("what people call it")),
+		config.Required("label", config.Text("the display name")),
 		config.Optional(
 			"blackout",
-			config.Flag("whether nothing is changed then; left out: it is the time for maintenance, and changes belong into it"),
+			config.Flag("whether it is a change freeze; default: a maintenance window"),
 		),
-		config.Optional("calendar", config.Text("a calendar's key: its open time is meant")),
-		config.Optional("times", config.List("instead of a calendar, for single times", config.Object("",
+		config.Optional("calendar", config.Text("the key of a calendar whose business hours define the period")),
+		config.Optional("times", config.List("one-off periods, instead of a calendar", config.Object("",
 			config.Required("from", config.Text("such as 2026-12-18 or 2026-12-18 22:00")),
 			config.Required("to", config.Text("the last day, or the instant at which it ends")),
 		))),
-		config.Optional("every", config.OneOf("instead of a calendar, for times that come back", automation.Periods()...)),
+		config.Optional("every", config.OneOf("a recurring period, instead of a calendar", automation.Periods()...)),
 		config.Optional(
 			"days",
 			config.List("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", config.Text("a day")),
 		),
-		config.Optional("hours", config.Text("with every: such as 22:00-02:00; left out: the whole day")),
-		config.Optional("zone", config.Text("the IANA time zone of these times; left out: that of the calendar office")),
+		config.Optional("hours", config.Text("with every: such as 22:00-02:00; default: the whole day")),
+		config.Optional("zone", config.Text("the IANA time zone of these times; default: that of the calendar office")),
 		config.Optional("classes", config.List("only for assets of these classes", config.Text("a class's key"))),
-		config.Optional("assets", config.List("only for these", config.Text("an asset tag, a number or a name"))),
-		config.Optional("services", config.List("only for what these run on", config.Text("a service's name"))),
+		config.Optional("assets", config.List("only for these assets", config.Text("an asset tag, a number or a name"))),
+		config.Optional("services", config.List("only for the assets that these services run on", config.Text("a service's name"))),
 	)
 }
 

@@ -84,16 +84,16 @@ var changeRisks = []string{string(change.Low), string(change.Moderate), string(c
 // rulesShape describes the structure of the configuration file with the risk questions and conditions.
 func rulesShape() config.Shape {
 	return config.Object("",
-		config.Optional("questions", config.List("whose answers make up the risk; left out: seven usual ones", config.Object("",
-			config.Required("key", config.Text("stable: changes hold the answers by it")),
+		config.Optional("questions", config.List("the risk assessment questions; default: the seven built-in questions", config.Object("",
+			config.Required("key", config.Text("stored with the answers, so it must not change")),
 			config.Required("label", config.Text("the question")),
-			config.Required("weight", config.Integer("how much it counts, from 1 to 10")),
-			config.Required("answers", config.List("four, from the most harmless to the gravest", config.Text("an answer"))),
+			config.Required("weight", config.Integer("the weight, from 1 to 10")),
+			config.Required("answers", config.List("four answers, from the lowest risk to the highest", config.Text("an answer"))),
 		))),
 		config.Optional("conditions", config.List(
-			"the first that fits raises the risk, whatever the answers say; left out: two usual ones",
+			"the first matching condition raises the risk, regardless of the answers; default: the two built-in conditions",
 			config.Object("",
-				config.Required("label", config.Text("what people read as the reason")),
+				config.Required("label", config.Text("the reason that is displayed")),
 				config.Optional(
 					"if",
 					config.MapOf(
@@ -101,8 +101,8 @@ func rulesShape() config.Shape {
 						config.List("", config.Text("a choice's key, yes or no")),
 					),
 				),
-				config.Optional("notice_hours", config.Integer("only when it begins sooner than this after somebody wrote it down")),
-				config.Required("risk", config.OneOf("at least", changeRisks...)),
+				config.Optional("notice_hours", config.Integer("only if the change starts within this many hours of its creation")),
+				config.Required("risk", config.OneOf("the minimum risk", changeRisks...)),
 			),
 		)),
 	)

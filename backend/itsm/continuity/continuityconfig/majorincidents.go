@@ -35,14 +35,14 @@ func MajorIncidentRules(c *config.Configuration) *major.Rules {
 func rulesShape() config.Shape {
 	return config.Object("",
 		config.Optional(
-			"priorities", config.List("incidents of these priorities are proposed; left out: 1", config.Text("a priority's key")),
+			"priorities", config.List("incidents of these priorities are proposed; default: 1", config.Text("a priority's key")),
 		),
 		config.Optional(
 			"continuity_classes",
-			config.List("and those whose service has one of these classes; left out: none", config.Text("such as critical")),
+			config.List("and those whose service has one of these classes; default: none", config.Text("such as critical")),
 		),
-		config.Optional("parts", config.Integer("and those with so many parts or more; 0: never; left out: 5")),
-		config.Optional("update_minutes", config.Integer("how often people are told how it stands; left out: 30")),
+		config.Optional("parts", config.Integer("and those with at least this many child incidents; 0: never; default: 5")),
+		config.Optional("update_minutes", config.Integer("the minutes between status updates; default: 30")),
 	)
 }
 

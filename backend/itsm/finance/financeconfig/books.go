@@ -60,16 +60,16 @@ func (b Books) DepreciationMonths(class string) int {
 // booksShape describes the structure of the configuration file with the accounting settings.
 func booksShape() config.Shape {
 	return config.Object("",
-		config.Optional("year_begins", config.Integer("the month in which the fiscal year begins, 1 to 12; left out: 1")),
-		config.Optional("currency", config.Text("what prices are in, such as EUR")),
+		config.Optional("year_begins", config.Integer("the month in which the fiscal year begins, 1 to 12; default: 1")),
+		config.Optional("currency", config.Text("the currency, such as EUR")),
 		config.Optional(
-			"work_days", config.Text("a calendar's key: notice has to be sent on a day on which it is open; left out: any day"),
+			"work_days", config.Text("the key of the calendar on whose business days notices are sent; default: any day"),
 		),
 		config.Optional(
 			"written_off",
 			config.MapOf(
-				"by class of asset, with all sorts of it: over how many months it is written off",
-				config.Integer("months; 0: it keeps its value"),
+				"the depreciation period by asset class, including its subclasses",
+				config.Integer("months; 0: no depreciation"),
 			),
 		),
 	)

@@ -53,14 +53,14 @@ func Frameworks(c *config.Configuration) (all []governance.Framework, err error)
 // frameworkShape describes the structure of a framework's configuration file.
 func frameworkShape() config.Shape {
 	return config.Object("",
-		config.Required("label", config.Text("what people look for")),
-		config.Required("entries", config.List("in their order", config.Object("",
-			config.Required("number", config.Text("what controls name it by")),
-			config.Required("title", config.Text("what it demands")),
-			config.Optional("title_de", config.Text("the same in German")),
-			config.Optional("tier", config.OneOf("how far Holdfast serves it", governance.Tiers()...)),
+		config.Required("label", config.Text("the display name")),
+		config.Required("entries", config.List("in display order", config.Object("",
+			config.Required("number", config.Text("the number by which controls refer to it")),
+			config.Required("title", config.Text("the requirement's title")),
+			config.Optional("title_de", config.Text("the title in German")),
+			config.Optional("tier", config.OneOf("the level of support in Holdfast", governance.Tiers()...)),
 			config.Optional("indicator", config.OneOf("its live evidence", governance.IndicatorKeys()...)),
-			config.Optional("kinds", config.List("the records that serve it", config.Text("such as change"))),
+			config.Optional("kinds", config.List("the record types that support it", config.Text("such as change"))),
 		))),
 	)
 }

@@ -27,6 +27,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   const unmappedFields = Object.entries(plan.leftOut ?? {}).flatMap(([kind, fields]) =>
     Object.entries(fields).map(([field, n]) => ({ kind, field, n })),
   );
+  const labelOf = (key: string) => plan.labels?.[key] ?? key;
   const matches = plan.matches ?? [];
   // Attachments are counted under the pseudo-kind "file".
   const kindName = (name: string) =>
@@ -65,7 +66,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {reasons.map(([reason, n]) => (
               <li key={reason}>
-                <span className="num">{formatCount(n)}</span> {reason}
+                <span className="num">{formatCount(n)}</span> {labelOf(reason)}
               </li>
             ))}
           </ul>
@@ -79,7 +80,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {missingFields.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {t.importExport.without({ field: t.term(field) })}
+                <span className="num">{formatCount(n)}</span> {t.importExport.without({ field: labelOf(field) })}
               </li>
             ))}
           </ul>
@@ -91,7 +92,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>
-                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {t.term(field)}
+                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {labelOf(field)}
               </li>
             ))}
           </ul>
@@ -103,7 +104,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {kept.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {t.term(field)}
+                <span className="num">{formatCount(n)}</span> {labelOf(field)}
               </li>
             ))}
           </ul>
