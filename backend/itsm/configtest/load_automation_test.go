@@ -27,7 +27,7 @@ func TestInvalidRulesAndRecurringTicketsAreReported(t *testing.T) {
 		{"automation/a.yaml", rule, "when:", "kinds: [person]\nwhen:", "person"},
 		{"macros/a.yaml", macro, "", "", ""},
 		{"macros/a.yaml", macro, "digit: 7", "digit: 10", "between 1 and 9"},
-		{"macros/waits-for-parts.yaml", macro, "digit: 7", "digit: 1", "Take it over"},
+		{"macros/waits-for-parts.yaml", macro, "digit: 7", "digit: 1", "Assign to me and start work"},
 		{"macros/a.yaml", macro, "status: on_hold", "status: asleep", "asleep"},
 		{"macros/a.yaml", macro, "{status: on_hold}", "{}", "No action is defined"},
 		{"macros/a.yaml", macro, "digit:", "kinds: [person]\ndigit:", "person"},

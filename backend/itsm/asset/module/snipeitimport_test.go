@@ -58,7 +58,7 @@ func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 		t.Fatalf("it creates %v", created)
 	}
 	p.ImportDetected(t, file)
-	if plan := p.ImportDetected(t, strings.Replace(file, ",50,", ",48,", 1)).Plan; plan.Kept["in stock"] != 1 {
+	if plan := p.ImportDetected(t, strings.Replace(file, ",50,", ",48,", 1)).Plan; plan.Kept["quantity in stock"] != 1 {
 		t.Errorf("another quantity would do %+v", plan)
 	}
 	p.ImportDetected(t, strings.Replace(file, ",50,Store,", ",7,Workshop,", 1))

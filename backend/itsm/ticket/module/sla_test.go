@@ -142,7 +142,7 @@ func TestACalendarsFormShowsWhenItOpensNext(t *testing.T) {
 	}
 	form.Value["zone"] = "Europe/Berlim"
 	wrong, err := configuration.Form(t.Context(), file.Path, file.Text, form.Value)
-	if err != nil || len(wrong.Problems) != 1 || !strings.Contains(wrong.Text, "# Single dates") {
+	if err != nil || len(wrong.Problems) != 1 || !strings.Contains(wrong.Text, "# Dates with different hours") {
 		t.Errorf("%+v, %v", wrong, err)
 	}
 }
