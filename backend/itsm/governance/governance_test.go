@@ -2,9 +2,13 @@ package governance
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -58,5 +62,18 @@ func TestNameMatcherHandlesSpellingVariants(t *testing.T) {
 		if names.Matches(text) != want {
 			t.Errorf("found in %q: %v", text, !want)
 		}
+	}
+}
+
+func TestRequirementTitlesAreChosenByLanguage(t *testing.T) {
+	var entries []Requirement
+	text := "- {number: A.1, title: Backup, title_de: Sicherung, kinds: [control]}\n- {number: A.2, title: Logging}\n"
+	if err := yaml.Unmarshal([]byte(text), &entries); err != nil {
+		t.Fatal(err)
+	}
+	german := i18n.For("de")
+	got := []string{entries[0].TitleIn(german), entries[0].TitleIn(i18n.For("en")), entries[1].TitleIn(german)}
+	if want := []string{"Sicherung", "Backup", "Logging"}; !slices.Equal(got, want) {
+		t.Errorf("the titles are %q, want %q", got, want)
 	}
 }

@@ -236,7 +236,7 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 	p.Transition(t, rollout, release.Deploy)
 	step(id, "implement", "Only emergency changes are allowed during the change freeze “Freeze”")
 	p.Clock.Advance(20 * time.Hour)
-	step(id, "implement", "outside of the planned time")
+	step(id, "implement", "outside the planned window")
 	p.Clock.Advance(10 * time.Hour)
 	p.Transition(t, id, "implement")
 }

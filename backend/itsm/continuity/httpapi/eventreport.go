@@ -53,7 +53,7 @@ func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID,
 	for _, state := range event.Records {
 		if result := state.Shown(plan.FieldResult).AsText(); result != "" && !slices.Contains(results, result) {
 			results = append(results, result)
-			p.Heading(localizer.Text(i18n.T("continuity.lessons", "Outcome and lessons learned")))
+			p.Heading(localizer.Text(i18n.T("continuity.lessons", "Outcome and lessons learnt")))
 			p.Markdown(result, true)
 		}
 	}

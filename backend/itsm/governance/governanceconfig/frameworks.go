@@ -52,16 +52,23 @@ func Frameworks(c *config.Configuration) (all []governance.Framework, err error)
 
 // frameworkShape describes the structure of a framework's configuration file.
 func frameworkShape() config.Shape {
+	fields := []config.Field{
+		config.Required("number", config.Text("the number by which controls refer to it")),
+		config.Required("title", config.Text("the requirement's title")),
+	}
+	for _, language := range i18n.Languages() {
+		if language.Tag != "en" {
+			fields = append(fields, config.Optional(governance.TranslatedTitlePrefix+language.Tag, config.Text("the title in "+language.Name)))
+		}
+	}
+	fields = append(fields,
+		config.Optional("tier", config.OneOf("the level of support in Holdfast", governance.Tiers()...)),
+		config.Optional("indicator", config.OneOf("its live evidence", governance.IndicatorKeys()...)),
+		config.Optional("kinds", config.List("the record types that support it", config.Text("such as change"))),
+	)
 	return config.Object("",
 		config.Required("label", config.Text("the display name")),
-		config.Required("entries", config.List("in display order", config.Object("",
-			config.Required("number", config.Text("the number by which controls refer to it")),
-			config.Required("title", config.Text("the requirement's title")),
-			config.Optional("title_de", config.Text("the title in German")),
-			config.Optional("tier", config.OneOf("the level of support in Holdfast", governance.Tiers()...)),
-			config.Optional("indicator", config.OneOf("its live evidence", governance.IndicatorKeys()...)),
-			config.Optional("kinds", config.List("the record types that support it", config.Text("such as change"))),
-		))),
+		config.Required("entries", config.List("in display order", config.Object("", fields...))),
 	)
 }
 
