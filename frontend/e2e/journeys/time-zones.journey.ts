@@ -18,15 +18,15 @@ journey('a site in Auckland shows its own days and times on a computer in Los An
   await expect(page.getByRole('banner').getByText('Times in Pacific/Auckland')).toBeVisible();
   const { origin } = new URL(page.url());
   await page.goto(`${origin}/changes/${change.id}`);
-  await expect(page.getByText('Mar 10, 2027, 09:00').first()).toBeVisible();
+  await expect(page.getByText('10/03/2027, 09:00').first()).toBeVisible();
 
   await page.goto(`${origin}/assets/${laptop.id}`);
   const purchase = page.getByRole('button', { name: 'Edit: Purchase date' });
-  await expect(purchase).toHaveText('Mar 10, 2026');
+  await expect(purchase).toHaveText('10/03/2026');
   await purchase.click();
   await page.getByLabel('Purchase date', { exact: true }).fill('2026-03-12');
   await page.keyboard.press('Enter');
-  await expect(purchase).toHaveText('Mar 12, 2026');
+  await expect(purchase).toHaveText('12/03/2026');
   const bought = () =>
     device.call<{ total: number }>('GET', '/records?kind=asset&filter=purchased_at:2026-03-12&zone=UTC');
   await expect.poll(async () => (await bought()).total).toBe(1);

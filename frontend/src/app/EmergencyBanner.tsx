@@ -36,7 +36,7 @@ export function EmergencyBanner() {
       notified.current.add(key + body);
     };
     for (const { major, updateDue = '', over } of overdueUpdates)
-      notifyOnce(updateDue, major.title, t.majorIncidents.overdue({ duration: formatDurationMinutes(over) }));
+      notifyOnce(updateDue, major.title, t.majorIncidents.overdue({ duration: formatDurationMinutes(t, over) }));
     for (const { event, yours } of events)
       for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep({ titles: step }));
   });

@@ -31,13 +31,14 @@ import { fetchOpened, recentlyOpened } from '@/state/recent';
 import { activeShortcuts } from '@/state/shortcuts';
 import { useSavedViews } from '@/state/savedViews';
 import { typeAhead, useTypeAhead } from '@/state/typeAhead';
-import type { RouteTarget } from '@/records/feature';
+import { listEntry, type NavEntry, type RouteTarget } from '@/records/feature';
 import { Html } from '@/records/Html';
 import { type ResolvedKind, mayCreate, genericKindConfig, useAllKinds, useRecordPath } from '@/records/kinds';
 import { numberOf } from '@/records/links';
 import { secondaryNavEntries, navEntries } from './features';
 import classes from './sheet.module.css';
 import { useToggleOffline } from './useOffline';
+import { findSynonym } from './synonyms';
 
 interface Item {
   id: string;
@@ -47,6 +48,8 @@ interface Item {
   snippet?: string | undefined;
   side?: string;
   shortcut?: string;
+  /** the other name of a screen that matches the query */
+  synonym?: string | undefined;
   run: () => void;
 }
 
@@ -205,6 +208,20 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       if (kind.form !== undefined) go(kind.form.to, kind.form.search)();
     },
   });
+  const screenItem = (id: string, place: NavEntry): Item => {
+    const title = place.label(t);
+    const synonym = findSynonym(place.synonyms?.(t) ?? '', typed);
+    return {
+      id,
+      group: t.palette.places,
+      icon: place.icon,
+      title,
+      synonym,
+      ...(synonym === undefined || matches(title) ? {} : { side: synonym }),
+      ...(place.key === undefined ? {} : { shortcut: `g ${place.key}` }),
+      run: go(place.to, place.search),
+    };
+  };
   const commands: Item[] = [
     {
       id: 'new',
@@ -261,21 +278,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             },
           },
         ]),
-    ...(idle ? navEntries : [...navEntries, ...secondaryNavEntries]).map((place): Item => ({
-      id: place.to + formatSearch(place.search ?? {}),
-      group: t.palette.places,
-      icon: place.icon,
-      title: place.label(t),
-      ...(place.key === undefined ? {} : { shortcut: `g ${place.key}` }),
-      run: go(place.to, place.search),
-    })),
-    ...lists.map((kind): Item => ({
-      id: `list-${kind.kind}`,
-      group: t.palette.places,
-      icon: kind.icon,
-      title: kind.texts(t).plural,
-      run: go(kind.list.to, kind.list.search),
-    })),
+    ...(idle ? navEntries : [...navEntries, ...secondaryNavEntries]).map((place) =>
+      screenItem(place.to + formatSearch(place.search ?? {}), place),
+    ),
+    ...lists.map((kind) => screenItem(`list-${kind.kind}`, listEntry(kind))),
     ...(saved ?? []).map((view): Item => {
       const kind = kinds.find((config) => config.kind === view.kinds[0]);
       return {
@@ -287,7 +293,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
         run: go(kind?.list.to ?? '/tickets', { saved: view.id }),
       };
     }),
-  ].filter((item) => matches(item.title));
+  ].filter((item: Item) => matches(item.title) || item.synonym !== undefined);
   const all: Item[] =
     hits.length < hitsMax
       ? []
@@ -312,10 +318,13 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             run: openNewTicket({ title: typed.trim() }),
           },
         ];
-  // An exact match of a screen's name ranks above records that contain the word.
-  const named = commands.filter(
-    (item) => item.group === t.palette.places && item.title.toLowerCase() === typed.trim().toLowerCase(),
-  );
+  // An exact match of a screen's name, and after that of a synonym, ranks above records that contain the word.
+  const screens = commands.filter((item) => item.group === t.palette.places);
+  const isTyped = (name?: string) => name?.toLowerCase() === typed.trim().toLowerCase();
+  const named = [
+    ...screens.filter((item) => isTyped(item.title)),
+    ...screens.filter((item) => isTyped(item.synonym) && !isTyped(item.title)),
+  ];
   const others = commands.filter((item) => !named.includes(item));
   return { items: [...pageActions, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
 }

@@ -1,6 +1,7 @@
 /** Calendar days as strings like "2026-12-01", without a time or time zone. */
 
 import { instantOnClock, wallClock } from './zone';
+import { formatLocale } from './i18n';
 
 const dayMs = 86_400_000;
 
@@ -45,4 +46,4 @@ export function withDay(at: Date, day: string): Date {
 
 /** Formats a calendar day with the given Intl options. */
 export const formatCalendarDay = (day: string, language: string, options: Intl.DateTimeFormatOptions): string =>
-  asUtc(day).toLocaleDateString(language, { ...options, timeZone: 'UTC' });
+  asUtc(day).toLocaleDateString(formatLocale(language), { ...options, timeZone: 'UTC' });

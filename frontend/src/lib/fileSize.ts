@@ -1,3 +1,5 @@
+import { formatLocale } from './i18n';
+
 const units = ['B', 'kB', 'MB', 'GB'] as const;
 
 /** Formats a size in decimal units: 812 B, 2.1 MB, 200 MB. */
@@ -5,7 +7,7 @@ export function formatFileSize(bytes: number, language: string): string {
   const step = Math.min(units.length - 1, bytes < 1 ? 0 : Math.floor(Math.log10(bytes) / 3));
   const amount = bytes / 1000 ** step;
   const digits = step > 0 && amount < 10 ? 1 : 0;
-  return `${amount.toLocaleString(language, { maximumFractionDigits: digits, minimumFractionDigits: 0 })} ${units[step] ?? 'B'}`;
+  return `${amount.toLocaleString(formatLocale(language), { maximumFractionDigits: digits, minimumFractionDigits: 0 })} ${units[step] ?? 'B'}`;
 }
 
 /** Formats the two halves of "2.1 of 8 MB", both in the unit of the total. */
@@ -16,7 +18,10 @@ export function formatFileProgress(part: number, whole: number, language: string
     0,
     units.findIndex((one) => one === unit),
   );
-  return [(part / 1000 ** step).toLocaleString(language, { maximumFractionDigits: step > 0 ? 1 : 0 }), text];
+  return [
+    (part / 1000 ** step).toLocaleString(formatLocale(language), { maximumFractionDigits: step > 0 ? 1 : 0 }),
+    text,
+  ];
 }
 
 /** Builds a timestamped file name for a pasted image, whose own name is meaningless. */

@@ -1,12 +1,25 @@
+import { type Catalogue, languages, textsIn } from './i18n';
+
+/** Returns the names under which people may type a part of a duration, in lower case and in every language. */
+export function typedNames(part: keyof Catalogue['durations']['typed']): string[] {
+  return languages.flatMap(({ tag }) => textsIn(tag).durations.typed[part].toLowerCase().split(/, */));
+}
+
+/** Returns a regular expression's source that matches any of the `typedNames`. */
+export const typedNamePattern = (part: Parameters<typeof typedNames>[0]): string =>
+  typedNames(part)
+    .map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+    .join('|');
+
 const decimal = String.raw`(\d+(?:[.,]\d{1,2})?)`;
-const durationPattern = new RegExp(
-  String.raw`^(?:${decimal}(?:d|days?|t|tage?))?(?:${decimal}(?::|h|hours?|std|stunden?))?(?:(\d+)(?:m|min|minute[sn]?)?)?$`,
-);
 
 /** Parses a duration such as "90", "1h30", "1:30", "1,5 Std" or "2 days" into minutes. Returns null for anything else. */
 export function parseMinutes(typed: string): number | null {
-  const [all = '', days = '0', hours = '0', minutes = '0'] =
-    durationPattern.exec(typed.toLowerCase().replace(/\s/g, '')) ?? [];
+  const [day, hour, minute] = [typedNamePattern('day'), typedNamePattern('hour'), typedNamePattern('minute')];
+  const pattern = new RegExp(
+    String.raw`^(?:${decimal}(?:${day}))?(?:${decimal}(?::|${hour}))?(?:(\d+)(?:${minute})?)?$`,
+  );
+  const [all = '', days = '0', hours = '0', minutes = '0'] = pattern.exec(typed.toLowerCase().replace(/\s/g, '')) ?? [];
   const read = (text: string) => Number(text.replace(',', '.'));
   return all === '' ? null : Math.round((read(days) * 24 + read(hours)) * 60 + read(minutes));
 }

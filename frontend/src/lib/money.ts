@@ -1,4 +1,5 @@
 import { parseNumber } from './numbers';
+import { formatLocale } from './i18n';
 
 /** Money is stored in hundredths of the currency's unit. */
 export const moneyScale = 100;
@@ -7,8 +8,8 @@ export const moneyScale = 100;
 export function formatAmount(cents: number, language: string, currency = ''): string {
   const options = { minimumFractionDigits: 2, maximumFractionDigits: 2 };
   const amount = cents / moneyScale;
-  if (!/^[A-Z]{3}$/.test(currency)) return amount.toLocaleString(language, options);
-  return amount.toLocaleString(language, { ...options, style: 'currency', currency });
+  if (!/^[A-Z]{3}$/.test(currency)) return amount.toLocaleString(formatLocale(language), options);
+  return amount.toLocaleString(formatLocale(language), { ...options, style: 'currency', currency });
 }
 
 /**

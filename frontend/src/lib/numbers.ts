@@ -1,13 +1,19 @@
+import { formatLocale } from './i18n';
+
 /** The largest number of digits, decimals included, that stays exact. */
 const digitsMax = 15;
 
 const decimalSeparatorOf = (language: string): string =>
-  new Intl.NumberFormat(language).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ?? '.';
+  new Intl.NumberFormat(formatLocale(language)).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ??
+  '.';
+
+/** India groups the digits above the thousands in pairs: 1,23,45,678. */
+const lakhGrouping = /^[1-9]\d?(,\d\d)+,\d{3}$/;
 
 /** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */
 function splitDecimal(text: string, decimalSeparator: string): { whole: string; fraction: string } | null {
   const [whole = '', fraction = '', ...more] = text.split(decimalSeparator);
-  const grouped = /^[1-9]\d{0,2}([.,\s'’])\d{3}(\1\d{3})*$/.test(whole);
+  const grouped = /^[1-9]\d{0,2}([.,\s'’])\d{3}(\1\d{3})*$/.test(whole) || lakhGrouping.test(whole);
   if (more.length > 0 || !(grouped || /^\d*$/.test(whole)) || !/^\d*$/.test(fraction)) return null;
   return whole + fraction === '' ? null : { whole: whole.replace(/\D/g, ''), fraction };
 }
@@ -31,7 +37,10 @@ export function parseNumber(typed: string, language: string, decimals: number): 
 
 /** Writes what parseNumber returns, so that it reads back the same. */
 export const formatNumber = (count: number, language: string, decimals: number): string =>
-  (count / 10 ** decimals).toLocaleString(language, { maximumFractionDigits: decimals, useGrouping: false });
+  (count / 10 ** decimals).toLocaleString(formatLocale(language), {
+    maximumFractionDigits: decimals,
+    useGrouping: false,
+  });
 
 /** The field that holds an exchange rate, as text with a decimal point or comma. */
 export const rateField = 'unit_worth';

@@ -9,6 +9,7 @@ import {
   formatDuration,
   toLocalInput,
 } from './time';
+import { textsIn } from './i18n';
 
 const now = new Date('2026-03-10T12:00:00Z');
 const plus = (seconds: number) => new Date(now.getTime() + seconds * 1000);
@@ -25,13 +26,13 @@ describe('relativeTime', () => {
     [-6 * 86_400, '6 days ago'],
     [-7 * 86_400, 'Mar 3'],
     [40 * 86_400, 'Apr 19'],
-    [-400 * 86_400, 'Feb 3, 2025'],
+    [-400 * 86_400, '02/03/2025'],
   ])('%i seconds from now is "%s"', (seconds, words) => {
     expect(relativeTime(plus(seconds), now, 'en')).toBe(words);
   });
 
   it('includes the time of day in old dates on request', () => {
-    expect(relativeTime(new Date(2025, 4, 11, 8, 5), now, 'en', true)).toBe('May 11, 2025, 08:05');
+    expect(relativeTime(new Date(2025, 4, 11, 8, 5), now, 'en-GB', true)).toBe('11/05/2025, 08:05');
     expect(relativeTime(plus(-180), now, 'en', true)).toBe('3 min. ago');
   });
 
@@ -82,7 +83,7 @@ describe('formatDuration', () => {
     [90, '2 min'],
     [4800, '1 h 20 min'],
   ])('%d seconds', (seconds, words) => {
-    expect(formatDuration(seconds)).toBe(words);
+    expect(formatDuration(textsIn('en'), seconds)).toBe(words);
   });
 });
 

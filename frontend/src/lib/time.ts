@@ -1,4 +1,5 @@
 import { instantOnClock, siteFormat, wallClock } from './zone';
+import { type Catalogue, formatLocale } from './i18n';
 
 /** The units of relative times and their lengths in seconds, largest first. */
 const units: readonly [Intl.RelativeTimeFormatUnit, number][] = [
@@ -11,6 +12,23 @@ const absoluteAfterSeconds = 604_800;
 
 const daySeconds = 86_400;
 
+/** Such as 28/12/2026. The short date style would abbreviate the year in some locales. */
+export const numericDate = { day: '2-digit', month: '2-digit', year: 'numeric' } as const;
+
+const hourStyles = new Map<string, 'numeric' | '2-digit'>();
+
+/** Returns the options for a time of day on the locale's clock: 09:05 or 9:05 AM. */
+export function timeOfDay(language: string): Intl.DateTimeFormatOptions {
+  const locale = formatLocale(language);
+  const hour =
+    hourStyles.get(locale) ??
+    (new Intl.DateTimeFormat(locale, { hour: 'numeric' }).resolvedOptions().hour12 === true ? 'numeric' : '2-digit');
+  hourStyles.set(locale, hour);
+  return { hour, minute: '2-digit' };
+}
+
+const dayFormat = (language: string) => new Intl.RelativeTimeFormat(formatLocale(language), { numeric: 'auto' });
+
 /** Counts calendar days in the site's zone, so the day after tomorrow may be only 25 hours away. */
 export function daysBetween(from: Date, to: Date): number {
   const day = (at: Date) => Math.floor(wallClock(at).getTime() / 1000 / daySeconds);
@@ -21,7 +39,7 @@ export function daysBetween(from: Date, to: Date): number {
 export function relativeDay(at: Date, now: Date, language: string): string {
   const days = daysBetween(now, at);
   if (Math.abs(days) * daySeconds >= absoluteAfterSeconds) return formatDate(at, language);
-  return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(days, 'day');
+  return dayFormat(language).format(days, 'day');
 }
 
 /**
@@ -31,37 +49,29 @@ export function relativeDay(at: Date, now: Date, language: string): string {
 export function relativeTime(at: Date, now: Date, language: string, timed = false): string {
   const seconds = (at.getTime() - now.getTime()) / 1000;
   if (Math.abs(seconds) >= absoluteAfterSeconds) {
-    const day = { day: 'numeric', month: 'short' } as const;
-    const date =
-      wallClock(at).getUTCFullYear() === wallClock(now).getUTCFullYear() ? day : { ...day, year: 'numeric' as const };
-    const hour = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
-    return siteFormat(language, timed ? { ...date, ...hour } : date).format(at);
+    const thisYear = wallClock(at).getUTCFullYear() === wallClock(now).getUTCFullYear();
+    const date = thisYear ? ({ day: 'numeric', month: 'short' } as const) : numericDate;
+    return siteFormat(language, timed ? { ...date, ...timeOfDay(language) } : date).format(at);
   }
-  const format = new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'short' });
-  // Browsers abbreviate German long units ungrammatically ("vor 11 Monate"), so only hours and minutes use the short style.
-  const dayFormat = language.startsWith('de')
-    ? new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'long' })
-    : format;
+  const format = new Intl.RelativeTimeFormat(formatLocale(language), { numeric: 'auto', style: 'short' });
   if (Math.abs(seconds) < 45) return format.format(0, 'second');
-  if (Math.abs(seconds) >= daySeconds) return dayFormat.format(daysBetween(now, at), 'day');
+  // Browsers abbreviate days ungrammatically in some languages, so only hours and minutes use the short style.
+  if (Math.abs(seconds) >= daySeconds) return dayFormat(language).format(daysBetween(now, at), 'day');
   for (const [unit, size] of units) {
     if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }
   return format.format(Math.sign(seconds), 'minute');
 }
 
-/** Every language uses the 24-hour clock, like the server's messages. */
-const hours = { timeStyle: 'short', hourCycle: 'h23' } as const;
-
 /** Formats a date and time in the site's zone. Midnight means that no time was entered, so only the date is shown. */
 export function formatDateOrTime(at: Date, language: string): string {
   const isDay = Math.floor(wallClock(at).getTime() / 1000) % daySeconds === 0;
-  return isDay ? siteFormat(language, { dateStyle: 'medium' }).format(at) : formatDateTime(at, language);
+  return isDay ? formatDate(at, language) : formatDateTime(at, language);
 }
 
 /** Formats the date of an instant in the site's zone. */
 export function formatDate(at: Date, language: string): string {
-  return siteFormat(language, { dateStyle: 'medium' }).format(at);
+  return siteFormat(language, numericDate).format(at);
 }
 
 /** Formats an ISO day such as 2026-12-31. Returns "" if there is none. */
@@ -72,13 +82,13 @@ export function formatIsoDay(day: string | undefined, language: string): string 
 
 /** Formats a date and time to the minute in the site's zone. */
 export function formatDateTime(at: Date, language: string): string {
-  return siteFormat(language, { dateStyle: 'medium', ...hours }).format(at);
+  return siteFormat(language, { ...numericDate, ...timeOfDay(language) }).format(at);
 }
 
 /** Formats the time of day, preceded by the date unless it is today. */
 export function formatClockTime(at: Date, now: Date, language: string): string {
   const sameDay = daysBetween(now, at) === 0;
-  return siteFormat(language, sameDay ? hours : { dateStyle: 'medium', ...hours }).format(at);
+  return sameDay ? siteFormat(language, timeOfDay(language)).format(at) : formatDateTime(at, language);
 }
 
 /** Parses an RFC 3339 timestamp. Returns null if it is missing or invalid. */
@@ -109,14 +119,15 @@ export function fromLocalInput(text: string): Date | null {
 }
 
 /** Formats a duration in seconds, such as "45 s" or "1 h 20 min". */
-export function formatDuration(seconds: number): string {
-  if (seconds < 60) return `${String(Math.max(1, Math.round(seconds)))} s`;
-  const minutes = Math.round(seconds / 60);
-  if (minutes < 60) return `${String(minutes)} min`;
-  return `${String(Math.floor(minutes / 60))} h ${String(minutes % 60)} min`;
+export function formatDuration(t: Catalogue, seconds: number): string {
+  if (seconds < 60) return t.durations.short.seconds({ seconds: Math.max(1, Math.round(seconds)) });
+  return formatDurationMinutes(t, Math.round(seconds / 60));
 }
 
 /** Formats a duration in minutes, such as "0 min", "4 h" or "3 h 35 min". */
-export function formatDurationMinutes(minutes: number): string {
-  return minutes < 1 ? '0 min' : formatDuration(Math.floor(minutes) * 60).replace(' 0 min', '');
+export function formatDurationMinutes(t: Catalogue, total: number): string {
+  const whole = Math.max(0, Math.floor(total));
+  const [hours, minutes] = [Math.floor(whole / 60), whole % 60];
+  if (hours === 0) return t.durations.short.minutes({ minutes });
+  return minutes === 0 ? t.durations.short.hours({ hours }) : t.durations.short.hoursAndMinutes({ hours, minutes });
 }

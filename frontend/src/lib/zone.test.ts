@@ -10,14 +10,14 @@ afterEach(() => {
 
 describe('times', () => {
   it.each([
-    ['America/Los_Angeles', '2026-09-30T15:30', 'Sep 30, 2026, 15:30'],
-    ['Europe/Berlin', '2026-10-01T00:30', 'Oct 1, 2026, 00:30'],
-    ['Asia/Kathmandu', '2026-10-01T04:15', 'Oct 1, 2026, 04:15'],
-    ['Pacific/Auckland', '2026-10-01T11:30', 'Oct 1, 2026, 11:30'],
+    ['America/Los_Angeles', '2026-09-30T15:30', '30/09/2026, 15:30'],
+    ['Europe/Berlin', '2026-10-01T00:30', '01/10/2026, 00:30'],
+    ['Asia/Kathmandu', '2026-10-01T04:15', '01/10/2026, 04:15'],
+    ['Pacific/Auckland', '2026-10-01T11:30', '01/10/2026, 11:30'],
   ])('are shown and read in the zone of a site in %s', (zone, typed, shown) => {
     adoptZone(zone);
     const at = new Date('2026-09-30T22:30:00Z');
-    expect([toLocalInput(at), formatDateTime(at, 'en'), dayOf(at)]).toEqual([typed, shown, typed.slice(0, 10)]);
+    expect([toLocalInput(at), formatDateTime(at, 'en-GB'), dayOf(at)]).toEqual([typed, shown, typed.slice(0, 10)]);
     expect(fromLocalInput(typed)).toEqual(at);
   });
 
@@ -48,7 +48,7 @@ describe('a date without a time', () => {
     adoptZone(zone);
     for (const stored of midnights) {
       expect(storedDateToDay(new Date(stored))).toBe('2026-03-10');
-      expect(formatDate(storedDateToInstant(new Date(stored)), 'en')).toBe('Mar 10, 2026');
+      expect(formatDate(storedDateToInstant(new Date(stored)), 'en-GB')).toBe('10/03/2026');
     }
   });
 });

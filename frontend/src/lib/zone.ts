@@ -1,4 +1,5 @@
 import { createStore } from './store';
+import { formatLocale } from './i18n';
 
 /** The time zone of this browser or window. */
 export const browserZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -26,8 +27,9 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** A formatter in the site's zone. They are cached, because creating one for each row of a list is slow. */
 export function siteFormat(language: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const key = JSON.stringify([language, siteZone(), options]);
-  const format = formats.get(key) ?? new Intl.DateTimeFormat(language, { ...options, timeZone: siteZone() });
+  const locale = formatLocale(language);
+  const key = JSON.stringify([locale, siteZone(), options]);
+  const format = formats.get(key) ?? new Intl.DateTimeFormat(locale, { ...options, timeZone: siteZone() });
   formats.set(key, format);
   return format;
 }

@@ -2,7 +2,7 @@ import type { Icon } from '@tabler/icons-react';
 import type { ComponentType } from 'react';
 import type { RecordDetail, Row } from '@/bridge/api.gen';
 import type { BulkTarget, Values } from '@/bridge/types';
-import type { Catalogue, Message } from '@/lib/i18n';
+import { type Catalogue, lookUp, type Message } from '@/lib/i18n';
 import type { ListDefaults } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
@@ -27,6 +27,8 @@ export interface RouteTarget {
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
 export interface NavEntry extends RouteTarget {
   label: Message;
+  /** other names under which the command palette finds the screen, separated by commas */
+  synonyms?: Message;
   icon: Icon;
   /** the letter after "g" */
   key?: string;
@@ -141,6 +143,6 @@ export function standardRoutes(path: string): Required<Pick<KindConfig, 'list' |
 }
 
 /** Returns the navigation entry for the list of a kind. */
-export function listEntry({ list, texts, icon }: KindConfig): NavEntry {
-  return { ...list, label: (t) => texts(t).plural, icon };
+export function listEntry({ kind, list, texts, icon }: KindConfig): NavEntry {
+  return { ...list, label: (t) => texts(t).plural, synonyms: (t) => lookUp(t.synonyms.kinds, kind) ?? '', icon };
 }

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { createContext, use, useMemo } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { type Catalogue, fieldLabel, lookUp } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { type KindConfig, type KindTexts, standardRoutes } from './feature';
 
@@ -73,7 +73,7 @@ export function useKind(name: string): ResolvedKind {
 export function useFieldLabelByName(): (name: string) => string {
   const t = useText();
   const fields = useQuery(queries.kinds()).data?.flatMap((kind) => kind.fields) ?? [];
-  return (name) => fieldLabel(t, fields.find((field) => field.name === name)?.label ?? name.replaceAll('_', ' '));
+  return (name) => fieldLabel(t, fields.find((field) => field.name === name)?.label ?? labelFromKey(t, name));
 }
 
 /** Reports whether the user may create a record of a kind. True while loading, because the server enforces the permission. */

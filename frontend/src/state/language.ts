@@ -3,7 +3,7 @@ import { type Catalogue, type Language, sourceLanguage, textsIn } from '@/lib/i1
 
 export const LanguageContext = createContext<Language>(sourceLanguage);
 
-/** The interface language, which also determines date and number formats. */
+/** The interface language. `formatLocale` turns it into the locale for dates, times and numbers. */
 export function useLanguage(): Language {
   return useContext(LanguageContext);
 }

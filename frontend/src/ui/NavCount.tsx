@@ -1,3 +1,4 @@
+import { formatLocale } from '@/lib/i18n';
 import { useLanguage } from '@/state/language';
 import classes from './NavCount.module.css';
 
@@ -5,6 +6,6 @@ import classes from './NavCount.module.css';
 export function NavCount({ count }: { count: number | undefined }) {
   const language = useLanguage();
   return count === undefined || count === 0 ? null : (
-    <span className={classes.count}>{count.toLocaleString(language)}</span>
+    <span className={classes.count}>{count.toLocaleString(formatLocale(language))}</span>
   );
 }

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
+import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 
 interface ShowMoreState<T> {
@@ -35,10 +36,13 @@ export function ShowMore<T>({
   if (shown.length >= all) return null;
   return (
     <p className="muted" style={{ marginTop: 12 }}>
-      {t.common.shownOf({ shown: shown.length.toLocaleString(language), total: all.toLocaleString(language) })}{' '}
+      {t.common.shownOf({
+        shown: shown.length.toLocaleString(formatLocale(language)),
+        total: all.toLocaleString(formatLocale(language)),
+      })}{' '}
       {!last && (
         <Button size="compact-sm" variant="default" onClick={showMore}>
-          {t.common.showNext({ count: Math.min(step, all - shown.length).toLocaleString(language) })}
+          {t.common.showNext({ count: Math.min(step, all - shown.length).toLocaleString(formatLocale(language)) })}
         </Button>
       )}
     </p>

@@ -32,7 +32,7 @@ export function MessageLog({ record }: { record: { id: string } }) {
               {line.record.kind === 'mail' ? (
                 <RecordLink record={line.record}>{messages.from({ sender: line.who || '?' })}</RecordLink>
               ) : line.who === '' ? (
-                'Webhook'
+                t.kinds.webhook.singular
               ) : (
                 messages.to({ recipient: line.who })
               )}

@@ -30,7 +30,7 @@ export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incid
       icon={IconClock}
       label={
         minutesOverdue >= 0
-          ? t.majorIncidents.overdue({ duration: formatDurationMinutes(minutesOverdue) })
+          ? t.majorIncidents.overdue({ duration: formatDurationMinutes(t, minutesOverdue) })
           : t.majorIncidents.updateDue({ time: formatClockTime(due, now, language) })
       }
     />

@@ -62,7 +62,7 @@ function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
   const facts = [
     t.term(readiness.plan.statusLabel ?? ''),
     readiness.site?.title,
-    t.continuity.takes({ duration: formatDurationMinutes(readiness.recovery) }),
+    t.continuity.takes({ duration: formatDurationMinutes(t, readiness.recovery) }),
     readiness.exercised !== undefined &&
       t.continuity.exercised({ date: formatDate(new Date(readiness.exercised), language) }),
     !overdue && due,
@@ -72,7 +72,7 @@ function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
     overdue && due,
     readiness.rto > 0 &&
       readiness.recovery > readiness.rto &&
-      t.continuity.over({ duration: formatDurationMinutes(readiness.recovery - readiness.rto) }),
+      t.continuity.over({ duration: formatDurationMinutes(t, readiness.recovery - readiness.rto) }),
     readiness.findings > 0 && t.continuity.findings({ count: readiness.findings }),
   ].filter(Boolean);
   return (

@@ -1,7 +1,7 @@
 import { Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { reportQueries } from '@/bridge/reports';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
@@ -20,7 +20,7 @@ export function BillingHistory({ record, edits }: SectionProps) {
     <Section title={messages.title}>
       {dated.map(({ field, versions }) => {
         const date = record.fields.find(({ name }) => name === field);
-        const label = fieldLabel(t, date?.label ?? field);
+        const label = fieldLabel(t, date?.label ?? labelFromKey(t, field));
         const previous = versions.at(-2);
         const correct = () =>
           edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);

@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { BookValueReport, BookValueTotal } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { formatLocale } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
 import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
@@ -108,7 +109,7 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
   const amounts = (sum: Pick<BookValueTotal, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
   const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, numeric: true as const }));
-  const total = [c.total, list.total.count.toLocaleString(language), ...amounts(list.total)];
+  const total = [c.total, list.total.count.toLocaleString(formatLocale(language)), ...amounts(list.total)];
   return (
     <>
       <Section title={c.byClass}>
@@ -118,7 +119,7 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
           rows={[
             ...list.classes.map((sum) => ({
               key: sum.class,
-              cells: [t.term(sum.label), sum.count.toLocaleString(language), ...amounts(sum)],
+              cells: [t.term(sum.label), sum.count.toLocaleString(formatLocale(language)), ...amounts(sum)],
             })),
             { key: 'total', isTotal: true as const, cells: total },
           ]}

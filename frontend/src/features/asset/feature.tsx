@@ -26,7 +26,15 @@ const assets: KindConfig = {
 
 export const asset: Feature = {
   kinds: [assets],
-  navEntries: [{ to: '/assets', label: (t) => t.navigation.assets, icon: IconDevices, key: 'a' }],
+  navEntries: [
+    {
+      to: '/assets',
+      label: (t) => t.navigation.assets,
+      synonyms: (t) => t.synonyms.screens.assets,
+      icon: IconDevices,
+      key: 'a',
+    },
+  ],
   screens: [
     { path: '/assets/values', show: BookValuesScreen },
     { path: '/assets/tidy', show: DataQualityScreen },

@@ -22,7 +22,15 @@ const catalogueLabel = (t: Catalogue) => t.navigation.catalogue;
 
 export const catalogue: Feature = {
   kinds: [services],
-  navEntries: [{ to: '/catalogue', label: catalogueLabel, icon: IconLayoutGrid, key: 'c' }],
+  navEntries: [
+    {
+      to: '/catalogue',
+      label: catalogueLabel,
+      synonyms: (t) => t.synonyms.screens.catalogue,
+      icon: IconLayoutGrid,
+      key: 'c',
+    },
+  ],
   screens: [
     ...recordScreens(services, { title: catalogueLabel, page: ServiceScreen, form: NewServiceScreen }),
     {

@@ -7,6 +7,7 @@ import { api } from '@/bridge/api';
 import type { Schedule, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { dayOf, isDay, startOfDay } from '@/lib/days';
+import { timeOfDay } from '@/lib/time';
 import { siteFormat } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -185,9 +186,7 @@ function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
     weekday: 'short',
     day: 'numeric',
     month: 'short',
-    hourCycle: 'h23',
-    hour: 'numeric',
-    minute: '2-digit',
+    ...timeOfDay(language),
   });
   const conflict = landing?.conflicts[0];
   const emptyRow = { about: null, changes: [], periods: [...schedule.periods.keys()] };

@@ -9,7 +9,7 @@ import { percent } from './Track';
 
 /** For each span, the wall-clock hours between two ticks and the format of a tick's label. */
 const tickSettings: Record<Span, [number, Intl.DateTimeFormatOptions]> = {
-  day: [2, { hourCycle: 'h23', hour: 'numeric', minute: '2-digit' }],
+  day: [2, { hour: 'numeric', minute: '2-digit' }],
   week: [24, { weekday: 'short', day: 'numeric' }],
   month: [24, { day: 'numeric' }],
   quarter: [7 * 24, { day: 'numeric', month: 'short' }],

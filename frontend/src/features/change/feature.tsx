@@ -44,6 +44,14 @@ const changes: KindConfig = {
 
 export const change: Feature = {
   kinds: [changes],
-  navEntries: [{ to: '/changes', label: (t) => t.navigation.changes, icon: IconReplace, key: 'h' }],
+  navEntries: [
+    {
+      to: '/changes',
+      label: (t) => t.navigation.changes,
+      synonyms: (t) => t.synonyms.screens.changes,
+      icon: IconReplace,
+      key: 'h',
+    },
+  ],
   screens: [{ path: '/changes/schedule', show: ScheduleScreen }, ...recordScreens(changes)],
 };

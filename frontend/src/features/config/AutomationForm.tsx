@@ -3,8 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { fieldLabel } from '@/lib/i18n';
-import { useLanguage, useText } from '@/state/language';
+import { fieldLabel, labelFromKey } from '@/lib/i18n';
+import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import {
   type UpdateValue,
@@ -28,7 +28,6 @@ const defaultKinds = ['incident', 'request'];
 /** Edits an automation rule: its triggers, conditions and actions. */
 export function AutomationForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const german = useLanguage() === 'de';
   const kinds = useQuery(queries.kinds()).data ?? [];
   const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
@@ -80,7 +79,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
           <CommitInput
             label={t.automation.after}
             visible
-            value={formatTarget(getString(value, 'after'), german)}
+            value={formatTarget(t, getString(value, 'after'))}
             error={t.sla.targetBad}
             commit={(text) => {
               const duration = parseTarget(text);
@@ -165,7 +164,7 @@ function Conditions({
       <p className={classes.hint}>{hint}</p>
       {names.map((field) => {
         const definition = detail.fields.find((item) => item.name === field);
-        const label = fieldLabel(t, definition?.label ?? field);
+        const label = fieldLabel(t, definition?.label ?? labelFromKey(t, field));
         const choices = definition?.choices ?? [];
         const values = getStrings(conditions, field);
         const shared = {

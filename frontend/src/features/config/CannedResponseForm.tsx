@@ -1,7 +1,7 @@
 import { Button, Checkbox, Select, Textarea } from '@mantine/core';
 import { useRef, useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
@@ -115,7 +115,7 @@ interface FieldValueProps {
 function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   const t = useText();
   const field = kind?.fields.find((candidate) => candidate.name === name || candidate.name === `own_${name}`);
-  const label = fieldLabel(t, field?.label ?? name);
+  const label = fieldLabel(t, field?.label ?? labelFromKey(t, name));
   const choices = field?.choices ?? [];
   if (choices.length === 0)
     return <CommitInput label={label} visible value={value} commit={(text) => void commit(text)} />;

@@ -4,6 +4,7 @@ import { Fragment, useState } from 'react';
 import type { ConfigDiffLine, ConfigFileDiff } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { pairLines, splitIntoHunks, countDiffLines } from '@/lib/diff';
+import { labelOf } from '@/lib/i18n';
 import { readStored, writeStored } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { Loaded } from '@/ui/states';
@@ -55,7 +56,7 @@ export function DiffView({ from, to }: { from: string; to: string }) {
 function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
   const { added, removed } = countDiffLines(file.lines);
-  const status = (t.config.status as Record<string, string>)[file.status] ?? file.status;
+  const status = labelOf(t.config.status, file.status);
   return (
     <section className={classes.diff} aria-label={file.path}>
       <h3>

@@ -2,6 +2,7 @@ import { Button } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
+import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './sla.module.css';
@@ -53,8 +54,8 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
         <p>
           {t.reports.past({
             count: past.tickets,
-            currentPercent: past.kept.toLocaleString(language),
-            draftPercent: past.would.toLocaleString(language),
+            currentPercent: past.kept.toLocaleString(formatLocale(language)),
+            draftPercent: past.would.toLocaleString(formatLocale(language)),
           })}
         </p>
       )}

@@ -1,3 +1,5 @@
+import { formatLocale } from '@/lib/i18n';
+import { numericDate, timeOfDay } from '@/lib/time';
 import { useLanguage } from '@/state/language';
 import classes from './sla.module.css';
 import { siteZone } from '@/lib/zone';
@@ -13,13 +15,10 @@ interface NextOccurrencesProps {
 export function NextOccurrences({ title, spans, zone }: NextOccurrencesProps) {
   const language = useLanguage();
   if (spans.length === 0) return null;
-  const format = new Intl.DateTimeFormat(language, {
+  const format = new Intl.DateTimeFormat(formatLocale(language), {
     weekday: 'short',
-    day: '2-digit',
-    month: '2-digit',
-    year: 'numeric',
-    hour: '2-digit',
-    minute: '2-digit',
+    ...numericDate,
+    ...timeOfDay(language),
     timeZone: zone ?? siteZone(),
   });
   return (

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import {
   type UpdateValue,
@@ -34,7 +34,6 @@ interface PolicyFormProps {
 export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps) {
   const t = useText();
   const meta = useMeta();
-  const german = useLanguage() === 'de';
   const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
@@ -129,7 +128,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                     <td key={name}>
                       <CommitInput
                         label={`${t.sla[column]}, ${priorityLabel}`}
-                        value={formatTarget(getString(priorityTargets, name), german)}
+                        value={formatTarget(t, getString(priorityTargets, name))}
                         error={t.sla.targetBad}
                         commit={(text) => {
                           const duration = parseTarget(text);

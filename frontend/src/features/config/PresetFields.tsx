@@ -2,7 +2,7 @@ import { ActionIcon, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
@@ -81,7 +81,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
     <>
       {names.map((field) => {
         const definition = detail.fields.find((item) => item.name === field);
-        const label = fieldLabel(t, definition?.label ?? field);
+        const label = fieldLabel(t, definition?.label ?? labelFromKey(t, field));
         const choices = definition?.choices ?? [];
         return (
           <div key={field} className={classes.condition}>

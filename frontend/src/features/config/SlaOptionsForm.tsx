@@ -2,7 +2,7 @@ import { ActionIcon, Checkbox, MultiSelect, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { useLanguage, useText } from '@/state/language';
+import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import {
   type UpdateValue,
@@ -31,7 +31,6 @@ interface SlaOptionsFormProps {
 /** Edits an SLA's options other than its targets: timer behaviour, escalation steps, and agreements with teams and suppliers. */
 export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
   const t = useText();
-  const german = useLanguage() === 'de';
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
@@ -61,7 +60,7 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
           <CommitInput
             label={t.sla.decision}
             visible
-            value={formatTarget(getString(value, 'approval'), german)}
+            value={formatTarget(t, getString(value, 'approval'))}
             placeholder={t.sla.decisionHint}
             error={t.sla.targetBad}
             commit={(text) => {
@@ -82,7 +81,6 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
 /** Edits the escalation steps of each SLA timer as text, such as "75%, 30 minutes before". */
 function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   const t = useText();
-  const german = useLanguage() === 'de';
   const all = getMappings(value, 'steps');
   return (
     <section className={classes.section} aria-label={t.sla.steps}>
@@ -94,8 +92,8 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
           <CommitInput
             label={`${t.sla.steps}: ${t.sla.clocks[clock]}`}
             value={formatEscalationSteps(
+              t,
               all.filter((entry) => getString(entry, 'clock') === clock).flatMap((entry) => getStrings(entry, 'at')),
-              german,
             )}
             error={t.sla.stepsBad}
             commit={(text) => {
@@ -117,7 +115,6 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
 /** Edits the agreements (OLAs) with teams: each one's time limit, calendar and priorities. */
 function Agreements({ value, change }: SlaOptionsFormProps) {
   const t = useText();
-  const german = useLanguage() === 'de';
   const priorities = choicesOf(useMeta(), 'incident', 'priority');
   const files = useQuery(queries.config()).data?.files ?? [];
   const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
@@ -147,7 +144,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             </span>
             <CommitInput
               label={`${t.sla.within}: ${team}`}
-              value={formatTarget(getString(entry, 'within'), german)}
+              value={formatTarget(t, getString(entry, 'within'))}
               error={t.sla.targetBad}
               commit={(text) => {
                 const duration = parseTarget(text);

@@ -17,11 +17,21 @@ export const config: Feature = {
       page: '/configuration',
     },
   ],
-  navEntries: [{ to: '/configuration', label: configurationLabel, icon: IconTool, key: 'f', administrative: true }],
-  paletteEntries: topics.map(({ path, label }) => ({
+  navEntries: [
+    {
+      to: '/configuration',
+      label: configurationLabel,
+      synonyms: (t) => t.synonyms.screens.configuration,
+      icon: IconTool,
+      key: 'f',
+      administrative: true,
+    },
+  ],
+  paletteEntries: topics.map(({ path, label, synonyms }) => ({
     to: '/configuration',
     search: { file: path },
     label,
+    synonyms,
     icon: IconTool,
   })),
   screens: [{ path: '/configuration', show: Configuration }],

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { languages, textsIn } from '@/lib/i18n';
 import {
   parseHours,
   parseEscalationSteps,
@@ -32,10 +33,13 @@ it.each([
   ['1 Stunde', '1 hour', '1 Stunde'],
   ['90 min.', '90 minutes', '90 Minuten'],
   ['1 working day, end of day', '1 working day, end of day', '1 Arbeitstag, Tagesende'],
+  ['3 business days', '3 working days', '3 Arbeitstage'],
+  ['1440 min', '1440 minutes', '1440 Minuten'],
   ['2 Arbeitstage', '2 working days', '2 Arbeitstage'],
 ])('parses the target %j', (typed, written, german) => {
   expect(parseTarget(typed)).toBe(written);
-  expect(formatTarget(written, true)).toBe(german);
+  expect(formatTarget(textsIn('de'), written)).toBe(german);
+  for (const { tag } of languages) expect(parseTarget(formatTarget(textsIn(tag), written))).toBe(written);
   expect(parseTarget(german)).toBe(written);
 });
 
@@ -54,5 +58,5 @@ it.each([
   ['0%', null, ''],
 ])('parses the escalation steps %j', (typed, written, german) => {
   expect(parseEscalationSteps(typed)).toEqual(written);
-  expect(formatEscalationSteps(written ?? [], true)).toBe(german);
+  expect(formatEscalationSteps(textsIn('de'), written ?? [])).toBe(german);
 });

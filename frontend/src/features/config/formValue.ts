@@ -1,3 +1,6 @@
+import type { Catalogue } from '@/lib/i18n';
+import { typedNamePattern, typedNames } from '@/lib/minutes';
+
 /** A YAML mapping as a form reads it. It is not validated, so any value may be missing or of the wrong type. */
 export type Mapping = Readonly<Record<string, unknown>>;
 
@@ -49,27 +52,44 @@ export const formatHours = (mapping: Mapping, name: string): string => {
   return Array.isArray(value) ? value.join(', ') : '';
 };
 
-const units: readonly (readonly [RegExp, string, string])[] = [
-  [/^(m|min|minutes?|minuten?)$/, 'minute', 'Minute'],
-  [/^(h|std|hours?|stunden?)$/, 'hour', 'Stunde'],
-  [/^(working ?days?|arbeitstage?|wd|at)$/, 'working day', 'Arbeitstag'],
-];
-const targetPattern = /^(\d+) *([a-z ]+?)\.?(, *(end of day|tagesende))?$/;
+/** The units of SLA targets, with their names in the configuration file. */
+const storedUnits = { minute: 'minute', hour: 'hour', businessDay: 'working day' } as const;
+const units = ['minute', 'hour', 'businessDay'] as const;
+const directions = ['before', 'after'] as const;
+
+interface Target {
+  count: number;
+  unit: (typeof units)[number];
+  endOfDay: boolean;
+}
+
+function readTarget(text: string): Target | null {
+  const pattern = new RegExp(String.raw`^(\d+) *([\p{L} ]+?)\.?(, *(?:${typedNamePattern('endOfDay')}))?$`, 'u');
+  const [, amount, name = '', end] = pattern.exec(text.toLowerCase()) ?? [];
+  const unit = units.find((one) => typedNames(one).includes(name));
+  if (unit === undefined || Number(amount) < 1 || (end !== undefined && unit !== 'businessDay')) return null;
+  return { count: Number(amount), unit, endOfDay: end !== undefined };
+}
+
+const storedTarget = ({ count, unit, endOfDay }: Target): string =>
+  `${String(count)} ${storedUnits[unit]}${count === 1 ? '' : 's'}${endOfDay ? ', end of day' : ''}`;
 
 /** Parses an SLA target such as "4h" or "2 Arbeitstage" into the file's format. Returns null if it is invalid. */
 export function parseTarget(text: string): string | null {
   if (text === '') return '';
-  const [, amount = '', unit = '', end] = targetPattern.exec(text.toLowerCase()) ?? [];
-  const found = units.find(([pattern]) => pattern.test(unit));
-  const days = found?.[1] === 'working day';
-  if (found === undefined || Number(amount) < 1 || (end !== undefined && !days)) return null;
-  return `${String(Number(amount))} ${found[1]}${Number(amount) === 1 ? '' : 's'}${end === undefined ? '' : ', end of day'}`;
+  const target = readTarget(text);
+  return target === null ? null : storedTarget(target);
 }
 
-const stepDirections: readonly (readonly [RegExp, string, string])[] = [
-  [/(before|vorher|davor)$/, 'before', 'vorher'],
-  [/(after|nachher|danach)$/, 'after', 'nachher'],
-];
+/** Splits an escalation step such as "30 minutes before". Languages differ in whether the direction comes first or last. */
+function readStep(text: string): { duration: string; direction: (typeof directions)[number] } | undefined {
+  for (const direction of directions) {
+    const names = typedNamePattern(direction);
+    const duration = text.replace(new RegExp(`^(?:${names})|(?:${names})$`), '').trim();
+    if (duration !== text) return { duration, direction };
+  }
+  return undefined;
+}
 
 /** Parses escalation steps such as "75%, 30 Minuten vorher" into the file's format. Returns null if any step is invalid. */
 export function parseEscalationSteps(text: string): string[] | null {
@@ -81,33 +101,32 @@ export function parseEscalationSteps(text: string): string[] | null {
       const percentage = /^(\d+) ?%$/.exec(part)?.[1];
       if (percentage !== undefined)
         return Number(percentage) < 1 || Number(percentage) > 1000 ? null : `${String(Number(percentage))}%`;
-      const direction = stepDirections.find(([pattern]) => pattern.test(part));
-      const length = direction === undefined ? null : parseTarget(part.replace(direction[0], '').trim());
-      return direction === undefined || length === null || length === '' || length.includes('day')
+      const step = readStep(part);
+      const target = readTarget(step?.duration ?? '');
+      return step === undefined || target === null || target.unit === 'businessDay'
         ? null
-        : `${length} ${direction[1]}`;
+        : `${storedTarget(target)} ${step.direction}`;
     });
   return steps.every((item) => item !== null) ? steps : null;
 }
 
-/** Formats stored escalation steps for display in English or German. */
-export const formatEscalationSteps = (steps: readonly string[], german: boolean): string =>
+/** Formats stored escalation steps for display. */
+export const formatEscalationSteps = (t: Catalogue, steps: readonly string[]): string =>
   steps
-    .map((step) => {
-      const direction = german ? stepDirections.find(([pattern]) => pattern.test(step)) : undefined;
-      return direction === undefined
-        ? step
-        : `${formatTarget(step.replace(direction[0], '').trim(), true)} ${direction[2]}`;
+    .map((stored) => {
+      const step = readStep(stored);
+      return step === undefined
+        ? stored
+        : t.durations.slaTarget[step.direction]({ duration: formatTarget(t, step.duration) });
     })
     .join(', ');
 
-/** Formats a stored SLA target for display in English or German. */
-export function formatTarget(stored: string, german: boolean): string {
-  const [, amount = '', unit = '', end] = targetPattern.exec(stored) ?? [];
-  const found = units.find(([pattern]) => pattern.test(unit));
-  if (!german || found === undefined) return stored;
-  const pluralSuffix = Number(amount) === 1 ? '' : found[1] === 'working day' ? 'e' : 'n';
-  return `${amount} ${found[2]}${pluralSuffix}${end === undefined ? '' : ', Tagesende'}`;
+/** Formats a stored SLA target for display. A target that cannot be read is shown as it is. */
+export function formatTarget(t: Catalogue, stored: string): string {
+  const target = readTarget(stored);
+  if (target === null) return stored;
+  const duration = t.durations.slaTarget[target.unit]({ count: target.count });
+  return target.endOfDay ? t.durations.slaTarget.endOfDay({ duration }) : duration;
 }
 
 /** Applies a form edit, given as a function from the file's current value to its new one. */

@@ -111,7 +111,9 @@ const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].m
 
 export const connection: Feature = {
   kinds: [...connectionKinds, tokens, mails, ...internalKinds],
-  navEntries: [{ ...list, label, icon: IconPlugConnected, administrative: true }],
+  navEntries: [
+    { ...list, label, synonyms: (t) => t.synonyms.screens.integrations, icon: IconPlugConnected, administrative: true },
+  ],
   paletteEntries: [tokens, mails].map(listEntry),
   screens: [
     { path: list.to, show: ConnectionsScreen },

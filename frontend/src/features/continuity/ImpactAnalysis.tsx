@@ -32,8 +32,8 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
               key: needed.id,
               cells: [
                 <RecordLink key="needed" record={needed} />,
-                rto === 0 ? '–' : formatDurationMinutes(rto),
-                rpo === undefined ? '–' : formatDurationMinutes(rpo),
+                rto === 0 ? '–' : formatDurationMinutes(t, rto),
+                rpo === undefined ? '–' : formatDurationMinutes(t, rpo),
               ],
             }))}
           />
@@ -58,8 +58,8 @@ export function Contradictions({ conflicts }: { conflicts: readonly ObjectiveCon
             <span className={shared.wide}>
               <RecordLink record={analysis} />{' '}
               {t.continuity.contradiction[kind]({
-                required: formatDurationMinutes(wanted),
-                provided: formatDurationMinutes(promised),
+                required: formatDurationMinutes(t, wanted),
+                provided: formatDurationMinutes(t, promised),
                 dependency: on?.title ?? '',
               })}
             </span>

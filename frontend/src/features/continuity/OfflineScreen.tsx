@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { errorMessage } from '@/lib/i18n';
+import { errorMessage, formatLocale } from '@/lib/i18n';
 import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -65,7 +65,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
     [
       t.offline.waits,
       <Link key="waiting" to="/sync">
-        {status.waiting.toLocaleString(language)}
+        {status.waiting.toLocaleString(formatLocale(language))}
       </Link>,
     ],
     [t.offline.undecided, t.offline.undecidedAre],

@@ -121,7 +121,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
           cells: [
             <RecordLink key="service" record={service} />,
             planned ? t.continuity.planned : t.continuity.unplanned,
-            formatDurationMinutes(rto),
+            formatDurationMinutes(t, rto),
           ],
         }))}
       />

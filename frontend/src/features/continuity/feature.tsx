@@ -35,12 +35,35 @@ const roles: KindConfig = {
 
 export const continuity: Feature = {
   kinds: [analyses, roles],
-  navEntries: [{ to: '/continuity', label: (t) => t.navigation.continuity, icon: IconLifebuoy, key: 'n' }],
+  navEntries: [
+    {
+      to: '/continuity',
+      label: (t) => t.navigation.continuity,
+      synonyms: (t) => t.synonyms.screens.continuity,
+      icon: IconLifebuoy,
+      key: 'n',
+    },
+  ],
   paletteEntries: [
     listEntry(analyses),
-    { ...roles.list, label: (t) => t.navigation.callTree, icon: roles.icon },
-    { to: '/continuity/pack', label: (t) => t.navigation.emergencyPack, icon: IconFirstAidKit },
-    { to: '/continuity/cut-off', label: (t) => t.navigation.outageMode, icon: IconPlugConnectedX },
+    {
+      ...roles.list,
+      label: (t) => t.navigation.callTree,
+      synonyms: (t) => t.synonyms.screens.callTree,
+      icon: roles.icon,
+    },
+    {
+      to: '/continuity/pack',
+      label: (t) => t.navigation.emergencyPack,
+      synonyms: (t) => t.synonyms.screens.emergencyPack,
+      icon: IconFirstAidKit,
+    },
+    {
+      to: '/continuity/cut-off',
+      label: (t) => t.navigation.outageMode,
+      synonyms: (t) => t.synonyms.screens.outageMode,
+      icon: IconPlugConnectedX,
+    },
   ],
   screens: [
     { path: '/continuity', show: OverviewScreen },

@@ -1,6 +1,7 @@
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
+import { formatLocale } from '@/lib/i18n';
 import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
@@ -16,7 +17,7 @@ export function LicencePosition({ record }: SectionProps) {
   const language = useLanguage();
   const { data } = useQuery(queries.licencePosition(record.id));
   if (data === undefined) return null;
-  const formatCount = (n: number) => n.toLocaleString(language);
+  const formatCount = (n: number) => n.toLocaleString(formatLocale(language));
   return (
     <Section title={t.contracts.position} hint={data.program}>
       <MetricSummary

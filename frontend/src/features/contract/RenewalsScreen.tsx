@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { Expiry, ExpiryList } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { formatLocale } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
 import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
@@ -101,7 +102,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
       </p>
       <MetricSummary
         metrics={list.sums.map((sum) => ({
-          label: `${c.sorts[sum.what]} (${sum.count.toLocaleString(language)})`,
+          label: `${c.sorts[sum.what]} (${sum.count.toLocaleString(formatLocale(language))})`,
           value: formatAmount(sum.cost, language, list.currency),
         }))}
       />

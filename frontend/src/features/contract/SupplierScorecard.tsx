@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SupplierScorecard as SupplierScorecardData } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { Catalogue, Language } from '@/lib/i18n';
+import { type Catalogue, formatLocale, type Language } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
 import { formatDuration } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -83,14 +83,15 @@ export function SupplierScorecard({ record }: SectionProps) {
 
 /** Returns a supplier's summary metrics for tickets, SLA compliance, deliveries and assets. Ratios without measurements are left out. */
 function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScorecardData): MetricSummaryItem[] {
-  const formatCount = (n: number) => n.toLocaleString(language);
+  const formatCount = (n: number) => n.toLocaleString(formatLocale(language));
   const metrics: MetricSummaryItem[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];
   const measuredTargets = score.kept + score.broken;
   if (measuredTargets > 0)
     metrics.push({
       label: t.contracts.kept,
       value: t.contracts.keptOf({ met: score.kept, total: measuredTargets }),
-      hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${formatDuration(score.minutes * secondsPerMinute)}`,
+      hint:
+        score.minutes === null ? '' : `${t.contracts.minutes}: ${formatDuration(t, score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
   metrics.push({

@@ -79,7 +79,15 @@ const suppliers: KindConfig = {
 
 export const contract: Feature = {
   kinds: [contracts, licences, suppliers],
-  navEntries: [{ to: '/contracts', label: (t) => t.navigation.contracts, icon: IconFileText, key: 'v' }],
+  navEntries: [
+    {
+      to: '/contracts',
+      label: (t) => t.navigation.contracts,
+      synonyms: (t) => t.synonyms.screens.contracts,
+      icon: IconFileText,
+      key: 'v',
+    },
+  ],
   screens: [
     { path: '/contracts/endings', show: RenewalsScreen },
     ...recordScreens(contracts),

@@ -1,4 +1,5 @@
 import type { ImportPlan } from '@/bridge/api.gen';
+import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
@@ -11,7 +12,7 @@ const maxErrorsShown = 200;
 export function PlanView({ title, plan, done }: { title: string; plan: ImportPlan; done: boolean }) {
   const t = useText();
   const language = useLanguage();
-  const formatCount = (n: number) => n.toLocaleString(language);
+  const formatCount = (n: number) => n.toLocaleString(formatLocale(language));
   const kinds = useAllKinds();
   const kindOrder = (name: string) => {
     const at = kinds.findIndex((kind) => kind.kind === name);

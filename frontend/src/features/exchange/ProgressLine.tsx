@@ -38,7 +38,9 @@ export function ProgressLine({
         ? t.importExport.rows({ count: done })
         : '');
   const remainingText =
-    known && rate > 0 && done < total ? t.importExport.left({ duration: formatDuration((total - done) / rate) }) : '';
+    known && rate > 0 && done < total
+      ? t.importExport.left({ duration: formatDuration(t, (total - done) / rate) })
+      : '';
   const speed = rate > 0 ? (rateText?.(rate) ?? t.importExport.rate({ count: Math.round(rate) })) : '';
   return (
     <div className={classes.form}>

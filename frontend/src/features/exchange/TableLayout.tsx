@@ -2,7 +2,7 @@ import { Button, Select, TextInput } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import type { ImportTable } from '@/bridge/api.gen';
 import type { ImportCorrections } from '@/bridge/types';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { useImportableKinds } from '@/records/kinds';
@@ -152,7 +152,7 @@ function Questions({
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,
-          label: [(t.importExport.answers as Record<string, string>)[choice.key] ?? choice.key, choice.sample]
+          label: [lookUp(t.importExport.answers, choice.key) ?? choice.key, choice.sample]
             .filter((part) => part !== '')
             .join(': '),
         }))}
@@ -181,7 +181,7 @@ function ColumnMappings({
     { value: numberColumn, label: t.importExport.formerNumber },
     ...table.fields.map((field) => ({
       value: field.key,
-      label: (t.importExport.beside as Record<string, string>)[field.key] ?? fieldLabel(t, field.label),
+      label: lookUp(t.importExport.beside, field.key) ?? fieldLabel(t, field.label),
     })),
   ];
   return (
@@ -281,7 +281,7 @@ function ValueMappings({
                   <span className="muted">
                     {entry.field === ticketKind
                       ? t.importExport.beside.ticket_kind
-                      : fieldLabel(t, field?.label ?? entry.field)}
+                      : fieldLabel(t, field?.label ?? labelFromKey(t, entry.field))}
                   </span>{' '}
                   {entry.word}
                 </th>

@@ -7,6 +7,7 @@ export const exchange: Feature = {
     {
       to: '/import',
       label: (t) => t.navigation.importExport,
+      synonyms: (t) => t.synonyms.screens.importExport,
       icon: IconArrowsExchange,
       key: 'i',
       administrative: true,

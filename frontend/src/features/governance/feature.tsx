@@ -219,15 +219,29 @@ const kinds = [
 
 export const governance: Feature = {
   kinds,
-  navEntries: [{ to: paths.heatMap, label: (t) => t.navigation.governance, icon: IconScale, key: 'o' }],
+  navEntries: [
+    {
+      to: paths.heatMap,
+      label: (t) => t.navigation.governance,
+      synonyms: (t) => t.synonyms.screens.governance,
+      icon: IconScale,
+      key: 'o',
+    },
+  ],
   paletteEntries: [
     ...kinds.map(listEntry),
     {
       to: paths.coverage,
       label: (t) => t.navigation.coverage,
+      synonyms: (t) => t.synonyms.screens.coverage,
       icon: IconScale,
     },
-    { to: paths.privacy, label: (t) => t.navigation.privacy, icon: IconEraser },
+    {
+      to: paths.privacy,
+      label: (t) => t.navigation.privacy,
+      synonyms: (t) => t.synonyms.screens.privacy,
+      icon: IconEraser,
+    },
   ],
   screens: [
     { path: paths.heatMap, show: HeatMapScreen },

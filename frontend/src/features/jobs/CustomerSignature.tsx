@@ -99,6 +99,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
 
 /** Lists each visit's technician, times and work done, then the parts used. */
 function WorkSummary({ visits }: { visits: JobVisits }) {
+  const t = useText();
   const language = useLanguage();
   const now = useNow();
   const formatTime = (at: string | null) => {
@@ -114,7 +115,7 @@ function WorkSummary({ visits }: { visits: JobVisits }) {
             <span className="num">
               {formatTime(visit.arrived)} – {formatTime(visit.left)}
             </span>
-            <span>{formatMinutes(visit.work)}</span>
+            <span>{formatMinutes(t, visit.work)}</span>
           </div>
           {visit.done !== '' && <p className={classes.resolution}>{visit.done}</p>}
         </li>

@@ -18,7 +18,7 @@ import classes from './jobs.module.css';
 export function VisitTimes({ visits }: { visits: JobVisits }) {
   const t = useText();
   const sums = [[t.visits.travel, visits.travel] as const, [t.visits.work, visits.work] as const].flatMap(
-    ([name, minutes]) => (minutes === 0 ? [] : [`${name} ${formatMinutes(minutes)}`]),
+    ([name, minutes]) => (minutes === 0 ? [] : [`${name} ${formatMinutes(t, minutes)}`]),
   );
   return (
     <Section title={t.visits.times} hint={sums.join(' · ')}>

@@ -22,6 +22,7 @@ export const jobs: Feature = {
     {
       to: '/jobs',
       label: (t) => t.navigation.todaysJobs,
+      synonyms: (t) => t.synonyms.screens.todaysJobs,
       icon: IconRoute,
       key: 'd',
       badge: JobsToday,

@@ -19,6 +19,14 @@ const knowledgeLabel = (t: Catalogue) => t.navigation.knowledge;
 
 export const knowledge: Feature = {
   kinds: [articles],
-  navEntries: [{ to: '/knowledge', label: knowledgeLabel, icon: IconBook2, key: 'k' }],
+  navEntries: [
+    {
+      to: '/knowledge',
+      label: knowledgeLabel,
+      synonyms: (t) => t.synonyms.screens.knowledge,
+      icon: IconBook2,
+      key: 'k',
+    },
+  ],
   screens: recordScreens(articles, { title: knowledgeLabel, page: ArticleScreen, form: NewArticleScreen }),
 };

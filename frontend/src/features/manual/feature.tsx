@@ -4,7 +4,15 @@ import { Contents } from './Contents';
 import { ManualPage } from './ManualPage';
 
 export const manual: Feature = {
-  navEntries: [{ to: '/manual', label: (t) => t.navigation.manual, icon: IconHelp, administrative: true }],
+  navEntries: [
+    {
+      to: '/manual',
+      label: (t) => t.navigation.manual,
+      synonyms: (t) => t.synonyms.screens.manual,
+      icon: IconHelp,
+      administrative: true,
+    },
+  ],
   screens: [
     { path: '/manual', show: Contents },
     { path: '/manual/$name', show: ManualPage },

@@ -95,7 +95,7 @@ function SiteResults({ sites }: { sites: readonly SiteCheckResult[] }) {
         </span>
       </Group>
       <div className="muted">
-        {why === '' ? `${took.toLocaleString(language)} ms` : why}
+        {why === '' ? t.durations.short.milliseconds({ milliseconds: took }) : why}
         {certificate !== undefined &&
           ` · ${t.monitoring.certificate({ date: formatDate(new Date(certificate), language) })}`}
       </div>

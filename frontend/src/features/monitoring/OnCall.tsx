@@ -2,6 +2,7 @@ import { IconPhoneCall } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
 import type { ShiftView } from '@/bridge/api.gen';
+import { formatLocale } from '@/lib/i18n';
 import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
@@ -104,7 +105,9 @@ function ShiftTable({ title, shifts }: { title: string; shifts: readonly ShiftVi
             formatDateTime(new Date(start), language),
             formatDateTime(new Date(end), language),
             person?.title ?? '–',
-            ((Date.parse(end) - Date.parse(start)) / hourMs).toLocaleString(language, { maximumFractionDigits: 1 }),
+            ((Date.parse(end) - Date.parse(start)) / hourMs).toLocaleString(formatLocale(language), {
+              maximumFractionDigits: 1,
+            }),
           ],
         }))}
       />

@@ -74,7 +74,15 @@ const rules: KindConfig = {
 
 export const monitoring: Feature = {
   kinds: [alerts, checks, histories, sources, rules, rotas, covers],
-  navEntries: [{ ...alerts.list, label: (t) => t.navigation.monitoring, icon: alerts.icon, key: 'u' }],
+  navEntries: [
+    {
+      ...alerts.list,
+      label: (t) => t.navigation.monitoring,
+      synonyms: (t) => t.synonyms.screens.monitoring,
+      icon: alerts.icon,
+      key: 'u',
+    },
+  ],
   paletteEntries: [checks, sources, rules, rotas].map(listEntry),
   screens: [
     ...[alerts, sources, rules, covers].flatMap((kind) => recordScreens(kind)),

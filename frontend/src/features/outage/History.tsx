@@ -1,4 +1,5 @@
 import type { OutageView, ServiceStatus } from '@/bridge/api.gen';
+import { formatLocale } from '@/lib/i18n';
 import { formatDateTime, formatDurationMinutes } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { MetricTable } from '@/entities/reports/MetricTable';
@@ -29,9 +30,11 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
         cells: [
           <RecordLink key="service" record={service} />,
           <ExtentBadge key="extent" extent={extent} />,
-          availability === undefined ? '–' : `${availability.toLocaleString(language, { minimumFractionDigits: 3 })} %`,
+          availability === undefined
+            ? '–'
+            : `${availability.toLocaleString(formatLocale(language), { minimumFractionDigits: 3 })} %`,
           failures,
-          ...[down, mttr].map((minutes) => (failures === 0 ? '–' : formatDurationMinutes(minutes))),
+          ...[down, mttr].map((minutes) => (failures === 0 ? '–' : formatDurationMinutes(t, minutes))),
         ],
       }))}
     />
@@ -62,7 +65,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
             services.map(({ title }) => title).join(', '),
             t.serviceStatus.extents[extent],
             formatDateTime(new Date(start), language),
-            formatDurationMinutes(Math.round((Date.parse(end) - Date.parse(start)) / 60_000)),
+            formatDurationMinutes(t, Math.round((Date.parse(end) - Date.parse(start)) / 60_000)),
           ],
         }))}
       />

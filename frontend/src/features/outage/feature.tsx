@@ -17,6 +17,13 @@ const outages: KindConfig = {
 
 export const outage: Feature = {
   kinds: [outages],
-  paletteEntries: [{ ...outages.list, label: (t) => t.navigation.statusPage, icon: outages.icon }],
+  paletteEntries: [
+    {
+      ...outages.list,
+      label: (t) => t.navigation.statusPage,
+      synonyms: (t) => t.synonyms.screens.statusPage,
+      icon: outages.icon,
+    },
+  ],
   screens: recordScreens(outages, { list: StatusScreen }),
 };

@@ -41,7 +41,9 @@ export const people: Feature = {
       columns: ['title', 'code', 'zone', 'changedAt'],
     },
   ],
-  navEntries: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],
+  navEntries: [
+    { to: '/people', label: peopleLabel, synonyms: (t) => t.synonyms.screens.people, icon: IconUsers, key: 'p' },
+  ],
   screens: [
     { path: '/people', show: PeopleList },
     { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={parsePeopleKind(params['kind'])} /> },

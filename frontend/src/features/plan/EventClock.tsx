@@ -22,7 +22,9 @@ export function EventClock({ event }: { event: EventView }) {
   const isRunning = event.ended === undefined;
   const late = event.steps
     .filter((step) => step.late > 0 && isOpen(step))
-    .map((step) => `${step.people[0]?.title ?? t.plans.nobody} (${step.title}, ${formatDurationMinutes(step.late)})`);
+    .map(
+      (step) => `${step.people[0]?.title ?? t.plans.nobody} (${step.title}, ${formatDurationMinutes(t, step.late)})`,
+    );
   const time = (minutes: number) => formatClockTime(afterStart(event, minutes), now, language);
   if (event.records.every(({ status }) => status === 'cancelled'))
     return (
@@ -45,13 +47,13 @@ export function EventClock({ event }: { event: EventView }) {
             : []),
           {
             label: isRunning ? t.plans.forecast : t.plans.backAfter,
-            value: formatDurationMinutes(event.recovery),
+            value: formatDurationMinutes(t, event.recovery),
             hint: time(event.recovery),
           },
           rtoMetric(t, event),
           ...(event.dataLost === undefined
             ? []
-            : [{ label: t.plans.dataLost, value: formatDurationMinutes(event.dataLost) }]),
+            : [{ label: t.plans.dataLost, value: formatDurationMinutes(t, event.dataLost) }]),
         ]}
       />
       {isRunning && (

@@ -47,8 +47,8 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Rec
   const title = t.plans.improvement({ title: step.title });
   const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
   const reason = [
-    t.plans.lateBy({ duration: formatDurationMinutes(step.late) }),
-    step.begin > step.ready && t.plans.layWaiting({ duration: formatDurationMinutes(step.begin - step.ready) }),
+    t.plans.lateBy({ duration: formatDurationMinutes(t, step.late) }),
+    step.begin > step.ready && t.plans.layWaiting({ duration: formatDurationMinutes(t, step.begin - step.ready) }),
     ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)

@@ -24,13 +24,13 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
   const toPercent = (minutes: number) => `${String((100 * Math.min(Math.max(minutes, 0), span)) / span)}%`;
   const facts = (step: RecoveryStep) => [
     step.people.map((person) => person.title).join(', ') || step.role?.role.title,
-    formatDurationMinutes(step.standing === 'done' ? step.end - step.begin : step.minutes),
+    formatDurationMinutes(t, step.standing === 'done' ? step.end - step.begin : step.minutes),
     step.after.length > 0 && t.plans.after({ numbers: step.after.join(', ') }),
     step.answers.length > 0 && [t.plans.decision, step.given.join(' / ')].filter(Boolean).join(': '),
     step.onlyIf.length > 0 && t.plans.onlyIf({ answers: step.onlyIf.join(', ') }),
     step.from,
     isOpen(step) &&
-      (step.slack === 0 ? t.plans.critical : t.plans.slack({ duration: formatDurationMinutes(step.slack) })),
+      (step.slack === 0 ? t.plans.critical : t.plans.slack({ duration: formatDurationMinutes(t, step.slack) })),
   ];
   if (steps.length === 0) return null;
   return (
@@ -38,7 +38,7 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
       <div className={classes.axis} aria-hidden>
         <span className={classes.facts}>
           <span>0</span>
-          <span>{formatDurationMinutes(span)}</span>
+          <span>{formatDurationMinutes(t, span)}</span>
         </span>
       </div>
       <ol className={classes.chart}>
@@ -61,7 +61,7 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
               </span>
               <span
                 className={classes.track}
-                title={`${formatDurationMinutes(step.begin)} – ${formatDurationMinutes(step.end)}`}
+                title={`${formatDurationMinutes(t, step.begin)} – ${formatDurationMinutes(t, step.end)}`}
               >
                 <span
                   className={classes.bar}

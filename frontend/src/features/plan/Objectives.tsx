@@ -11,15 +11,15 @@ import { Section } from '@/ui/page';
 
 const describeMargin = (t: Catalogue, actual: number, objective: number): string =>
   actual > objective
-    ? t.plans.missed({ duration: formatDurationMinutes(actual - objective) })
-    : t.plans.reached({ duration: formatDurationMinutes(objective - actual) });
+    ? t.plans.missed({ duration: formatDurationMinutes(t, actual - objective) })
+    : t.plans.reached({ duration: formatDurationMinutes(t, objective - actual) });
 
 /** Returns the RTO of a plan or event as a metric, with the margin by which the recovery time meets or misses it. */
 export function rtoMetric(t: Catalogue, { recovery, rto }: { recovery: number; rto: number }): MetricSummaryItem {
   if (rto === 0) return { label: t.continuity.objective, value: '–' };
   return {
     label: t.continuity.objective,
-    value: formatDurationMinutes(rto),
+    value: formatDurationMinutes(t, rto),
     hint: describeMargin(t, recovery, rto),
     bad: recovery > rto,
   };
@@ -36,13 +36,13 @@ export function ServiceRecoveryTable({
   const t = useText();
   const objectiveCell = (actual: number | undefined, objective: number | undefined) => {
     if (objective === undefined) return '–';
-    if (actual === undefined) return formatDurationMinutes(objective);
+    if (actual === undefined) return formatDurationMinutes(t, objective);
     const missed = actual > objective;
     return (
       <ToneBadge
         tone={missed ? 'bad' : 'good'}
         icon={missed ? IconAlertTriangle : IconCheck}
-        label={`${formatDurationMinutes(objective)} (${describeMargin(t, actual, objective)})`}
+        label={`${formatDurationMinutes(t, objective)} (${describeMargin(t, actual, objective)})`}
         wrap
       />
     );
@@ -62,7 +62,7 @@ export function ServiceRecoveryTable({
           key: service.id,
           cells: [
             <RecordLink key="service" record={service} />,
-            formatDurationMinutes(back),
+            formatDurationMinutes(t, back),
             objectiveCell(back, rto === 0 ? undefined : rto),
             objectiveCell(dataLost, rpo),
           ],

@@ -81,7 +81,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
       </h3>
       <Group gap="xs">
         <StepBadges step={step} />
-        <span className="muted">{formatDurationMinutes(step.minutes)}</span>
+        <span className="muted">{formatDurationMinutes(t, step.minutes)}</span>
       </Group>
       <Instructions step={step} />
       <Group gap="xs">
@@ -199,7 +199,11 @@ export function StepBadges({ step }: { step: RecoveryStep }) {
     <>
       <ToneBadge {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
       {step.late > 0 && (
-        <ToneBadge tone="bad" icon={IconClock} label={t.plans.lateBy({ duration: formatDurationMinutes(step.late) })} />
+        <ToneBadge
+          tone="bad"
+          icon={IconClock}
+          label={t.plans.lateBy({ duration: formatDurationMinutes(t, step.late) })}
+        />
       )}
       {step.toDeputy && <ToneBadge tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
       {step.given.length > 1 && <ToneBadge tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}

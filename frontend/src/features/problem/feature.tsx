@@ -18,6 +18,14 @@ const problems: KindConfig = {
 
 export const problem: Feature = {
   kinds: [problems],
-  navEntries: [{ to: '/problems', label: (t) => t.navigation.problems, icon: IconZoomExclamation, key: 'b' }],
+  navEntries: [
+    {
+      to: '/problems',
+      label: (t) => t.navigation.problems,
+      synonyms: (t) => t.synonyms.screens.problems,
+      icon: IconZoomExclamation,
+      key: 'b',
+    },
+  ],
   screens: [{ path: '/problems/similar', show: CandidatesScreen }, ...recordScreens(problems)],
 };

@@ -35,7 +35,7 @@ export function FinanceScreen() {
       }
     >
       <Budgets />
-      <Section title={t.term('Last 12 months')}>
+      <Section title={t.reportPeriods.last12Months}>
         <div className={classes.tiles}>
           <Tile question={{ figure: 'cost', by: 'time', period: '12m' }} />
           <Tile question={{ figure: 'cost', by: 'service', period: '12m' }} />
@@ -53,7 +53,7 @@ export function Budgets({ record }: Partial<SectionProps>) {
   const messages = t.reports;
   const query = useQuery(reportQueries.budgets(language));
   return (
-    <Section title="Budgets" hint={query.data?.currency}>
+    <Section title={t.kinds.budget.plural} hint={query.data?.currency}>
       <Loaded query={query}>
         {({ budgets, notes = [] }) =>
           budgets.length === 0 ? (

@@ -6,6 +6,7 @@ import { api } from '@/bridge/api';
 import type { Report } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportQueries } from '@/bridge/reports';
+import { formatLocale } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
 import { firstParam, allParams } from '@/lib/search';
 import { formatDateTime } from '@/lib/time';
@@ -92,7 +93,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
             <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
             <Section
               title={messages.records}
-              hint={[row && t.term(row.label), count.toLocaleString(language)].filter(Boolean).join(': ')}
+              hint={[row && t.term(row.label), count.toLocaleString(formatLocale(language))].filter(Boolean).join(': ')}
               action={
                 row !== undefined && (
                   <Group gap="xs">

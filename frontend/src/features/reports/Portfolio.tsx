@@ -18,7 +18,7 @@ export function PortfolioScreen() {
   const messages = t.reports;
   const query = useQuery(reportQueries.portfolio(language));
   const fact = (name: string, value: string) => value !== '' && `${name}: ${t.term(value)}`;
-  const headings = [t.fields.capacity_hours, t.term('Live'), t.term('Pipeline'), messages.free];
+  const headings = [t.fields.capacity_hours, t.serviceStages.live, t.serviceStages.pipeline, messages.free];
   return (
     <AreaPage title={messages.portfolio} nav={<ReportsNav />} actions={<NewButton kind="service" />}>
       <Loaded query={query}>

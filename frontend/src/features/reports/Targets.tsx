@@ -163,7 +163,7 @@ export function ServicePerformance({ record }: SectionProps) {
   );
   const customer = findScopeId(where, 'customer');
   return (
-    <Section title={t.reports.title} hint={t.term('Last 90 days')}>
+    <Section title={t.reports.title} hint={t.reportPeriods.last90Days}>
       <div className={classes.tiles}>
         <Tile question={{ figure: 'sla', by: 'clock', period: '90d', where }} />
         <Tile question={{ figure: 'satisfaction', by: 'mark', period: '90d', where }} />

@@ -2,6 +2,7 @@ import { Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { reportQueries } from '@/bridge/reports';
+import { labelFromKey } from '@/lib/i18n';
 import { useFieldLabelByName } from '@/records/kinds';
 import { useLanguage, useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
@@ -55,7 +56,8 @@ export function Tile({
 }: Pick<ChartProps, 'question' | 'table'> & { dashboardFilters?: readonly string[] }) {
   const t = useText();
   const language = useLanguage();
-  const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === tileQuery.figure);
+  const metrics = useQuery(reportQueries.all(language)).data?.figures;
+  const metric = metrics?.find(({ name }) => name === tileQuery.figure);
   const isSupported = (filter: string) => metric?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
   const reportQuery = withSupportedOptions(
     { ...tileQuery, where: [...(tileQuery.where ?? []), ...dashboardFilters.filter(isSupported)] },
@@ -69,7 +71,7 @@ export function Tile({
   if (data === undefined || error !== null)
     return (
       <div className={classes.tile} aria-busy={error === null}>
-        <h2>{metric?.label ?? tileQuery.figure}</h2>
+        {metrics !== undefined && <h2>{metric?.label ?? labelFromKey(t, tileQuery.figure)}</h2>}
         <p className="muted">{error === null ? t.reports.reckoning : describeError(error).message}</p>
       </div>
     );

@@ -141,7 +141,15 @@ const listedKinds = [reports, improvements, customers, reviews, budgets, expense
 
 export const reporting: Feature = {
   kinds: [targets, ...listedKinds],
-  navEntries: [{ to: '/figures', label: (t) => t.navigation.reports, icon: IconChartBar, key: 'z' }],
+  navEntries: [
+    {
+      to: '/figures',
+      label: (t) => t.navigation.reports,
+      synonyms: (t) => t.synonyms.screens.reports,
+      icon: IconChartBar,
+      key: 'z',
+    },
+  ],
   paletteEntries: [targets, ...listedKinds].map(listEntry),
   screens: [
     { path: '/figures', show: DashboardsScreen },

@@ -7,6 +7,7 @@ export const settings: Feature = {
     {
       to: '/settings',
       label: (t) => t.navigation.settings,
+      synonyms: (t) => t.synonyms.screens.settings,
       icon: IconSettings,
       key: 'e',
       administrative: true,

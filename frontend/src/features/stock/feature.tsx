@@ -40,7 +40,15 @@ const receipts: KindConfig = {
 
 export const stock: Feature = {
   kinds: [stocktakes, supplies, receipts],
-  navEntries: [{ to: '/stock', label: (t) => t.navigation.stock, icon: IconBuildingWarehouse, key: 'l' }],
+  navEntries: [
+    {
+      to: '/stock',
+      label: (t) => t.navigation.stock,
+      synonyms: (t) => t.synonyms.screens.stock,
+      icon: IconBuildingWarehouse,
+      key: 'l',
+    },
+  ],
   screens: [
     { path: '/stock', show: StockScreen },
     { path: '/stocktakes/new', show: NewStocktakeScreen },

@@ -10,7 +10,7 @@ export function InitialSync({ progress: arrival }: { progress: Arrival }) {
   const hasAllRecords = arrival.records >= arrival.of;
   const rate =
     arrival.secondsLeft > 0
-      ? ` · ${t.sync.arrivalRate({ perSecond: arrival.perSecond, duration: formatDuration(arrival.secondsLeft) })}`
+      ? ` · ${t.sync.arrivalRate({ perSecond: arrival.perSecond, duration: formatDuration(t, arrival.secondsLeft) })}`
       : '';
   return (
     <div className={classes.arriving}>

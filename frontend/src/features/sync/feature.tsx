@@ -34,6 +34,7 @@ export const sync: Feature = {
     {
       to: '/sync',
       label: (t) => t.navigation.sync,
+      synonyms: (t) => t.synonyms.screens.sync,
       icon: IconCloudNetwork,
       key: 's',
       administrative: true,

@@ -42,8 +42,14 @@ export const tickets: Feature = {
     },
   ],
   navEntries: [
-    { to: '/tickets', label: ticketsLabel, icon: IconInbox, key: 't' },
-    { to: '/requests', label: requestsLabel, icon: IconShoppingBag, key: 'r' },
+    { to: '/tickets', label: ticketsLabel, synonyms: (t) => t.synonyms.screens.tickets, icon: IconInbox, key: 't' },
+    {
+      to: '/requests',
+      label: requestsLabel,
+      synonyms: (t) => t.synonyms.screens.requests,
+      icon: IconShoppingBag,
+      key: 'r',
+    },
   ],
   screens: [
     { path: '/tickets', show: TicketsRoute },

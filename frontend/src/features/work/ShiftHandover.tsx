@@ -4,7 +4,7 @@ import { type SubmitEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { siteFormat } from '@/lib/zone';
+import { formatDateTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -56,7 +56,7 @@ function NoteForm({ close }: { close: () => void }) {
     setBusy(true);
     try {
       const title = t.shiftHandover.named({
-        date: siteFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format(),
+        date: formatDateTime(new Date(), language),
       });
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
       updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));

@@ -7,7 +7,14 @@ import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
   navEntries: [
-    { to: '/my-work', label: (t) => t.navigation.myWork, icon: IconBriefcase, key: 'm', badge: MyWorkCount },
+    {
+      to: '/my-work',
+      label: (t) => t.navigation.myWork,
+      synonyms: (t) => t.synonyms.screens.myWork,
+      icon: IconBriefcase,
+      key: 'm',
+      badge: MyWorkCount,
+    },
   ],
   screens: [{ path: '/my-work', show: WorkScreen }],
 };

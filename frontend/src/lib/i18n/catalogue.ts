@@ -1,7 +1,8 @@
 import { IntlMessageFormat } from 'intl-messageformat';
-import { filesByLanguage, type Language, sourceLanguage } from './languages';
+import { filesByLanguage, formatLocale, type Language, pseudoLanguage, sourceLanguage } from './languages';
 import type { Messages } from './messages.gen';
 import { translateTerm } from './terms';
+import { pseudoTranslateMessage } from './pseudo';
 
 /** The content of a file in build/locales/<language>/interface: ICU messages by id, possibly in groups. */
 export interface MessageTree {
@@ -25,13 +26,19 @@ const quoted = /''|'[{}](?:''|[^'])*'/g;
 
 /** Compiles a message on its first use. `source` decides whether it takes arguments, as it does for the generated types. */
 function compile(source: string, message: string, language: Language): unknown {
+  const isPseudo = language === pseudoLanguage;
   let compiled: IntlMessageFormat | undefined;
   const format = (values?: Record<string, string | number>) => {
-    compiled ??= new IntlMessageFormat(message, language, undefined, { ignoreTag: true });
+    compiled ??= new IntlMessageFormat(
+      isPseudo ? pseudoTranslateMessage(message) : message,
+      formatLocale(language),
+      undefined,
+      { ignoreTag: true },
+    );
     return compiled.format(values);
   };
   if (source.replace(quoted, '').includes('{')) return format;
-  return message.includes("'") ? format() : message;
+  return isPseudo || message.includes("'") ? format() : message;
 }
 
 /** Builds a group of messages with the ids of `source`, which also supplies those that the translation lacks. */
@@ -50,13 +57,14 @@ export function compileGroup(source: MessageTree, translation: MessageTree, lang
 function buildCatalogue(language: Language): Catalogue {
   const catalogue: Omit<Catalogue, keyof Messages> = {
     term: (label) => translateTerm(language, label),
-    list: (items) => new Intl.ListFormat(language).format(items),
+    list: (items) => new Intl.ListFormat(formatLocale(language)).format(items),
   };
+  const translations = messageFiles.get(language === pseudoLanguage ? sourceLanguage : language);
   // A namespace is built when a screen first needs it.
   for (const [namespace, source] of Object.entries(messageFiles.get(sourceLanguage) ?? {})) {
     let group: object | undefined;
     Object.defineProperty(catalogue, namespace, {
-      get: () => (group ??= compileGroup(source, messageFiles.get(language)?.[namespace] ?? {}, language)),
+      get: () => (group ??= compileGroup(source, translations?.[namespace] ?? {}, language)),
     });
   }
   return catalogue as Catalogue;

@@ -1,7 +1,7 @@
 import type { Catalogue } from './catalogue';
 
 export { type Catalogue, textsIn } from './catalogue';
-export { type Language, languages, matchLanguage, sourceLanguage } from './languages';
+export { formatLocale, type Language, languages, matchLanguage, sourceLanguage } from './languages';
 
 /** Selects a message, for definitions that are made before the language is known. */
 export type Message = (t: Catalogue) => string;
@@ -14,6 +14,11 @@ export function lookUp<T>(group: Readonly<Record<string, T>>, key: string): T | 
 /** Returns the message for a key from the server. A key from a newer release has none, and is shown as words. */
 export function labelOf(group: Readonly<Record<string, string>>, key: string): string {
   return lookUp(group, key) ?? key.replaceAll('_', ' ');
+}
+
+/** Makes a label from the key of a field, state or choice whose own label is unknown: "Awaiting approval" for `awaiting_approval`. */
+export function labelFromKey(t: Catalogue, key: string): string {
+  return t.term(key.charAt(0).toUpperCase() + key.slice(1).replaceAll('_', ' '));
 }
 
 /** Translates a field's label. A unit in brackets at its end, as in "Price (EUR)", is kept. */

@@ -4,6 +4,9 @@ export type Language = string;
 /** The language in which messages are written first. It stands in for any message that a translation lacks. */
 export const sourceLanguage: Language = 'en';
 
+/** Selects generated messages for tests. A text that appears without their accents and brackets was not passed through the translations. */
+export const pseudoLanguage: Language = 'en-XA';
+
 /** Groups the result of `import.meta.glob` over build/locales by language, and each language's files by name without the extension. */
 export function filesByLanguage<T>(files: Record<string, T>): ReadonlyMap<Language, Readonly<Record<string, T>>> {
   const grouped = new Map<Language, Record<string, T>>();
@@ -28,10 +31,30 @@ const primarySubtag = (tag: string): string => tag.toLowerCase().replace(/-.*/, 
 /** Returns the available language for the first of the preferred tags that has one, or the source language. */
 export function matchLanguage(preferred: readonly string[]): Language {
   for (const wanted of preferred) {
+    if (wanted === pseudoLanguage) return pseudoLanguage;
     const found =
       languages.find(({ tag }) => tag.toLowerCase() === wanted.toLowerCase()) ??
       languages.find(({ tag }) => primarySubtag(tag) === primarySubtag(wanted));
     if (found !== undefined) return found.tag;
   }
   return sourceLanguage;
+}
+
+const validity = new Map<string, boolean>();
+
+/** Some systems report locales such as "en-US@posix", for which every formatter would throw. */
+function isValidLocale(tag: string): boolean {
+  if (!validity.has(tag)) {
+    try {
+      validity.set(tag, Intl.getCanonicalLocales(tag).length > 0);
+    } catch {
+      validity.set(tag, false);
+    }
+  }
+  return validity.get(tag) === true;
+}
+
+/** Returns the locale for dates, times and numbers: the system's first one in the interface's language, such as "en-GB" for "en". */
+export function formatLocale(language: Language): string {
+  return navigator.languages.find((tag) => primarySubtag(tag) === language && isValidLocale(tag)) ?? language;
 }

@@ -11,7 +11,7 @@ function filesIn(folder: string, named: RegExp): string[] {
 }
 
 it('the manual uses the same button and screen names as the app', () => {
-  const program = [...filesIn('build/locales/en', /\.json$/), ...filesIn('backend', /\.go$/)].join('\n');
+  const program = [...filesIn('build/locales', /\.json$/), ...filesIn('backend', /\.go$/)].join('\n');
   const names = filesIn('build/docs/manual', /\.md$/).flatMap((page) =>
     [...page.matchAll(/\*([^*\n]+)\*/g)].map((found) => found[1] ?? ''),
   );

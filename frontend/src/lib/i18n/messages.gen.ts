@@ -196,6 +196,9 @@ export interface Messages {
     nameMissing: string;
     createdHint: string;
   };
+  changeTypes: {
+    emergency: string;
+  };
   changes: {
     clashes: string;
     clashing: string;
@@ -830,6 +833,30 @@ export interface Messages {
   durations: {
     minutes: (values: { count: number }) => string;
     hours: (values: { count: number }) => string;
+    short: {
+      milliseconds: (values: { milliseconds: number }) => string;
+      seconds: (values: { seconds: number }) => string;
+      minutes: (values: { minutes: number }) => string;
+      hours: (values: { hours: number }) => string;
+      hoursAndMinutes: (values: { hours: number; minutes: number }) => string;
+    };
+    slaTarget: {
+      minute: (values: { count: number }) => string;
+      hour: (values: { count: number }) => string;
+      businessDay: (values: { count: number }) => string;
+      endOfDay: (values: { duration: string }) => string;
+      before: (values: { duration: string }) => string;
+      after: (values: { duration: string }) => string;
+    };
+    typed: {
+      minute: string;
+      hour: string;
+      day: string;
+      businessDay: string;
+      endOfDay: string;
+      before: string;
+      after: string;
+    };
   };
   editors: {
     wrong: string;
@@ -2752,6 +2779,10 @@ export interface Messages {
     writeHint: string;
     written: string;
   };
+  reportPeriods: {
+    last90Days: string;
+    last12Months: string;
+  };
   reports: {
     by: (values: { dimension: string }) => string;
     title: string;
@@ -2937,6 +2968,10 @@ export interface Messages {
     letInFor: (values: { name: string }) => string;
     settleCopy: string;
     settleCopyFor: (values: { name: string }) => string;
+  };
+  serviceStages: {
+    live: string;
+    pipeline: string;
   };
   serviceStatus: {
     agreedOnly: string;
@@ -3469,6 +3504,76 @@ export interface Messages {
     arrivalRate: (values: { duration: string; perSecond: number }) => string;
     arrivingHint: string;
     historyArriving: string;
+  };
+  synonyms: {
+    screens: {
+      myWork: string;
+      tickets: string;
+      requests: string;
+      todaysJobs: string;
+      problems: string;
+      changes: string;
+      assets: string;
+      stock: string;
+      contracts: string;
+      monitoring: string;
+      continuity: string;
+      callTree: string;
+      emergencyPack: string;
+      outageMode: string;
+      statusPage: string;
+      catalogue: string;
+      knowledge: string;
+      governance: string;
+      coverage: string;
+      privacy: string;
+      reports: string;
+      people: string;
+      sync: string;
+      integrations: string;
+      configuration: string;
+      importExport: string;
+      manual: string;
+      settings: string;
+    };
+    kinds: {
+      bia: string;
+      plan: string;
+      continuity_event: string;
+      major_incident: string;
+      meeting: string;
+      release: string;
+      licence: string;
+      supplier: string;
+      rota: string;
+      check: string;
+      risk: string;
+      processing: string;
+      access_review: string;
+      service_target: string;
+      improvement: string;
+      budget: string;
+      stocktake: string;
+      supply: string;
+      script_token: string;
+      team: string;
+      task: string;
+    };
+    configTopics: {
+      automation: string;
+      recurring: string;
+      changesPeriods: string;
+      replies: string;
+      macros: string;
+      categories: string;
+      priorities: string;
+      calendars: string;
+      sla: string;
+      workflows: string;
+      fields: string;
+      forms: string;
+      templates: string;
+    };
   };
   tasks: {
     title: string;

@@ -1,4 +1,5 @@
-import { filesByLanguage, type Language, languages } from './languages';
+import { filesByLanguage, type Language, languages, pseudoLanguage, sourceLanguage } from './languages';
+import { pseudoTranslate } from './pseudo';
 
 type Entries = Readonly<Record<string, string>>;
 
@@ -39,8 +40,9 @@ function termTable(language: Language): TermTable {
  * site's own and stays as it is. `Locale.Term` in backend/core/i18n follows the same rule.
  */
 export function translateTerm(language: Language, label: string): string {
-  const own = termTable(language);
-  if (own.ids.has(label)) return label;
+  const isPseudo = language === pseudoLanguage;
+  const own = termTable(isPseudo ? sourceLanguage : language);
+  if (own.ids.has(label)) return isPseudo ? pseudoTranslate(label) : label;
   for (const { tag } of languages) {
     const id = termTable(tag).ids.get(label);
     if (id !== undefined) return own.labels.get(id) ?? label;

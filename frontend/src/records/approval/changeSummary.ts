@@ -9,7 +9,7 @@ export const formatChangeSummary = (
   { emergency, start, risk, clashes }: ChangeSummary,
 ): string =>
   [
-    emergency && t.term('Emergency'),
+    emergency && t.changeTypes.emergency,
     start !== null && formatDateOrTime(new Date(start), language),
     risk !== '' && `${t.changes.risk}: ${labelOf(t.changes.bands, risk)}`,
     clashes > 0 && t.changes.inTheWay({ count: clashes }),

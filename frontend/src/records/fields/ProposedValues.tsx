@@ -1,6 +1,6 @@
 import type { ProposedValue } from '@/bridge/api.gen';
 import { storedDateToInstant } from '@/lib/dateOnly';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, formatLocale } from '@/lib/i18n';
 import { formatDate, formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
@@ -14,7 +14,8 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
       return proposal.day === true
         ? formatDate(storedDateToInstant(new Date(value)), language)
         : formatDateTime(new Date(value), language);
-    if (proposal.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
+    if (proposal.type === 'money')
+      return Number(value).toLocaleString(formatLocale(language), { minimumFractionDigits: 2 });
     if (proposal.type === 'flag' || proposal.field === 'votes')
       return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : value;
     return proposal.type === 'choice' ? t.term(value) : value;

@@ -1,6 +1,6 @@
 import type { Choice, FieldValue, FieldView, Meta } from '@/bridge/api.gen';
 import type { FieldRule, FieldType } from '@/bridge/types';
-import { type Catalogue, fieldLabel } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, formatLocale } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
 import { rateField, formatExchangeRate } from '@/lib/numbers';
 import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
@@ -106,7 +106,7 @@ export function formatFieldValue(
     case 'money':
       return formatAmount(Number(value), language);
     case 'integer':
-      return Number(value).toLocaleString(language);
+      return Number(value).toLocaleString(formatLocale(language));
     case 'choice':
       return display !== undefined && display !== '' ? t.term(display) : choiceLabel(choices, rawText(value));
     case 'ref':

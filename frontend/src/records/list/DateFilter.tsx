@@ -1,6 +1,8 @@
 import { Button, Group, Popover, Stack, TextInput } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
+import { formatCalendarDay } from '@/lib/days';
 import type { Catalogue } from '@/lib/i18n';
+import { numericDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 
 /** Relative date ranges in the API's filter syntax. */
@@ -20,7 +22,7 @@ const dayPattern = /^\d{4}-\d\d-\d\d$/;
 
 /** Formats a YYYY-MM-DD day for a language. Other text is returned unchanged. */
 function formatFilterDay(language: string, day: string): string {
-  return dayPattern.test(day) ? new Date(`${day}T12:00:00`).toLocaleDateString(language, { dateStyle: 'medium' }) : day;
+  return dayPattern.test(day) ? formatCalendarDay(day, language, numericDate) : day;
 }
 
 /** Formats a date range for display. */

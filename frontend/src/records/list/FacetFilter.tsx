@@ -2,7 +2,8 @@ import { Button, Checkbox, Popover, TextInput } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FacetCount } from '@/bridge/api.gen';
-import { useText } from '@/state/language';
+import { formatLocale, labelFromKey } from '@/lib/i18n';
+import { useLanguage, useText } from '@/state/language';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
@@ -10,6 +11,8 @@ const minFacetsForSearch = 9;
 interface FacetFilterProps {
   label: string;
   facets: readonly FacetCount[];
+  /** the field's states or choices, which name a chosen value that no record has */
+  choices: readonly { key: string; label: string }[];
   /** the labels come from the configuration and are translated, unlike names that users entered */
   translateLabels: boolean;
   chosen: readonly string[];
@@ -19,12 +22,25 @@ interface FacetFilterProps {
 }
 
 /** A multi-select filter that shows the record count of each value. */
-export function FacetFilter({ label, facets, translateLabels, chosen, onChange, open = false }: FacetFilterProps) {
+export function FacetFilter({
+  label,
+  facets,
+  choices,
+  translateLabels,
+  chosen,
+  onChange,
+  open = false,
+}: FacetFilterProps) {
   const t = useText();
+  const language = useLanguage();
   const [typed, setTyped] = useState('');
   const missing = chosen
     .filter((key) => !facets.some((facet) => facet.key === key))
-    .map((key) => ({ key, label: key, count: 0 }));
+    .map((key) => ({
+      key,
+      label: choices.find((choice) => choice.key === key)?.label ?? (translateLabels ? labelFromKey(t, key) : key),
+      count: 0,
+    }));
   const all = [...facets, ...missing].map((one) => (translateLabels ? { ...one, label: t.term(one.label) } : one));
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
@@ -66,7 +82,7 @@ export function FacetFilter({ label, facets, translateLabels, chosen, onChange, 
                   );
                 }}
               />
-              <span className={classes.facetCount}>{facet.count.toLocaleString()}</span>
+              <span className={classes.facetCount}>{facet.count.toLocaleString(formatLocale(language))}</span>
             </div>
           ))}
           {shown.length === 0 && <span className="muted">{t.common.nothingFound}</span>}

@@ -3,7 +3,7 @@ import { useDebouncedCallback } from '@mantine/hooks';
 import { IconPlus, IconSearch } from '@tabler/icons-react';
 import { memo, type RefObject, useState } from 'react';
 import type { FacetCount, KindDetail } from '@/bridge/api.gen';
-import { type Catalogue, fieldLabel } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { DateFilter } from './DateFilter';
@@ -29,7 +29,7 @@ export function filterName(t: Catalogue, kind: KindDetail | undefined, field: st
     import: t.importExport.importTitle,
   };
   if (builtInLabels[field] !== undefined) return builtInLabels[field];
-  return fieldLabel(t, kind?.fields.find((definition) => definition.name === field)?.label ?? field);
+  return fieldLabel(t, kind?.fields.find((definition) => definition.name === field)?.label ?? labelFromKey(t, field));
 }
 
 /** Returns the name of a kind's workflow state field. */
@@ -149,6 +149,9 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
               kind?.fields.find((definition) => definition.name === field)?.type === 'choice'
             }
             facets={facets[field] ?? []}
+            choices={
+              (field === 'status' ? kind?.states : kind?.fields.find(({ name }) => name === field)?.choices) ?? []
+            }
             chosen={query.filters[field] ?? []}
             onChange={(keys) => {
               onChange(withFilter(query, field, keys));

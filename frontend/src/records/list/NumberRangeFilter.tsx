@@ -1,7 +1,7 @@
 import { Button, Group, Popover, Stack, TextInput } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { Catalogue } from '@/lib/i18n';
+import { type Catalogue, formatLocale } from '@/lib/i18n';
 import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 
@@ -11,7 +11,7 @@ const noValue = '-';
 /** Formats a number range for display. */
 export function formatNumberRange(t: Catalogue, language: string, span: string): string {
   if (span === noValue) return t.records.noFigure;
-  const format = (bound: string) => Number(bound).toLocaleString(language);
+  const format = (bound: string) => Number(bound).toLocaleString(formatLocale(language));
   const [from = '', to = from] = span.split('..');
   if (from === to) return format(from);
   if (from === '') return t.records.date.until({ date: format(to) });
@@ -63,7 +63,7 @@ export function NumberRangeFilter({ label, span, onChange, open = false }: Numbe
 function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>) {
   const t = useText();
   const language = useLanguage();
-  const shown = (bound: string) => (bound === '' ? '' : Number(bound).toLocaleString(language));
+  const shown = (bound: string) => (bound === '' ? '' : Number(bound).toLocaleString(formatLocale(language)));
   const [first = '', last = first] = span === noValue ? [] : span.split('..');
   const [typed, setTyped] = useState([shown(first), shown(last)] as const);
   const type = (from: string, to: string) => {

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef,
 import type { Board, RecordDetail, Row } from '@/bridge/api.gen';
 import { openTab } from '@/bridge/window';
 import { queries } from '@/bridge/queries';
+import { formatLocale } from '@/lib/i18n';
 import { type RecordQuery, recordRequest, withFilter } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import { rememberNeighbours } from '@/state/listMemory';
@@ -248,7 +249,7 @@ function BoardColumn({
         ) : (
           <strong className="ellipsis">{t.term(column.label)}</strong>
         )}
-        <span className="muted num">{column.count.toLocaleString(language)}</span>
+        <span className="muted num">{column.count.toLocaleString(formatLocale(language))}</span>
       </header>
       {dropState === 'shut' && moveCheck?.allowed === false && <p className={classes.why}>{moveCheck.reason}</p>}
       <ul

@@ -3,7 +3,7 @@ import { IconColumns3 } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
-import type { Catalogue, Language } from '@/lib/i18n';
+import { type Catalogue, formatLocale, type Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
@@ -275,7 +275,7 @@ function groupColumn(t: Catalogue, language: Language, label: string, groups: re
     before += group.count;
   }
   const starts = [...firsts.keys()];
-  const heads = groups.map((group) => `${t.term(group.label)} ${group.count.toLocaleString(language)}`);
+  const heads = groups.map((group) => `${t.term(group.label)} ${group.count.toLocaleString(formatLocale(language))}`);
   const longest = heads.reduce((one, other) => (other.length > one.length ? other : one), '');
   return {
     id: 'group',
@@ -298,7 +298,7 @@ function GroupCell({ group, first }: { group: FacetCount | undefined; first: boo
   if (!first) return <span className="faint">{name}</span>;
   return (
     <strong>
-      {name} <span className="muted">{group.count.toLocaleString(language)}</span>
+      {name} <span className="muted">{group.count.toLocaleString(formatLocale(language))}</span>
     </strong>
   );
 }

@@ -2,6 +2,7 @@ import { Button } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import type { ReactNode, RefObject } from 'react';
 import type { FacetCount, KindDetail } from '@/bridge/api.gen';
+import { formatLocale } from '@/lib/i18n';
 import type { RecordQuery, ListDefaults } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import type { SavedView } from '@/state/savedViews';
@@ -70,7 +71,7 @@ export function RecordsFrame(props: FrameProps) {
     <Page
       title={title}
       bare
-      count={total?.toLocaleString(language)}
+      count={total?.toLocaleString(formatLocale(language))}
       tools={
         <Views
           kinds={listing.kinds}

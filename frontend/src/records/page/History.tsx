@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { HistoryEntry, ActivityEntry, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
-import { pastActionLabel, fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelFromKey, pastActionLabel } from '@/lib/i18n';
 import { isErased } from '@/lib/erased';
 import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
 import { trimToFirstDifference, truncate } from '@/lib/truncate';
@@ -97,7 +97,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
   const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const isErasure = first.action === 'redact'; // the value of an erasure is its reason
   const nameOf = (row: HistoryEntry) =>
-    isErasure ? t.erasure.why : only === undefined ? fieldLabel(t, row.label ?? row.field ?? '') : '';
+    isErasure ? t.erasure.why : only === undefined ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? '')) : '';
   const lines = listed.map((row) => (
     <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
   ));

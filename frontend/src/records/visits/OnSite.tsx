@@ -19,8 +19,8 @@ export function OnSite({ record }: { record: RecordView }) {
   useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void recordStep(nextStep(mine)) }]);
   if (data === undefined || data.visits.length === 0) return null;
   const sums = [
-    [t.visits.travel, formatMinutes(data.travel)],
-    [t.visits.work, formatMinutes(data.work)],
+    [t.visits.travel, formatMinutes(t, data.travel)],
+    [t.visits.work, formatMinutes(t, data.work)],
   ].flatMap(([name = '', sum = '']) => (sum === '' ? [] : [`${name} ${sum}`]));
   return (
     <Section

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { VisitView } from '@/bridge/api.gen';
+import { textsIn } from '@/lib/i18n';
 import { isVisitInProgress, formatMinutes, nextStep } from './steps';
 
 const visit = (times: Partial<Pick<VisitView, 'setOff' | 'arrived' | 'left'>>): VisitView => ({
@@ -27,5 +28,10 @@ it('goes from departure to arrival to leaving, then starts a new visit', () => {
 });
 
 it('formats minutes as hours and minutes', () => {
-  expect([0, 25, 60, 65].map(formatMinutes)).toEqual(['', '25 min', '1 h', '1 h 5 min']);
+  expect([0, 25, 60, 65].map((minutes) => formatMinutes(textsIn('en'), minutes))).toEqual([
+    '',
+    '25 min',
+    '1 h',
+    '1 h 5 min',
+  ]);
 });

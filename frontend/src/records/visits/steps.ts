@@ -1,4 +1,6 @@
 import type { VisitView } from '@/bridge/api.gen';
+import type { Catalogue } from '@/lib/i18n';
+import { formatDurationMinutes } from '@/lib/time';
 
 /** The timestamp fields of a visit, which a button sets to the current time. */
 export type VisitStep = 'set_off_at' | 'arrived_at' | 'left_at';
@@ -12,8 +14,6 @@ export function nextStep(visit: VisitView | null): VisitStep {
 export const isVisitInProgress = (visit: VisitView | null): boolean => visit !== null && visit.left === null;
 
 /** Formats minutes like "1 h 5 min". Returns an empty string for zero. */
-export function formatMinutes(minutes: number): string {
-  if (minutes === 0) return '';
-  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
-  return [hours > 0 ? `${String(hours)} h` : '', rest > 0 ? `${String(rest)} min` : ''].filter(Boolean).join(' ');
+export function formatMinutes(t: Catalogue, minutes: number): string {
+  return minutes < 1 ? '' : formatDurationMinutes(t, minutes);
 }

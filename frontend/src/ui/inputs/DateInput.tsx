@@ -1,6 +1,7 @@
 import { Input } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { formatCalendarDay, isFullDay } from '@/lib/days';
+import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { type BaseInputProps, ParsedInput } from './ParsedInput';
 
@@ -18,7 +19,7 @@ export function DateInput({ value, onChange, ...input }: DateInputProps) {
   const t = useText();
   const language = useLanguage();
   // The system's order of day and month may differ from that of the UI language, so the date is also spelled out.
-  const spelledOut = !navigator.language.startsWith(language) && isFullDay(value);
+  const spelledOut = navigator.language !== formatLocale(language) && isFullDay(value);
   const withSpelledOutDate = (field: ReactNode) => (
     <>
       {field}

@@ -1,3 +1,4 @@
+import { formatLocale } from '@/lib/i18n';
 import { parseMinutes } from '@/lib/minutes';
 import { formatAmount, parseAmount } from '@/lib/money';
 import { formatNumber, parseNumber, formatExchangeRate } from '@/lib/numbers';
@@ -25,7 +26,11 @@ export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInpu
       onChange={onChange}
       parse={parse}
       format={(number) => formatNumber(number, language, 0)}
-      parseError={upTo === undefined ? t.common.notWhole : t.common.notUpTo({ maximum: upTo.toLocaleString(language) })}
+      parseError={
+        upTo === undefined
+          ? t.common.notWhole
+          : t.common.notUpTo({ maximum: upTo.toLocaleString(formatLocale(language)) })
+      }
     />
   );
 }

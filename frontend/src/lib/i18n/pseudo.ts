@@ -1,0 +1,33 @@
+import { isLiteralElement, type MessageFormatElement, parse, TYPE } from '@formatjs/icu-messageformat-parser';
+
+const vowels = 'aeiouAEIOU';
+const accentedVowels = 'áéíóúÁÉÍÓÚ';
+
+const accent = (text: string): string =>
+  text.replace(/[aeiou]/gi, (vowel) => accentedVowels.charAt(vowels.indexOf(vowel)));
+
+const closing = (length: number): string => `${' ··'.repeat(Math.floor(length / 9))}⟧`;
+
+/** Converts English to the pseudo-locale, as backend/core/i18n does: accents, brackets and a third more length. */
+export const pseudoTranslate = (english: string): string => `⟦${accent(english)}${closing(english.length)}`;
+
+/** Adds accents to the text of a parsed message in place, and returns the length of its longest variant. */
+function accentElements(elements: MessageFormatElement[]): number {
+  let length = 0;
+  for (const element of elements) {
+    if (isLiteralElement(element)) {
+      element.value = accent(element.value);
+      length += element.value.length;
+    } else if ('options' in element) {
+      length += Math.max(...Object.values(element.options).map(({ value }) => accentElements(value)));
+    }
+  }
+  return length;
+}
+
+/** Converts an English ICU message to the pseudo-locale, and leaves its arguments as they are. */
+export function pseudoTranslateMessage(english: string): MessageFormatElement[] {
+  const elements = parse(english, { ignoreTag: true, shouldParseSkeletons: true });
+  const length = accentElements(elements);
+  return [{ type: TYPE.literal, value: '⟦' }, ...elements, { type: TYPE.literal, value: closing(length) }];
+}
