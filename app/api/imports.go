@@ -57,8 +57,8 @@ type ImportQuestion struct {
 
 // ImportAnswer is a possible answer, with a sample of how the file is then read.
 type ImportAnswer struct {
-	Key    string `json:"key"`
-	Sample string `json:"sample"`
+	Key    string    `json:"key"`
+	Sample i18n.Text `json:"sample"`
 }
 
 // ImportCorrections holds the user's corrections to the detected mapping. Omitted settings stay unchanged.

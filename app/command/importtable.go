@@ -64,7 +64,7 @@ func printProposal(w printer, table *api.ImportTable) {
 			w.println(i18n.T("command.answeredQuestion", "Question: {{.question}} (using {{.answer}})", "question", question.About, "answer", question.Answer))
 		}
 		for _, choice := range question.Choices {
-			fmt.Fprintf(w, "  --answer '%s=%s'   %s\n", question.About, choice.Key, choice.Sample)
+			fmt.Fprintf(w, "  --answer '%s=%s'   %s\n", question.About, choice.Key, w.locale.Text(choice.Sample))
 		}
 	}
 }

@@ -46,7 +46,7 @@ func (im *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 // virtualFieldLabels are the labels of the column targets that are not ticket fields.
 var virtualFieldLabels = map[string]string{
 	"created_at":     "Created at",
-	"changed_at":     "Changed at",
-	"caller_address": "E-mail of the caller",
-	"ticket_kind":    "Kind of ticket",
+	"changed_at":     "Updated at",
+	"caller_address": "Requester email",
+	"ticket_kind":    "Ticket type",
 }

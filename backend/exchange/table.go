@@ -145,7 +145,7 @@ func (t *Table) open(from io.ReadSeeker) error {
 	if rows.Question != nil {
 		question := Question{About: rows.Question.About}
 		for _, choice := range rows.Question.Choices {
-			question.Choices = append(question.Choices, QuestionChoice(choice))
+			question.Choices = append(question.Choices, QuestionChoice{choice.Key, i18n.Verbatim(choice.Sample)})
 		}
 		t.Questions = append(t.Questions, question)
 	}

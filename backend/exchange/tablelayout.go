@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -36,7 +37,7 @@ type Question struct {
 // QuestionChoice is a possible answer, with a sample of how the file would then be read.
 type QuestionChoice struct {
 	Key    string
-	Sample string
+	Sample i18n.Text
 }
 
 // FoundWord is a distinct value that the table has in a choice field.
@@ -121,15 +122,15 @@ func (t *Table) scanRows() error {
 		t.addQuestion(
 			"commas",
 			cmp.Or(t.Mapping.Commas, "separate"),
-			QuestionChoice{"separate", strings.Join(splitTags(s.comma, true), " | ")},
-			QuestionChoice{"belong", s.comma},
+			QuestionChoice{"separate", i18n.Verbatim(strings.Join(splitTags(s.comma, true), " | "))},
+			QuestionChoice{"belong", i18n.Verbatim(s.comma)},
 		)
 	}
 	if t.kind.Name == identity.Person && slices.Contains(t.targets, identity.FieldActive) {
-		t.addQuestion("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
+		t.addQuestion("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{Key: "stay"}, QuestionChoice{Key: "leave"})
 	}
 	if t.isUpdateList() {
-		t.addQuestion("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{"keep", ""}, QuestionChoice{"replace", ""})
+		t.addQuestion("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{Key: "keep"}, QuestionChoice{Key: "replace"})
 	}
 	t.layout = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
 	return nil
@@ -276,7 +277,7 @@ func (s *surveyor) resolveDateOrders() {
 	var choices []QuestionChoice
 	for _, order := range []dates.Order{dates.DayFirst, dates.MonthFirst} {
 		at, _ := dates.Read(open, order, time.UTC)
-		choices = append(choices, QuestionChoice{string(order), open + " = " + at.Format("2 January 2006")})
+		choices = append(choices, QuestionChoice{string(order), i18n.T("exchange.dateSample", "{{.cell}} = {{.date}}", "cell", open, "date", i18n.Date(at))})
 	}
 	t.addQuestion("dates", t.Mapping.Dates, choices...)
 }

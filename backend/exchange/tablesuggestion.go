@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -143,7 +144,7 @@ func (d kindDetector) chooseOrAsk() {
 		for _, kind := range candidates {
 			fields := fitOf(fits, kind).fields
 			used := slices.DeleteFunc(slices.Clone(d.Headings), func(heading string) bool { return fields[heading] == "" })
-			choices = append(choices, QuestionChoice{Key: kind, Sample: truncateSample(strings.Join(used, ", "))})
+			choices = append(choices, QuestionChoice{Key: kind, Sample: i18n.Verbatim(truncateSample(strings.Join(used, ", ")))})
 		}
 		d.addQuestion(QuestionKind, "", choices...)
 	}

@@ -95,7 +95,7 @@ func TestDatesThatCanBeReadInTwoWaysAreAsked(t *testing.T) {
 	s := newTableFixture(t, nil)
 	items, layout := s.read(t, table, exchange.TableMapping{})
 	if len(items) != 0 || len(layout.Questions) != 1 ||
-		layout.Questions[0].Choices[1] != (exchange.QuestionChoice{Key: "month-first", Sample: "3/4/26 = 4 March 2026"}) {
+		layout.Questions[0].Choices[1].Key != "month-first" || layout.Questions[0].Choices[1].Sample.String() != "3/4/26 = 4 Mar 2026" {
 		t.Fatalf("%d records, and it asks %+v", len(items), layout.Questions)
 	}
 	items, _ = s.read(t, table, exchange.TableMapping{Answers: exchange.Answers{Dates: "month-first"}})

@@ -33,7 +33,7 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 	const moves = "Tag,Location\nA-1,Berlin\nA-2,Berlin\nA-3,#REF!\nA-9,Berlin\n"
 	plan := p.ImportDetected(t, moves).Plan
 	if plan.Change != 1 || plan.Kept["location"] != 1 || plan.Failed != 1 ||
-		!strings.Contains(plan.Errors[0].Reason.String(), `"A-9", which no asset`) {
+		!strings.Contains(plan.Errors[0].Reason.String(), "“A-9” in the column Tag matches no asset") {
 		t.Errorf("the list of moves would do %+v", plan)
 	}
 	want := api.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
