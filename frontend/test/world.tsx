@@ -13,7 +13,7 @@ import { vi } from 'vitest';
 import { kindConfigs } from '@/app/features';
 import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView, RecordView, TicketView } from '@/bridge/api.gen';
-import type { Language } from '@/lib/i18n';
+import { labelFromKey, type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { KindsContext } from '../src/records/kinds';
 import { theme } from '@/ui/theme';
@@ -95,7 +95,7 @@ export const mia = { id: 'p-mia', title: 'Mia Schneider', kind: 'person' };
 export function makeField(name: string, part: Partial<FieldView> = {}): FieldView {
   return {
     name,
-    label: name,
+    label: labelFromKey(textsIn('en'), name),
     type: 'text',
     rule: 'register',
     value: null,

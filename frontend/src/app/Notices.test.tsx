@@ -12,7 +12,7 @@ it("shows a notice about this device's data until it is dismissed", async () => 
   mockApi({
     'GET /sync': {
       state: 'up_to_date',
-      notices: [{ name: 'configuration', ok: false, sentence: 'Files of the configuration were damaged.' }],
+      notices: [{ name: 'configuration', ok: false, sentence: 'Dateien der Konfiguration waren beschädigt.' }],
     },
   });
   await renderWithProviders(<Notices />, { language: 'de' });

@@ -62,7 +62,7 @@ it('selects the line of a problem on every click and shows the allowed values', 
 
 it('shows ignored settings as neutral notices, in German', async () => {
   const open = vi.fn();
-  const what = '"escalate_to" is not known here and does nothing.';
+  const what = '„escalate_to“ ist hier nicht bekannt und bewirkt nichts.';
   render(
     <MantineProvider>
       <LanguageContext value="de">

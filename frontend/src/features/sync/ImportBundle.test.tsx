@@ -77,17 +77,13 @@ describe('bundle descriptions', () => {
     expect(summariseImport(en, info({ changed: false, trouble: { code: 'c', sentence: 's' } })).nothingNew).toBe(false);
   });
 
-  it('translate the reasons into German', () => {
-    const recovered = {
-      code: 'generation_behind',
-      sentence:
-        'The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken.',
-    };
-    expect(summariseImport(textsIn('de'), info({ taken: [taken({ left: 1, why: [recovered] })] })).skipReasons).toEqual(
-      [
-        'Der Standort hat neu begonnen, seit dieses Gerät oder das schreibende zuletzt dabei war. Vereinbarte Änderungen wurden ausgelassen, wartende übernommen.',
-      ],
-    );
+  it("give the server's reason, or the code's message without one", () => {
+    const t = textsIn('de');
+    const reasonsFor = (sentence: string) =>
+      summariseImport(t, info({ taken: [taken({ left: 1, why: [{ code: 'generation_behind', sentence }] })] }))
+        .skipReasons;
+    expect(reasonsFor('Der Cluster wurde wiederhergestellt.')).toEqual(['Der Cluster wurde wiederhergestellt.']);
+    expect(reasonsFor('')).toEqual([t.errorCodes.generation_behind]);
   });
 
   it('list refused files, new edits and missing parts', () => {

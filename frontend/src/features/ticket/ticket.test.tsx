@@ -222,7 +222,7 @@ describe('the ticket page', () => {
           { key: '2', label: 'High' },
         ],
       } as Partial<FieldView>),
-      makeField('priority_reason', { value: '' }),
+      makeField('priority_reason', { label: 'Priority override reason', value: '' }),
     ];
     const me = {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': true } },
@@ -239,11 +239,11 @@ describe('the ticket page', () => {
     await userEvent.click(await screen.findByRole('button', { name: 'Set the priority by hand' }));
     const form = within(await screen.findByRole('dialog'));
     await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
-    expect(await form.findByText('Reason for the priority is required.')).toBeVisible();
+    expect(await form.findByText('Priority override reason is required.')).toBeVisible();
     const changes = () =>
       requests.filter((request) => request.path === '/records/r1/changes').map((request) => request.body);
     expect(changes()).toEqual([]);
-    await userEvent.type(form.getByRole('textbox', { name: /Reason for the priority/ }), 'The board meets');
+    await userEvent.type(form.getByRole('textbox', { name: /Priority override reason/ }), 'The board meets');
     await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
     await waitFor(() => {
       expect(changes()).toEqual([

@@ -22,6 +22,7 @@ const patterns = [
   /\b(?:fault\.)?Code\s+= "([a-z_]+)"/g,
   /\bReason[A-Z]\w*\s+= "([a-z_]+)"/g,
   /\bReason\{\s*Code:\s+"([a-z_]+)"/g,
+  /\bNewReason\(\s*"([a-z_]+)"/g,
   /\bfault\.Newf?\(\s*"([a-z_]+)"/g,
   /\bcheck[A-Z]\w*\s+= "([a-z_]+)"/g,
   /\bCheck\{{1,2}\s*Name:\s+"([a-z_]+)"/g,

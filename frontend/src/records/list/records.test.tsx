@@ -88,7 +88,7 @@ it('lists a kind that no feature registers, with its columns and filters', async
   await userEvent.keyboard('{Escape}');
 
   await userEvent.click(screen.getByRole('button', { name: 'Filter' }));
-  await userEvent.click(await screen.findByRole('menuitem', { name: 'vendor' }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Vendor' }));
   await userEvent.click(await screen.findByRole('checkbox', { name: 'Acme' }));
   expect(emittedQueries.at(-1)?.filters).toEqual({ vendor: ['acme'] });
 });
