@@ -101,21 +101,21 @@ require_packages() {
   mapfile -t packages < <(missing_packages "$@")
   [ "${#packages[@]}" -eq 0 ] && return 0
   local command="apt-get install -y --no-install-recommends ${packages[*]}"
-  has apt-get || die "Missing: ${packages[*]} (names of Debian's packages). Install them with this system's package manager and start again."
+  has apt-get || die "Missing packages (Debian names): ${packages[*]}. Install them with your package manager and run the script again."
   if [ "$(id -u)" -ne 0 ]; then
-    has sudo && sudo -n true 2>/dev/null || die "Missing: ${packages[*]}. Install them and start again:
+    has sudo && sudo -n true 2>/dev/null || die "Missing packages: ${packages[*]}. Install them with this command and run the script again:
   sudo $command"
     sudo=sudo
   fi
-  say "Installing from Debian: ${packages[*]}"
+  say "Installing Debian packages: ${packages[*]}"
   export DEBIAN_FRONTEND=noninteractive
-  $sudo apt-get update -qq >&2 && $sudo $command -qq >&2 || die "Installing failed. Install these yourself and start again: ${packages[*]}"
+  $sudo apt-get update -qq >&2 && $sudo $command -qq >&2 || die "Installation failed. Install these packages manually and run the script again: ${packages[*]}"
   # Debian starts the servers that it installs. The tests start their own, on loopback.
   for service in dovecot slapd; do
     [[ ${packages[*]} != *$service* ]] || $sudo systemctl disable --now "$service" 2>/dev/null || $sudo invoke-rc.d "$service" stop >&2 || true
   done
   mapfile -t packages < <(missing_packages "$@")
-  [ "${#packages[@]}" -eq 0 ] || die "Still missing after installing: ${packages[*]}"
+  [ "${#packages[@]}" -eq 0 ] || die "These packages are still missing after installation: ${packages[*]}"
 }
 
 # chromium_path: prints the path of the browser that the journeys use. The headless shell needs a third less processor time.

@@ -33,7 +33,7 @@ package_windows() {
   if [ -n "${HOLDFAST_WEBVIEW2:-}" ]; then
     runtime=(-DWEBVIEW2="$HOLDFAST_WEBVIEW2")
   else
-    say "The installer does not bring WebView2: HOLDFAST_WEBVIEW2 names no file."
+    say "The installer will not include WebView2, because HOLDFAST_WEBVIEW2 is not set."
   fi
   makensis -V2 -INPUTCHARSET UTF8 -DVERSION="$version" -DPROGRAM="$bin/holdfast.exe" -DCONSOLE="$bin/holdfast-console.exe" "${runtime[@]}" \
     -DNOTICES="$work/windows/third-party-licences.txt" -DOUTPUT="$bin/holdfast-$version-setup.exe" build/windows/installer/holdfast.nsi >&2
@@ -50,7 +50,7 @@ package_linux() {
   if has dpkg-deb; then
     build_debian_package "$work/linux" "$version" "$bin/holdfast_${version}_$arch.deb"
   else
-    say "No Debian package: dpkg-deb is missing."
+    say "Skipping the Debian package, because dpkg-deb is not installed."
   fi
 }
 
@@ -59,7 +59,7 @@ package_appimage() {
   build_desktop -trimpath
   local tree=$work/Holdfast file=$bin/Holdfast-$version-$arch.AppImage
   if [ -n "${HOLDFAST_APPIMAGE_RUNTIME:-}" ]; then
-    [ -f "$HOLDFAST_APPIMAGE_RUNTIME" ] || die "HOLDFAST_APPIMAGE_RUNTIME names no file. Mend it, or unset it to get Holdfast's own runtime."
+    [ -f "$HOLDFAST_APPIMAGE_RUNTIME" ] || die "HOLDFAST_APPIMAGE_RUNTIME does not point to a file. Correct the path, or unset it to use Holdfast's own runtime."
     install_linux_tree "$bin/holdfast-desktop" "$tree"
   else
     build_appimage_runtime "$work/runtime" # only for its licence notices; it is rebuilt once the image's digest is known
@@ -71,7 +71,7 @@ package_appimage() {
   cat "${HOLDFAST_APPIMAGE_RUNTIME:-$work/runtime}" "$work/image" >"$work/whole"
   chmod +x "$work/whole"
   (cd "$work" && ./whole --appimage-extract >/dev/null && diff -rq "$tree" squashfs-root >&2) ||
-    die "The AppImage does not unpack to what was packed. Mend what is named above."
+    die "The extracted AppImage differs from the packaged files. Fix the errors listed above."
   mv "$work/whole" "$file"
   say "$file"
 }
@@ -106,6 +106,6 @@ fi
 for target in "$@"; do
   case $target in
     windows | linux | appimage | macos) "package_$target" ;;
-    *) die "There is no package for “$target”. These are: windows linux appimage macos" ;;
+    *) die "Unknown package target “$target”. Choose from: windows linux appimage macos" ;;
   esac
 done

@@ -13,7 +13,7 @@ wants_help() { case " $* " in *" --help "* | *" -h "*) return 0 ;; esac; return 
 
 if wants_window "$@" && ! wants_help "$@" && has_display; then
   ! on_linux || require_packages compile window
-  say "Building the desktop…"
+  say "Building the desktop app…"
   build_desktop >&2
   cd "$here" && exec "$bin/holdfast-desktop" "$@"
 fi
@@ -22,7 +22,7 @@ say "Building…"
 build_static >&2
 cd "$here"
 if wants_window "$@" && ! wants_help "$@"; then
-  say "There is no display here, so the interface is served for a browser. End it with Ctrl+C."
+  say "No display found. Starting Holdfast for use in a browser. Press Ctrl+C to stop."
   exec "$bin/holdfast" serve "$@"
 fi
 exec "$bin/holdfast" "$@"

@@ -40,7 +40,7 @@ run_as_user() {
 await() {
   local end=$((SECONDS + 60))
   until "${@:2}" >/dev/null 2>&1; do
-    [ $SECONDS -lt $end ] || die "Waited in vain until $1."
+    [ $SECONDS -lt $end ] || die "Timed out waiting until $1."
     sleep 0.2
   done
   echo "$1"
@@ -64,9 +64,9 @@ dpkg_in_root --install "$work/holdfast.deb"
 desktop-file-validate "$root/usr/share/applications/holdfast.desktop"
 for named in '^github.com/dgraph-io/badger/v4 v' '^github.com/hashicorp/raft v' '^github.com/wailsapp/wails/v2 v' '^react [0-9]' \
   '^@fontsource-variable/inter [0-9]' '^--- LICENSE-DejaVu' '^--- pdfium/pdfium' '^--- zxing/zxing-cpp'; do
-  grep -q -- "$named" "$root/usr/share/doc/holdfast/third-party-licences.txt" || die "The package's licence notices have no line $named."
+  grep -q -- "$named" "$root/usr/share/doc/holdfast/third-party-licences.txt" || die "The package's licence notices have no line matching $named."
 done
-echo "the licences of others are there"
+echo "the third-party licences are included"
 # On a real system, dpkg triggers of the desktop's own packages run these two commands.
 update-desktop-database "$root/usr/share/applications"
 update-mime-database "$root/usr/share/mime" 2>/dev/null
@@ -75,14 +75,14 @@ chmod a+rx "$work" "$root"
 
 Xvfb -displayfd 3 -screen 0 1440x900x24 -nolisten tcp -noreset 3>"$work/display" 2>>"$work/output.log" &
 display=$!
-await "the display is there" test -s "$work/display"
+await "the display is ready" test -s "$work/display"
 DISPLAY=:$(cat "$work/display")
 export DISPLAY
 
 run_as_user holdfast init --site LYO --name Lyon --person "Ada Lovelace" --starter --recovery-key key >/dev/null
 # The window reuses the program's last listen address. Serving once on loopback keeps the test off the network.
 run_as_user holdfast serve --peers 127.0.0.1:0 --ready ready >>"$work/output.log" 2>&1 &
-await "the site is started" test -s "$home/ready"
+await "the site is running" test -s "$home/ready"
 stop_process "$(jq .pid "$home/ready")"
 run_as_user gio launch "$root/usr/share/applications/holdfast.desktop" >>"$work/output.log" 2>&1
 await "the menu entry opens the window" find_window "My work"
@@ -98,24 +98,24 @@ xdotool type "Ada"
 sleep 2
 xdotool key Down Return ctrl+Return
 await "the ticket is logged" run_as_user holdfast show INC-LYO-00001
-run_as_user holdfast show INC-LYO-00001 | grep "Printer jams" >/dev/null || die "The ticket does not say what was typed."
+run_as_user holdfast show INC-LYO-00001 | grep "Printer jams" >/dev/null || die "The ticket does not contain the typed title."
 
 run_as_user holdfast new incident title="Scanner is silent" caller="Ada Lovelace" channel=phone >/dev/null
 await "the second ticket has its number" run_as_user holdfast show INC-LYO-00002
 run_as_user gio open holdfast://INC-LYO-00002 >>"$work/output.log" 2>&1
-await "a link shows its ticket" find_window "Scanner is silent"
+await "a link opens its ticket" find_window "Scanner is silent"
 
 run_as_user holdfast remove-data --yes --lose-changes >>"$work/output.log" 2>&1 || true
-grep -q "Quit it" "$work/output.log" || die "remove-data has to refuse while the window is open."
+grep -q "Quit it" "$work/output.log" || die "remove-data must refuse to run while the window is open."
 stop_process "$window_pid"
 window_pid=
 
 cp "$root/usr/bin/holdfast" "$work/holdfast"
 dpkg_in_root --purge holdfast
-[ ! -e "$root/usr/bin/holdfast" ] && [ -d "$home/.config/Holdfast/store" ] || die "Removing the package has to take the program and leave the data."
-grep -q "holdfast remove-data" "$work/output.log" || die "Removing the package has to say how the data is removed."
-echo "removing the package leaves the data"
+[ ! -e "$root/usr/bin/holdfast" ] && [ -d "$home/.config/Holdfast/store" ] || die "Removing the package must delete the program and keep the data."
+grep -q "holdfast remove-data" "$work/output.log" || die "Removing the package must explain how to delete the data."
+echo "removing the package keeps the data"
 
 run_as_user "$work/holdfast" remove-data --yes --lose-changes >>"$work/output.log" 2>&1
-[ -z "$(find "$home" -mindepth 1 -iname holdfast)" ] || die "remove-data has to take all of Holdfast's folders."
-echo "remove-data takes it"
+[ -z "$(find "$home" -mindepth 1 -iname holdfast)" ] || die "remove-data must delete all of Holdfast's folders."
+echo "remove-data deletes the data"

@@ -26,8 +26,8 @@ Depends: libc6, libgtk-3-0t64 | libgtk-3-0, libwebkit2gtk-4.1-0
 Section: net
 Priority: optional
 Description: IT service management that keeps working when the network does not
- Every desktop holds its own data, accepts every change at once, and shares it
- with whichever peer it can reach.
+ Each desktop stores its own copy of the data, saves edits immediately, and
+ syncs them with any other device that it can reach.
 CONTROL
   install -m 755 build/linux/postrm "$1/DEBIAN"
   dpkg-deb --root-owner-group "${@:4}" --build "$1" "$3" >&2

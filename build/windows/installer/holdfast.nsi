@@ -1,6 +1,6 @@
-; The installer for Windows: for one person, without administrator rights. build/package.sh calls it with
+; The per-user Windows installer, which needs no administrator rights. build/package.sh calls it with
 ; makensis -DVERSION=1.2.3 -DPROGRAM=holdfast.exe -DCONSOLE=holdfast-console.exe -DNOTICES=third-party-licences.txt -DOUTPUT=holdfast-setup.exe
-; and, to bring Microsoft's standalone installer of WebView2 along, -DWEBVIEW2=FILE
+; and, to bundle Microsoft's standalone WebView2 installer, -DWEBVIEW2=FILE
 Unicode true
 ManifestDPIAware true
 SetCompressor /SOLID lzma
@@ -14,7 +14,7 @@ RequestExecutionLevel user
 !define UNINSTALL "Software\Microsoft\Windows\CurrentVersion\Uninstall\${NAME}"
 ; The key under which Microsoft's WebView2 runtime reports its version.
 !define WEBVIEW "Software\Microsoft\EdgeUpdate\Clients\{F3017226-FE2A-4295-8BDF-00C3A9A7E4C5}"
-; Windows 10 and later have this folder on every person's path, so the path itself, which NSIS would cut off when it is long, stays as it is.
+; Windows 10 and later have this folder on every user's PATH. Using it avoids editing PATH, which NSIS truncates when it is long.
 !define COMMANDS "$LOCALAPPDATA\Microsoft\WindowsApps"
 !define CLASSES "Software\Classes"
 
@@ -42,16 +42,16 @@ VIAddVersionKey "LegalCopyright" "${NAME}"
 !insertmacro MUI_LANGUAGE "English"
 !insertmacro MUI_LANGUAGE "German"
 
-LangString NoWebView ${LANG_ENGLISH} "Holdfast shows its window with Microsoft WebView2, which is not on this computer. \
-	Install it from Microsoft's standalone installer, or run $\"holdfast serve$\" and use a browser."
-LangString NoWebView ${LANG_GERMAN} "Holdfast zeigt sein Fenster mit Microsoft WebView2, das auf diesem Computer fehlt. \
-	Installieren Sie es mit Microsofts eigenständigem Installer, oder starten Sie $\"holdfast serve$\" und nutzen Sie einen Browser."
+LangString NoWebView ${LANG_ENGLISH} "Holdfast needs Microsoft WebView2 to display its window, but WebView2 is not installed. \
+	Install it with Microsoft's standalone installer, or run $\"holdfast serve$\" and use a browser."
+LangString NoWebView ${LANG_GERMAN} "Holdfast benötigt Microsoft WebView2 für das Programmfenster, aber WebView2 ist nicht installiert. \
+	Installieren Sie es mit dem eigenständigen Installer von Microsoft oder starten Sie $\"holdfast serve$\" und nutzen Sie einen Browser."
 LangString StillRuns ${LANG_ENGLISH} "Holdfast is running. Close it, then try again."
 LangString StillRuns ${LANG_GERMAN} "Holdfast läuft noch. Schließen Sie es und versuchen Sie es dann erneut."
-LangString RemoveData ${LANG_ENGLISH} "Remove your data in $LOCALAPPDATA\${NAME} and $APPDATA\${NAME} as well? What was neither shared nor backed up is then gone for good."
-LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $LOCALAPPDATA\${NAME} und $APPDATA\${NAME} entfernen? Was weder geteilt noch gesichert wurde, ist dann für immer fort."
+LangString RemoveData ${LANG_ENGLISH} "Also delete your data in $LOCALAPPDATA\${NAME} and $APPDATA\${NAME}? Any data that has not been synced or backed up will be permanently lost."
+LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $LOCALAPPDATA\${NAME} und $APPDATA\${NAME} löschen? Daten, die weder synchronisiert noch gesichert wurden, gehen dabei endgültig verloren."
 
-; Windows lets nobody write a program that runs. Half of an upgrade would be worse than none.
+; Windows locks running executables. Waiting until they have exited prevents a partial upgrade.
 !macro AwaitEnd FILE
 	${DoWhile} ${FileExists} "${FILE}"
 		ClearErrors
@@ -75,7 +75,7 @@ LangString RemoveData ${LANG_GERMAN} "Auch Ihre Daten in $LOCALAPPDATA\${NAME} u
 !macro OpensWithHoldfast CLASS TITLE
 	WriteRegStr HKCU "${CLASSES}\${CLASS}" "" "${TITLE}"
 	WriteRegStr HKCU "${CLASSES}\${CLASS}\DefaultIcon" "" "$INSTDIR\holdfast.exe,0"
-	; After -- nothing in a link can pass for a flag.
+	; The -- prevents a link from being parsed as a flag.
 	WriteRegStr HKCU "${CLASSES}\${CLASS}\shell\open\command" "" '"$INSTDIR\holdfast.exe" -- "%1"'
 !macroend
 
@@ -83,15 +83,15 @@ Section "Holdfast"
 	!insertmacro AwaitEndOfAll
 	SetOutPath "$INSTDIR"
 	File /oname=holdfast.exe "${PROGRAM}"
-	; A Windows program has either a window or a console: the commands need the second.
+	; A Windows program has either a window or a console: the command line needs the console build.
 	File /oname=holdfast-console.exe "${CONSOLE}"
 	File /oname=third-party-licences.txt "${NOTICES}"
 	CreateDirectory "${COMMANDS}"
 	CopyFiles /SILENT "$INSTDIR\holdfast-console.exe" "${COMMANDS}\holdfast.exe"
 	!insertmacro OpensWithHoldfast "holdfast" "URL:${NAME}"
 	WriteRegStr HKCU "${CLASSES}\holdfast" "URL Protocol" ""
-	; Other programs have bundles too, so Holdfast only offers itself.
-	!insertmacro OpensWithHoldfast "Holdfast.Bundle" "${NAME} bundle"
+	; Other programs also use .bundle, so Holdfast is only added to "Open with".
+	!insertmacro OpensWithHoldfast "Holdfast.Bundle" "${NAME} offline bundle"
 	WriteRegStr HKCU "${CLASSES}\.bundle\OpenWithProgids" "Holdfast.Bundle" ""
 	CreateShortcut "$SMPROGRAMS\${NAME}.lnk" "$INSTDIR\holdfast.exe"
 	WriteUninstaller "$INSTDIR\uninstall.exe"
@@ -108,7 +108,7 @@ Section "Holdfast"
 	Call BringWebView
 SectionEnd
 
-; Leaves the version of WebView2 in $0; "" where there is none.
+; Returns the WebView2 version in $0, or "" if it is not installed.
 Function FindWebView
 	SetRegView 32
 	ReadRegStr $0 HKLM "${WEBVIEW}" "pv"
@@ -138,7 +138,7 @@ Function BringWebView
 	${EndIf}
 FunctionEnd
 
-; The data stays, unless the person says otherwise, or a script does with /REMOVEDATA.
+; The data is kept unless the user confirms its deletion or a script passes /REMOVEDATA.
 Section "Uninstall"
 	!insertmacro AwaitEndOfAll
 	Delete "$SMPROGRAMS\${NAME}.lnk"
