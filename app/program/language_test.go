@@ -12,7 +12,7 @@ import (
 
 func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 	for language, want := range map[string]struct{ service, state string }{
-		"": {"Remote access (VPN)", "On hold"}, "de": {"Zugang von unterwegs (VPN)", "Zurückgestellt"},
+		"": {"Remote access (VPN)", "On hold"}, "de": {"Fernzugriff (VPN)", "Zurückgestellt"},
 	} {
 		p, err := tryOpen(t, t.TempDir(), datafolder.Keys{})
 		if err != nil {

@@ -1,7 +1,7 @@
-# What the three years before the last days are made of. All of it is invented.
+# Names and texts for the three years of generated history. All of them are fictional.
 given: [Amira, Bruno, Clara, Daniel, Elif, Felix, Greta, Hugo, Ines, Jakob, Keiko, Lukas, Marta, Nils, Olga, Pavel, Rosa, Samir, Tessa, Victor]
 family: [Arslan, Becker, Costa, Dubois, Eriksen, Fischer, Garcia, Horvat, Ito, Jansen, Kowalski, Laurent, Moreau, Nguyen, Okafor, Petrov, Richter, Silva]
-# The first two whose code is free are taken.
+# The first two branches whose code is not already in use are added.
 branches:
   - {code: BER, title: Berlin, zone: Europe/Berlin}
   - {code: TOR, title: Torino, zone: Europe/Rome}
@@ -12,147 +12,147 @@ departments:
   - {en: "Production", de: "Fertigung"}
   - {en: "Purchasing", de: "Einkauf"}
   - {en: "Dispatch", de: "Versand"}
-  - {en: "Personnel", de: "Personal"}
+  - {en: "Human Resources", de: "Personal"}
   - {en: "Engineering", de: "Konstruktion"}
 remarks:
-  - {en: "I am in room {room} until four.", de: "Ich bin bis vier in Raum {room}."}
+  - {en: "I am in room {room} until 4 pm.", de: "Ich bin bis 16 Uhr in Raum {room}."}
   - {en: "My computer is {computer}.", de: "Mein Rechner ist {computer}."}
   - {en: "Please call before you come.", de: "Bitte vorher anrufen."}
-  - {en: "We need it for the end of the month in {department}.", de: "Wir brauchen es in der Abteilung {department} zum Monatsende."}
-  - {en: "Tomorrow I work from home.", de: "Morgen arbeite ich von zu Hause."}
+  - {en: "{department} needs this by the end of the month.", de: "Die Abteilung {department} benötigt das bis zum Monatsende."}
+  - {en: "I am working from home tomorrow.", de: "Morgen bin ich im Homeoffice."}
 replies:
-  - {en: "Thank you, I am looking into it.", de: "Danke, ich sehe es mir an."}
-  - {en: "I have taken this over and will let you know.", de: "Ich habe das übernommen und melde mich."}
-  - {en: "May I connect to your screen later today?", de: "Darf ich mich später auf Ihren Bildschirm schalten?"}
+  - {en: "Thank you for contacting us. I am looking into it now.", de: "Vielen Dank für Ihre Meldung. Ich kümmere mich darum."}
+  - {en: "I have picked up your ticket and will keep you updated.", de: "Ich habe Ihr Ticket übernommen und halte Sie auf dem Laufenden."}
+  - {en: "Are you available for a remote session later today?", de: "Haben Sie heute noch Zeit für eine Fernwartung?"}
 notes:
-  - {en: "Called, nobody in room {room}. Will try again.", de: "Angerufen, niemand in Raum {room}. Versuche es wieder."}
-  - {en: "Looked at it together on {computer}.", de: "Gemeinsam an {computer} angesehen."}
-  - {en: "Agreed on a time with {department}.", de: "Termin mit der Abteilung {department} vereinbart."}
-  - {en: "We had the same last quarter.", de: "Dasselbe hatten wir im letzten Quartal."}
+  - {en: "Called room {room}, no answer. Will try again later.", de: "In Raum {room} angerufen, niemanden erreicht. Neuer Versuch folgt."}
+  - {en: "Remote session with the requester on {computer}.", de: "Fernwartung auf {computer} durchgeführt."}
+  - {en: "Appointment arranged with {department}.", de: "Termin mit der Abteilung {department} vereinbart."}
+  - {en: "Similar ticket last quarter.", de: "Ähnliches Ticket im letzten Quartal."}
 budgets:
-  - {service: computers, amount: "48000.00", title: {en: Workplaces, de: Arbeitsplätze}}
-  - {service: site-network, amount: "22000.00", title: {en: Lines and switches, de: Leitungen und Switches}}
+  - {service: computers, amount: "48000.00", title: {en: Workplace hardware, de: Arbeitsplatz-Hardware}}
+  - {service: site-network, amount: "22000.00", title: {en: Network lines and switches, de: Leitungen und Switches}}
 matters:
   - service: accounts
     team: service-desk
     category: access
     title: {en: "Account locked on {computer}", de: "Konto an {computer} gesperrt"}
     description:
-      en: "Since I changed my password I am locked out every few minutes."
-      de: "Seit dem Passwortwechsel werde ich alle paar Minuten gesperrt."
+      en: "Since I changed my password, my account gets locked every few minutes."
+      de: "Seit dem Passwortwechsel wird mein Konto alle paar Minuten gesperrt."
     resolution:
-      en: "The phone still tried the old password. Entered the new one and unlocked the account."
-      de: "Das Telefon probierte noch das alte Passwort. Neues eingetragen, Konto entsperrt."
+      en: "The phone was still using the old password. Updated it and unlocked the account."
+      de: "Auf dem Smartphone war noch das alte Passwort gespeichert. Passwort aktualisiert und Konto entsperrt."
   - service: printing
     team: workplace
     category: hardware
     title: {en: "Paper jam in the printer near room {room}", de: "Papierstau im Drucker bei Raum {room}"}
-    description: {en: "The display says tray 2, but no sheet is to be seen.", de: "Die Anzeige nennt Fach 2, aber es ist kein Blatt zu sehen."}
+    description: {en: "The display reports a jam in tray 2, but I cannot see any paper stuck there.", de: "Das Display meldet einen Stau in Fach 2, dort steckt aber kein Papier."}
     resolution: {en: "Removed a label from the roller and cleaned it.", de: "Ein Etikett von der Walze entfernt und sie gereinigt."}
   - service: file-storage
     team: platform
     category: access
     kind: request
-    title: {en: "Access to the folder of {department}", de: "Zugriff auf den Ordner {department}"}
+    title: {en: "Access to the {department} folder", de: "Zugriff auf den Ordner {department}"}
     description:
-      en: "I stand in for a colleague and have to read and write there."
-      de: "Ich vertrete eine Kollegin und muss dort lesen und schreiben."
-    resolution: {en: "The folder's owner agreed. Added to the group.", de: "Mit Zustimmung der Verantwortlichen in die Gruppe aufgenommen."}
+      en: "I am covering for a colleague and need read and write access."
+      de: "Ich vertrete eine Kollegin und benötige Lese- und Schreibzugriff."
+    resolution: {en: "Approved by the folder owner. Added the user to the group.", de: "Von der Ordnerverantwortlichen genehmigt. Benutzer zur Gruppe hinzugefügt."}
   - service: computers
     team: workplace
     category: hardware
-    title: {en: "Second screen stays dark on {computer}", de: "Zweiter Bildschirm an {computer} bleibt dunkel"}
-    description: {en: "On the docking station only one screen wakes up.", de: "An der Dockingstation wacht nur ein Bildschirm auf."}
-    resolution: {en: "Updated the firmware of the docking station.", de: "Firmware der Dockingstation aktualisiert."}
+    title: {en: "Second screen stays black on {computer}", de: "Zweiter Bildschirm an {computer} bleibt schwarz"}
+    description: {en: "Only one screen works when the laptop is in the docking station.", de: "An der Dockingstation funktioniert nur ein Bildschirm."}
+    resolution: {en: "Updated the docking station firmware.", de: "Firmware der Dockingstation aktualisiert."}
   - service: site-network
     team: network
     category: network
     title: {en: "Wireless network is slow in room {room}", de: "WLAN in Raum {room} ist langsam"}
     description:
-      en: "Video calls freeze, mostly in the morning. By cable all is well."
-      de: "Videoanrufe stocken, vor allem vormittags. Am Kabel geht alles."
-    resolution: {en: "Moved the access point to a free channel.", de: "Den Zugangspunkt auf einen freien Kanal gelegt."}
+      en: "Video calls freeze, mostly in the morning. The wired connection is fine."
+      de: "Videoanrufe stocken, vor allem vormittags. Per Kabel gibt es keine Probleme."
+    resolution: {en: "Switched the access point to an unused channel.", de: "Access Point auf einen freien Kanal umgestellt."}
   - service: exchange
     team: workplace
     category: mail
-    title: {en: "Calendar of {department} shows old entries", de: "Kalender {department} zeigt alte Einträge"}
-    description: {en: "Meetings that were moved still stand at their old time.", de: "Verschobene Termine stehen noch zur alten Zeit."}
-    resolution: {en: "Removed the shared calendar and added it again.", de: "Den geteilten Kalender entfernt und neu eingebunden."}
+    title: {en: "{department} calendar shows outdated entries", de: "Kalender {department} zeigt veraltete Einträge"}
+    description: {en: "Rescheduled meetings still appear at their original time.", de: "Verschobene Termine werden noch zur ursprünglichen Zeit angezeigt."}
+    resolution: {en: "Removed the shared calendar and added it again.", de: "Freigegebenen Kalender entfernt und neu eingebunden."}
   - service: computers
     team: service-desk
     category: software
     kind: request
-    title: {en: "Drawing program for {computer}", de: "Zeichenprogramm für {computer}"}
-    description: {en: "A supplier sends plans that I cannot open.", de: "Ein Lieferant schickt Pläne, die ich nicht öffnen kann."}
-    resolution: {en: "Installed the viewer, which needs no licence.", de: "Den Betrachter eingerichtet, der keine Lizenz braucht."}
+    title: {en: "CAD software for {computer}", de: "CAD-Software für {computer}"}
+    description: {en: "A supplier sends us drawings that I cannot open.", de: "Ein Lieferant schickt uns Zeichnungen, die ich nicht öffnen kann."}
+    resolution: {en: "Installed the free viewer. No licence required.", de: "Kostenlosen Viewer installiert. Keine Lizenz erforderlich."}
   - service: vpn
     team: network
     category: network
-    title: {en: "No VPN from the hotel with {computer}", de: "Kein VPN aus dem Hotel mit {computer}"}
+    title: {en: "VPN does not connect from hotel on {computer}", de: "Keine VPN-Verbindung im Hotel mit {computer}"}
     description:
-      en: "The client waits for a minute and reports a timeout."
-      de: "Das Programm wartet eine Minute und meldet eine Zeitüberschreitung."
+      en: "The client times out after about a minute."
+      de: "Der Client meldet nach etwa einer Minute eine Zeitüberschreitung."
     resolution: {en: "The hotel blocks UDP. Switched the profile to TCP.", de: "Das Hotel sperrt UDP. Das Profil auf TCP umgestellt."}
   - service: file-storage
     team: platform
     category: storage
     kind: request
-    title: {en: "Restore a workbook of {department}", de: "Arbeitsmappe der Abteilung {department} wiederherstellen"}
-    description: {en: "It was overwritten yesterday afternoon.", de: "Sie wurde gestern Nachmittag überschrieben."}
-    resolution: {en: "Put the version of the night before beside it.", de: "Den Stand der Nacht davor daneben abgelegt."}
+    title: {en: "Restore a spreadsheet for {department}", de: "Excel-Datei der Abteilung {department} wiederherstellen"}
+    description: {en: "The file was overwritten yesterday afternoon.", de: "Die Datei wurde gestern Nachmittag überschrieben."}
+    resolution: {en: "Restored the previous night's version to the same folder.", de: "Version aus der Sicherung der Vornacht im selben Ordner wiederhergestellt."}
   - service: phones
     team: workplace
     category: hardware
     title: {en: "Phone in room {room} does not ring", de: "Telefon in Raum {room} klingelt nicht"}
-    description: {en: "Callers reach the voicemail at once.", de: "Anrufer landen sofort auf dem Anrufbeantworter."}
-    resolution: {en: "A diversion from the holidays was still on.", de: "Eine Umleitung aus dem Urlaub war noch aktiv."}
+    description: {en: "Calls go straight to voicemail.", de: "Anrufe landen direkt auf dem Anrufbeantworter."}
+    resolution: {en: "Call forwarding was still on after a holiday. Turned it off.", de: "Die Rufumleitung aus dem Urlaub war noch aktiv und wurde deaktiviert."}
   - service: exchange
     team: service-desk
     category: security
     title: {en: "Suspicious invoice sent to {department}", de: "Verdächtige Rechnung an {department}"}
     description:
-      en: "The sender looks like our carrier, but the bank account is new."
-      de: "Der Absender sieht aus wie unsere Spedition, aber das Konto ist neu."
+      en: "The email seems to come from our carrier, but the bank details have changed."
+      de: "Die E-Mail scheint von unserer Spedition zu kommen, nennt aber eine neue Bankverbindung."
     resolution:
-      en: "It was forged. Removed it from all mailboxes and blocked the domain."
-      de: "Sie war gefälscht. Aus allen Postfächern entfernt und die Domain gesperrt."
+      en: "Confirmed as phishing. Removed the email from all mailboxes and blocked the domain."
+      de: "Phishing bestätigt. E-Mail aus allen Postfächern entfernt und Domain gesperrt."
   - service: computers
     team: workplace
     category: hardware
-    title: {en: "Battery of {computer} lasts an hour", de: "Akku von {computer} hält eine Stunde"}
-    description: {en: "It switches off at thirty percent without a warning.", de: "Er schaltet bei dreißig Prozent ohne Warnung ab."}
+    title: {en: "Battery on {computer} only lasts an hour", de: "Akku von {computer} hält nur eine Stunde"}
+    description: {en: "The laptop shuts down at 30% without warning.", de: "Der Laptop schaltet sich bei 30 % ohne Warnung aus."}
     resolution: {en: "Brightline replaced the battery under warranty.", de: "Brightline hat den Akku auf Garantie getauscht."}
   - service: accounts
     team: service-desk
     category: access
     kind: request
     title: {en: "Account for a trainee in {department}", de: "Konto für ein Praktikum in der Abteilung {department}"}
-    description: {en: "For three months, with mail and the department's folder.", de: "Für drei Monate, mit Mail und dem Ordner der Abteilung."}
-    resolution: {en: "Made the account with an end date.", de: "Das Konto mit Ablaufdatum angelegt."}
+    description: {en: "Needed for three months, with email and access to the department folder.", de: "Befristet auf drei Monate, mit E-Mail und Zugriff auf den Abteilungsordner."}
+    resolution: {en: "Created the account with an expiry date.", de: "Konto mit Ablaufdatum angelegt."}
   - service: file-storage
     team: platform
     category: storage
-    title: {en: "Drive of {department} is full", de: "Laufwerk {department} ist voll"}
-    description: {en: "Nobody can save anything.", de: "Niemand kann mehr speichern."}
+    title: {en: "{department} drive is full", de: "Laufwerk {department} ist voll"}
+    description: {en: "Nobody in the department can save files.", de: "Niemand in der Abteilung kann mehr Dateien speichern."}
     resolution: {en: "Moved old scans to the archive and raised the quota.", de: "Alte Scans ins Archiv verschoben und das Kontingent erhöht."}
 changes:
   - service: file-storage
     team: platform
     title: {en: "Update the file servers", de: "Dateiserver aktualisieren"}
     description: {en: "Security updates are due.", de: "Sicherheitsupdates stehen an."}
-    resolution: {en: "All shares were back after the restart.", de: "Alle Freigaben waren nach dem Neustart wieder da."}
+    resolution: {en: "All shares were available after the restart.", de: "Alle Freigaben waren nach dem Neustart erreichbar."}
   - service: site-network
     team: network
-    title: {en: "Replace an access point", de: "Einen Zugangspunkt tauschen"}
-    description: {en: "The old model gets no more updates.", de: "Das alte Modell bekommt keine Updates mehr."}
-    resolution: {en: "Reception was measured in all rooms.", de: "Der Empfang wurde in allen Räumen gemessen."}
+    title: {en: "Replace an access point", de: "Access Point austauschen"}
+    description: {en: "The old model no longer receives updates.", de: "Das alte Modell erhält keine Updates mehr."}
+    resolution: {en: "Signal strength verified in all rooms.", de: "Signalstärke in allen Räumen geprüft."}
   - service: printing
     team: workplace
     title: {en: "Roll out printer drivers", de: "Druckertreiber verteilen"}
-    description: {en: "The maker has mended faults.", de: "Der Hersteller hat Fehler behoben."}
-    resolution: {en: "Test pages came out on every floor.", de: "Testseiten kamen auf jeder Etage."}
-backed_out: {en: "The test failed, so we went back.", de: "Der Test schlug fehl, daher zurückgenommen."}
+    description: {en: "The vendor has released bug fixes.", de: "Der Hersteller hat Fehlerkorrekturen veröffentlicht."}
+    resolution: {en: "Test pages printed successfully on every floor.", de: "Testdruck auf allen Etagen erfolgreich."}
+backed_out: {en: "Testing failed, so the change was backed out.", de: "Der Test ist fehlgeschlagen. Der Change wurde zurückgerollt."}
 praise:
-  - {en: "Quick, thank you.", de: "Schnell, danke."}
+  - {en: "Very quick, thank you.", de: "Das ging schnell, vielen Dank."}
   - {en: "", de: ""}
 complaint: {en: It took too long., de: Das hat zu lange gedauert.}

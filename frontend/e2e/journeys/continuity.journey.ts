@@ -110,7 +110,7 @@ journey(
     await device.incident({ title: 'The whole floor is dark', impact: '1', urgency: '1' });
     await frame.goTo('Continuity');
     await expect(region(page, 'Contradictions')).toContainText(
-      'Taking orders has to be back in 4 h, but needs lyo-vm-files, which promises 8 h.',
+      'Order intake has to be back in 4 h, but needs lyo-vm-files, which promises 8 h.',
     );
     await page.getByRole('listitem').filter({ hasText: 'The whole floor is dark' }).getByRole('button').click();
     await press(page, 'Accept');

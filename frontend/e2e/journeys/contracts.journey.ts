@@ -21,8 +21,8 @@ journey(
     // The owner is reminded before it is too late, and may have that rest.
     await open(page, '/my-work');
     const reminders = page.getByRole('list', { name: 'Contracts to decide on' });
-    await expect(reminders).toContainText('Care for the printers');
-    await reminders.getByRole('link', { name: 'Care for the printers' }).click();
+    await expect(reminders).toContainText('Printer maintenance');
+    await reminders.getByRole('link', { name: 'Printer maintenance' }).click();
     const terms = page.getByRole('region', { name: 'Term and notice' });
     await expect(terms).toContainText('€1,068.00');
     await expect(terms).toContainText('days left');
@@ -53,7 +53,7 @@ journey(
     await expect(page.getByRole('list', { name: 'Installed software' }).getByRole('listitem')).toHaveCount(1);
     await expect(page.getByRole('region', { name: 'Value' }).first()).toContainText('written off over 36 months');
     await page.getByRole('link', { name: 'Open: Brightline Systems' }).click();
-    await expect(page.getByRole('list', { name: 'Contracts' })).toContainText('Care for the printers');
+    await expect(page.getByRole('list', { name: 'Contracts' })).toContainText('Printer maintenance');
     await open(page, '/licences');
     await page.getByRole('link', { name: 'Fenwick Office 2024' }).click();
     await expect(position).toContainText('Spare0');
@@ -73,7 +73,7 @@ journey(
     expect(lines.at(-1)).toContain(',Total,,,11778.00,');
 
     await open(page, '/contracts/new');
-    await page.getByLabel('Title').fill('Care for the lifts');
+    await page.getByLabel('Title').fill('Lift maintenance');
     await page.getByRole('combobox', { name: 'Supplier' }).fill('Upward Lifts');
     await page.getByRole('option', { name: 'Add “Upward Lifts” as a supplier' }).click();
     await page.getByRole('button', { name: 'Create', exact: true }).click();

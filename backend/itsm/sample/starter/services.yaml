@@ -1,8 +1,8 @@
-# Services that the starter pack makes. They start in the pipeline: each goes live once it has an owner, a service level, a support team and a
+# The services of the starter pack. They start in the pipeline: each goes live once it has an owner, a service level, a support team and a
 # continuity class. Prices are in minor units (cents) of the currency.
 - key: exchange
-  title: E-mail and calendar (Microsoft Exchange)
-  category: E-mail and collaboration
+  title: Email and calendar (Microsoft Exchange)
+  category: Email and collaboration
   team: workplace
   provider: Microsoft
   price_model: per_unit
@@ -20,7 +20,7 @@
     - Access from phone, browser and desktop
 - key: google-workspace
   title: Collaboration suite (Google Workspace)
-  category: E-mail and collaboration
+  category: Email and collaboration
   team: workplace
   provider: Google
   price_model: per_unit
@@ -30,9 +30,9 @@
   description: |
     Shared documents, spreadsheets, video meetings and team drives for groups that work together across sites.
   features: |
-    - Documents that several people edit at once
+    - Real-time co-editing of documents
     - Video meetings with up to 150 people
-    - Team drives with rights by group
+    - Team drives with group-based permissions
 - key: site-network
   title: Site network and connectivity
   category: Network and connectivity
@@ -42,11 +42,11 @@
   currency: EUR
   continuity_class: critical
   description: |
-    Wired and wireless network of a site and its connection to the other sites and the internet, with a second line where the site is critical.
+    Wired and wireless network at a site, with connections to the other sites and the internet. Critical sites have a backup line.
   features: |
     - Wired network at every desk
-    - Wireless network for staff and guests, kept apart
-    - Two lines with automatic change-over at critical sites
+    - Separate wireless networks for staff and guests
+    - Two lines with automatic failover at critical sites
 - key: vpn
   title: Remote access (VPN)
   category: Network and connectivity
@@ -57,10 +57,10 @@
   continuity_class: essential
   depends_on: [site-network, firewall]
   description: |
-    Encrypted access to internal services from outside, with a second factor.
+    Encrypted access to internal services from outside the office, with two-factor authentication.
   features: |
     - Client for Windows, macOS and Linux
-    - Second factor by app or key
+    - Two-factor authentication by app or security key
 - key: iaas
   title: Virtual servers (IaaS)
   category: Cloud computing
@@ -71,7 +71,7 @@
   continuity_class: essential
   depends_on: [site-network]
   description: |
-    Virtual servers with a chosen number of processors, memory and disk, ready within a working day.
+    Virtual servers with your choice of processors, memory and storage, provisioned within one business day.
   features: |
     - Linux and Windows images, patched monthly
     - Snapshot before every change
@@ -85,10 +85,10 @@
   currency: EUR
   continuity_class: important
   description: |
-    Applications that a provider runs for us: ordering, sign-in through our own accounts, licence control and a contact at the provider.
+    Applications hosted by an external provider. The service covers procurement, sign-in with your company account, licence management and a contact at the provider.
   features: |
     - Single sign-on
-    - Yearly review of licences and contract
+    - Annual licence and contract review
 - key: file-storage
   title: File storage
   category: Storage and backup
@@ -99,10 +99,10 @@
   continuity_class: essential
   depends_on: [site-network]
   description: |
-    Team folders and personal folders on central storage, with earlier versions for 30 days.
+    Team and personal folders on central storage. Previous versions are kept for 30 days.
   features: |
-    - Rights by team
-    - Earlier versions that people restore themselves
+    - Team-based permissions
+    - Self-service restore of previous versions
 - key: backup
   title: Backup and restore
   category: Storage and backup
@@ -113,10 +113,10 @@
   continuity_class: critical
   depends_on: [file-storage]
   description: |
-    Daily backup of servers, databases and file storage, with a copy at a second site and one that cannot be altered. A restore is tried every quarter.
+    Daily backup of servers, databases and file storage, with an off-site copy and an immutable copy. Restores are tested every quarter.
   features: |
-    - 30 daily, 12 monthly copies
-    - One copy offline
+    - 30 daily and 12 monthly backups
+    - One offline copy
     - Restore of a single file within four hours
 - key: firewall
   title: Firewall
@@ -127,9 +127,9 @@
   currency: EUR
   continuity_class: critical
   description: |
-    Protection of the site's connection to the internet: rules, intrusion detection and a log that is kept for a year.
+    Protects the site's internet connection with firewall rules and intrusion detection. Logs are kept for one year.
   features: |
-    - Changes to rules within two working days
+    - Rule changes within two business days
     - Emergency block within 30 minutes
 - key: antivirus
   title: Antivirus and endpoint protection
@@ -140,10 +140,10 @@
   currency: EUR
   continuity_class: essential
   description: |
-    Protection of computers and servers against malware, with quarantine and a report to the service desk.
+    Malware protection for computers and servers. Threats are quarantined and reported to the service desk.
   features: |
     - Updated several times a day
-    - Isolates an infected computer at once
+    - Immediate isolation of infected computers
 - key: web-hosting
   title: Web hosting and CDN
   category: Web hosting and CDN
@@ -154,11 +154,11 @@
   continuity_class: important
   depends_on: [iaas]
   description: |
-    Hosting of public and internal web sites, certificates included, delivered through a content delivery network close to the visitor.
+    Hosting for public and internal websites, including certificates and delivery through a content delivery network (CDN).
   features: |
     - Certificates renewed automatically
     - Staging copy of every site
-    - Traffic figures by month
+    - Monthly traffic statistics
 - key: database
   title: Database management
   category: Database management
@@ -169,11 +169,11 @@
   continuity_class: critical
   depends_on: [iaas, backup]
   description: |
-    Set-up, tuning, patching and monitoring of databases (PostgreSQL, SQL Server, MariaDB), with restore to any minute of the last 14 days.
+    Set-up, tuning, patching and monitoring of databases (PostgreSQL, SQL Server, MariaDB), with point-in-time recovery for the last 14 days.
   features: |
-    - Standby copy for critical databases
-    - Restore to the minute
-    - Yearly review of size and speed
+    - Standby replica for critical databases
+    - Point-in-time recovery to the minute
+    - Annual capacity and performance review
 - key: computers
   title: Computers
   category: Workplace
@@ -184,13 +184,13 @@
   continuity_class: important
   depends_on: [site-network]
   description: |
-    A laptop or desktop computer with screen, keyboard and mouse, set up for the work that its user does. It is ours: we repair it, replace it after four years and take it back.
+    A laptop or desktop computer with screen, keyboard and mouse, configured for your role. The computer remains company property. IT repairs it, replaces it after four years and collects it when it is no longer needed.
 
-    Ask here for a new one, for another screen or more memory, and when something is broken.
+    Use this service to request a new computer, an additional screen or more memory, or to report a fault.
   features: |
-    - Ready on the first working day, when asked for a week before
-    - A spare computer within four hours while yours is repaired
-    - The disk is encrypted, and wiped when the computer goes
+    - Ready on the first day of work if ordered a week in advance
+    - Loan computer within four hours during repairs
+    - Encrypted disk, wiped when the computer is returned
 - key: printing
   title: Printers and scanners
   category: Workplace
@@ -201,13 +201,13 @@
   continuity_class: deferrable
   depends_on: [site-network]
   description: |
-    Printers on every floor that print, copy and scan to your mailbox. What you print waits until you are there.
+    Multifunction printers on every floor for printing, copying and scanning to email. Print jobs are held until you release them at the printer.
 
-    Tell us when one is out of toner or paper jams again and again: its number is on the label.
+    To report empty toner or repeated paper jams, please quote the number on the printer's label.
   features: |
-    - Prints on any printer of the site
-    - Toner replaced within a working day
-    - Scans go to your mailbox or to a team's folder
+    - Collect your print jobs at any printer on site
+    - Toner replaced within one business day
+    - Scan to email or to a team folder
 - key: phones
   title: Phones and mobile contracts
   category: Workplace
@@ -217,13 +217,13 @@
   currency: EUR
   continuity_class: important
   description: |
-    A number that rings at your desk, on the computer and on the mobile phone, and a mobile phone with a contract where the work needs one.
+    One phone number for your desk phone, computer and mobile. A mobile phone with a contract is provided if your role requires one.
 
-    A lost phone is blocked at once: call the service desk, at any hour.
+    If you lose your phone, call the service desk at any time and we will block it immediately.
   features: |
-    - Calls and data in all countries of the EU
-    - Voicemail sent by mail
-    - Lost phones locked and wiped from afar
+    - Calls and data in all EU countries
+    - Voicemail to email
+    - Remote lock and wipe for lost phones
 - key: accounts
   title: Accounts and passwords
   category: Access
@@ -233,10 +233,10 @@
   currency: EUR
   continuity_class: critical
   description: |
-    The account that you sign in with, and what it lets you do: applications, team folders and shared mailboxes.
+    Your user account and its access to applications, team folders and shared mailboxes.
 
-    Ask here when somebody joins, moves to another team or leaves, and when a password is forgotten. For access to data its owner has to agree.
+    Use this service when an employee joins, changes team or leaves, or to reset a forgotten password. Access to data requires the data owner's approval.
   features: |
-    - New password within 15 minutes, after a call back
-    - New accounts ready on the first working day
-    - Access of people who leave ends on their last day
+    - Password reset within 15 minutes, after a verification call
+    - New accounts ready on the first day of work
+    - Leavers' access removed on their last day

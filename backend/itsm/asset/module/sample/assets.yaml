@@ -1,4 +1,4 @@
-# What people work with, and what the tickets are about.
+# End-user devices and the assets that the sample tickets refer to.
 - key: laptop-nadia
   kind: asset
   fields:
@@ -17,7 +17,7 @@
 - key: laptop-spare
   kind: asset
   fields:
-    {name: lyo-nb-033, class: laptop, location: {en: Store, de: Lager}, asset_tag: A-00133, serial: FB14-22033, manufacturer: Fenwick, model: Book 14, supplier: Brightline Systems, purchased_at: -410, price: "1249.00", warranty_until: 685,
+    {name: lyo-nb-033, class: laptop, location: {en: Stockroom, de: Lager}, asset_tag: A-00133, serial: FB14-22033, manufacturer: Fenwick, model: Book 14, supplier: Brightline Systems, purchased_at: -410, price: "1249.00", warranty_until: 685,
      software: ["Fenwick Office|2024|Pro|Fenwick", "Tunnel Client|5.2.1"]}
 - key: printer-second-floor
   kind: asset

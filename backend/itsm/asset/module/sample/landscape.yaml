@@ -1,4 +1,4 @@
-# What the services run on, and what hangs on what: the graph of what breaks has a story to tell.
+# The infrastructure behind the services, with enough dependencies to demonstrate impact analysis.
 - key: rack-1
   kind: asset
   fields: {name: lyo-rack-01, class: rack, status: in_use, owner: "@jonas", location: {en: Server room, de: Serverraum}, asset_tag: A-00010}
@@ -42,5 +42,5 @@
 - key: vault
   kind: asset
   fields:
-    {name: lyo-bak-01, class: storage, status: in_use, owner: "@jonas", location: {en: Archive in the basement, de: Archiv im Keller}, asset_tag: A-00024, serial: STO-1204, manufacturer: Osprey, model: D12}
+    {name: lyo-bak-01, class: storage, status: in_use, owner: "@jonas", location: {en: Basement archive, de: Archiv im Keller}, asset_tag: A-00024, serial: STO-1204, manufacturer: Osprey, model: D12}
   links: {backs_up: ["@machine-mail", "@machine-files", "@machine-directory"]}

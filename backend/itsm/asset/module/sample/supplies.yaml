@@ -1,10 +1,10 @@
-# What the store keeps, what it has lent, and what somebody should look at.
+# Consumables in stock, an asset on loan, and a laptop that a former employee has not returned.
 - key: toner-26x
   kind: supply
-  fields: {title: Toner 26X, location: {en: Store, de: Lager}, quantity: 2, minimum: 3}
+  fields: {title: Toner 26X, location: {en: Stockroom, de: Lager}, quantity: 2, minimum: 3}
 - key: hdmi-cables
   kind: supply
-  fields: {title: {en: HDMI cable 2 m, de: HDMI-Kabel 2 m}, location: {en: Store, de: Lager}, quantity: 14, minimum: 5}
+  fields: {title: {en: HDMI cable 2 m, de: HDMI-Kabel 2 m}, location: {en: Stockroom, de: Lager}, quantity: 14, minimum: 5}
 - key: projector
   kind: asset
   fields:

@@ -1,4 +1,4 @@
-# Services of the starter pack that the organisation runs: somebody answers for them, and they are live.
+# The starter pack's services that are live in the sample organisation, with their owners.
 - change: vpn
   fields: {owner: "@jonas", deputy: "@mara", sla: standard, hours: office}
   then: [{ago: 30d 10:00, by: "@me", fields: {stage: live}}]

@@ -1,4 +1,4 @@
-# A plan that whoever begins the site can exercise at once, two analyses that contradict each other, and an outage of last week.
+# A plan that the site's founder can exercise immediately, two BIAs with conflicting targets, and last week's outage.
 - key: role-lead
   kind: plan_role
   fields: {title: {en: Emergency lead, de: Notfallleitung}, held_by: "@me", role_deputy: "@jonas"}
@@ -17,10 +17,10 @@
 - key: plan-server-room
   kind: plan
   fields:
-    title: {en: The server room is down, de: Der Serverraum ist ausgefallen}
+    title: {en: Server room outage, de: Ausfall des Serverraums}
     description:
-      en: After a power cut, heat or water. Nobody goes in while there is smoke or the floor is wet.
-      de: Nach Stromausfall, Hitze oder Wasser. Niemand geht hinein, solange es raucht oder der Boden nass ist.
+      en: Use this plan after a power cut, overheating or water damage. Do not enter the room if there is smoke or the floor is wet.
+      de: Dieser Plan gilt bei Stromausfall, Überhitzung oder Wasserschaden. Betreten Sie den Raum nicht bei Rauch oder nassem Boden.
     owner: "@me"
     lead_role: "@role-lead"
     rto_minutes: 240
@@ -29,10 +29,10 @@
 - key: step-declare
   kind: plan_step
   fields:
-    title: {en: "Call everybody in", de: "Alle zusammenrufen"}
+    title: {en: "Alert the emergency team", de: "Notfallteam alarmieren"}
     description:
-      en: Call by the call tree, and ask when power is back.
-      de: Nach der Telefonkette anrufen und fragen, wann der Strom wiederkommt.
+      en: Follow the call tree and ask the power company when power will be restored.
+      de: Team gemäß Alarmierungskette anrufen und beim Stromversorger die Dauer des Ausfalls erfragen.
     of_plan: "@plan-server-room"
     step_minutes: 15
     step_role: "@role-lead"
@@ -40,7 +40,7 @@
 - key: step-network
   kind: plan_step
   fields:
-    title: {en: "Bring the network up", de: "Das Netzwerk hochfahren"}
+    title: {en: "Bring the network up", de: "Netzwerk hochfahren"}
     description:
       en: UPS first, then lyo-sw-01, then the internet line.
       de: Erst die USV, dann lyo-sw-01, dann die Internetleitung.
@@ -52,10 +52,10 @@
 - key: step-hosts
   kind: plan_step
   fields:
-    title: {en: "Start the servers", de: "Die Server starten"}
+    title: {en: "Start the servers", de: "Server starten"}
     description:
-      en: lyo-srv-01 before lyo-srv-02. The directory has to run before the files.
-      de: lyo-srv-01 vor lyo-srv-02. Das Verzeichnis muss vor den Dateien laufen.
+      en: Start lyo-srv-01 before lyo-srv-02. The directory service must be running before the file server starts.
+      de: lyo-srv-01 vor lyo-srv-02 starten. Der Verzeichnisdienst muss laufen, bevor der Dateiserver startet.
     of_plan: "@plan-server-room"
     step_minutes: 30
     step_role: "@role-servers"
@@ -63,10 +63,10 @@
 - key: step-inform
   kind: plan_step
   fields:
-    title: {en: "Tell the staff", de: "Die Belegschaft informieren"}
+    title: {en: "Notify staff", de: "Belegschaft informieren"}
     description:
-      en: Report the outage under Status, and hang its PDF on the door.
-      de: Den Ausfall unter Status melden und das PDF an die Tür hängen.
+      en: Report the outage on the status page and post a printout of the PDF on the door.
+      de: Ausfall auf der Statusseite melden und das PDF an der Tür aushängen.
     of_plan: "@plan-server-room"
     step_minutes: 10
     step_role: "@role-desk"
@@ -74,21 +74,21 @@
 - key: step-decide
   kind: plan_step
   fields:
-    title: {en: "Are the disks whole?", de: "Sind die Platten heil?"}
+    title: {en: "Are the disks intact?", de: "Sind die Festplatten intakt?"}
     description:
-      en: Ask what the check of the file systems said.
-      de: Nachfragen, was die Prüfung der Dateisysteme ergab.
+      en: Ask for the result of the file system check.
+      de: Ergebnis der Dateisystemprüfung erfragen.
     of_plan: "@plan-server-room"
     step_minutes: 10
     step_role: "@role-lead"
     step_after: ["@step-network", "@step-hosts"]
-    step_answers: {en: [Whole, Damaged], de: [Heil, Beschädigt]}
+    step_answers: {en: [Intact, Damaged], de: [Intakt, Beschädigt]}
 - key: step-restore
   kind: plan_step
   fields:
-    title: {en: "Restore from the backup", de: "Aus der Sicherung zurückholen"}
+    title: {en: "Restore from backup", de: "Aus der Sicherung wiederherstellen"}
     description:
-      en: The copies are on lyo-bak-01 in the basement.
+      en: The backups are on lyo-bak-01 in the basement.
       de: Die Sicherungen liegen auf lyo-bak-01 im Keller.
     of_plan: "@plan-server-room"
     step_minutes: 90
@@ -100,10 +100,10 @@
 - key: step-test
   kind: plan_step
   fields:
-    title: {en: "Try mail and files", de: "Mail und Dateien ausprobieren"}
+    title: {en: "Test email and file access", de: "E-Mail und Dateizugriff testen"}
     description:
-      en: Send a mail to the outside and back, and open yesterday's files.
-      de: Eine Mail nach draußen und zurück schicken, Dateien von gestern öffnen.
+      en: Send a test email to an external address and back, then open files saved yesterday.
+      de: Test-E-Mail an eine externe Adresse und zurück senden, danach Dateien von gestern öffnen.
     of_plan: "@plan-server-room"
     step_minutes: 20
     step_role: "@role-desk"
@@ -111,7 +111,7 @@
 - key: bia-orders
   kind: bia
   fields:
-    title: {en: Taking orders, de: Auftragsannahme}
+    title: {en: Order intake, de: Auftragsannahme}
     owner: "@jonas"
     bia_needs: ["@exchange", "@file-storage"]
     rto_minutes: 240
@@ -120,14 +120,14 @@
     money_serious: "240"
     money_unbearable: "4320"
     reputation_serious: "1440"
-    least_service: {en: Two phones and the order forms on paper., de: Zwei Telefone und die Auftragsformulare auf Papier.}
+    least_service: {en: Two phones and paper order forms., de: Zwei Telefone und die Auftragsformulare auf Papier.}
 - key: bia-files
   kind: bia
   fields: {title: {en: File server, de: Dateiserver}, owner: "@tomas", bia_asset: "@machine-files", rto_minutes: 480, rpo_minutes: 1440}
 - key: outage-vpn
   kind: outage
   fields:
-    title: {en: No work from home, de: Keine Arbeit von zu Hause}
+    title: {en: Remote access outage, de: Ausfall des Fernzugriffs}
     services: ["@vpn"]
     extent: down
     start: "-8 09:10"

@@ -1,9 +1,9 @@
-# From whom things come, what was signed for, and how many seats there are for a program that runs on one laptop too many.
+# Suppliers, their contracts, and a licence whose software is installed on one laptop too many.
 - key: brightline
   kind: supplier
   fields:
     title: Brightline Systems
-    description: {en: "Laptops, phones and what belongs to them. Orders before noon leave on the same day.", de: "Laptops, Telefone und Zubehör. Was bis mittags bestellt ist, geht am selben Tag ab."}
+    description: {en: "Laptops, phones and accessories. Orders placed before noon ship the same day.", de: "Laptops, Telefone und Zubehör. Bestellungen bis 12 Uhr werden am selben Tag versandt."}
     owner: "@tomas"
     customer_number: "40-11873"
     phone: "+49 30 5550 200"
@@ -12,7 +12,7 @@
   kind: supplier
   fields:
     title: Northwave Telecom
-    description: {en: The internet lines of all sites., de: Die Internetanschlüsse aller Standorte.}
+    description: {en: Internet provider for all sites., de: Internetanbieter für alle Standorte.}
     owner: "@jonas"
     team: "@network"
     customer_number: NW-2207
@@ -22,7 +22,7 @@
   kind: contract
   ago: 30d 09:30
   fields:
-    title: {en: Care for the printers, de: Wartung der Drucker}
+    title: {en: Printer maintenance, de: Druckerwartung}
     supplier: "@brightline"
     category: {en: Maintenance, de: Wartung}
     reference: BS-M-1184
@@ -41,9 +41,9 @@
   kind: contract
   ago: 30d 09:40
   fields:
-    title: {en: Internet line of the site, de: Internetanschluss des Standorts}
+    title: {en: Site internet connection, de: Internetanschluss des Standorts}
     supplier: "@northwave"
-    category: {en: Connection, de: Anschluss}
+    category: {en: Connectivity, de: Anschluss}
     reference: NW-2207-1
     owner: "@jonas"
     start: -700
@@ -59,7 +59,7 @@
   ago: 3d 11:20
   by: "@tomas"
   fields:
-    title: {en: Repair of laptops on site, de: Reparatur der Laptops vor Ort}
+    title: {en: On-site laptop repair, de: Vor-Ort-Reparatur für Laptops}
     supplier: "@brightline"
     category: {en: Maintenance, de: Wartung}
     owner: "@tomas"

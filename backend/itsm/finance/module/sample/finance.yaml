@@ -1,13 +1,13 @@
-# A customer, what is agreed with it, and what printing may cost.
+# A customer, two service targets and a printing budget.
 - key: billing
   kind: customer
   fields: {title: {en: Billing, de: Abrechnung}, owner: "@me", customer_contacts: ["@nadia"], members: ["@emil", "@sofia"], services: ["@printing", "@vpn"]}
 - key: billing-levels
   kind: service_target
-  fields: {title: {en: Billing is helped in time, de: Der Abrechnung wird rechtzeitig geholfen}, figure: sla, target: "95 %", customer: "@billing"}
+  fields: {title: {en: SLA compliance for Billing, de: SLA-Einhaltung für die Abrechnung}, figure: sla, target: "95 %", customer: "@billing"}
 - key: vpn-up
   kind: service_target
-  fields: {title: {en: Work from home is possible, de: Arbeit von zu Hause ist möglich}, figure: availability, target: "99.5 %", service: "@vpn"}
+  fields: {title: {en: VPN availability, de: VPN-Verfügbarkeit}, figure: availability, target: "99.5 %", service: "@vpn"}
 - key: printing-budget
   kind: budget
   fields: {title: {en: Paper and toner, de: Papier und Toner}, service: "@printing", amount: "1000.00", valid_from: -200, for_months: 12, hourly_rate: "55.00"}

@@ -2,225 +2,225 @@
 label: COBIT 2019
 entries:
   - number: EDM01
-    title: It is clear who decides on IT, and by which rules
-    title_de: Es ist klar, wer nach welchen Regeln über IT entscheidet
+    title: IT decision-making authority and rules
+    title_de: Entscheidungsbefugnisse und Regeln der IT
     tier: register
     kinds: [policy]
   - number: EDM02
-    title: Services are worth what they cost
-    title_de: Services sind ihre Kosten wert
+    title: Value for money of services
+    title_de: Wirtschaftlichkeit der Services
     tier: data
     indicator: services_valued
     kinds: [service, budget]
   - number: EDM03
-    title: Leaders decide which risks are borne
-    title_de: Die Leitung entscheidet, welche Risiken getragen werden
+    title: Risk acceptance by management
+    title_de: Risikoakzeptanz durch die Leitung
     tier: data
     indicator: risks_decided
     kinds: [risk]
   - number: EDM04
-    title: People and means suffice for the aims
-    title_de: Personal und Mittel reichen für die Ziele
+    title: Adequate staffing and resources
+    title_de: Ausreichende Personal- und Sachmittel
     tier: register
     kinds: [control]
   - number: EDM05
-    title: Those concerned are told and heard
-    title_de: Betroffene werden informiert und gehört
+    title: Stakeholder communication and feedback
+    title_de: Information und Feedback der Stakeholder
     tier: data
     indicator: callers_satisfied
     kinds: [report]
   - number: APO01
-    title: IT works by known roles and procedures
-    title_de: Die IT arbeitet mit bekannten Rollen und Abläufen
+    title: Defined IT roles and procedures
+    title_de: Definierte Rollen und Abläufe in der IT
     tier: register
     kinds: [policy]
   - number: APO02
-    title: IT's plans follow those of the business
-    title_de: Die Pläne der IT folgen denen des Geschäfts
+    title: Alignment of IT with business goals
+    title_de: Ausrichtung der IT an den Geschäftszielen
     tier: register
     kinds: [policy]
   - number: APO03
-    title: Systems and data fit one design
-    title_de: Systeme und Daten folgen einem Bauplan
+    title: Consistent system and data architecture
+    title_de: Einheitliche System- und Datenarchitektur
     tier: register
     kinds: [policy]
   - number: APO04
-    title: New technology is watched and tried
-    title_de: Neue Technik wird beobachtet und erprobt
+    title: Evaluation of new technology
+    title_de: Bewertung neuer Technologien
     tier: register
     kinds: [improvement]
   - number: APO05
-    title: Effort goes to the right services
-    title_de: Der Aufwand gilt den richtigen Services
+    title: Prioritisation of service investments
+    title_de: Priorisierung der Investitionen in Services
     tier: data
     indicator: services_owned
     kinds: [service]
   - number: APO06
-    title: Costs are planned, known and shared fairly
-    title_de: Kosten sind geplant, bekannt und gerecht verteilt
+    title: Budgeting, cost tracking and allocation
+    title_de: Budgetplanung, Kostenkontrolle und Verrechnung
     tier: data
     indicator: budgets_kept
     kinds: [budget]
   - number: APO07
-    title: Staff have the skills that the work needs
-    title_de: Das Personal kann, was die Arbeit verlangt
+    title: Staff skills and training
+    title_de: Qualifikation und Schulung des Personals
     tier: register
     kinds: [control]
   - number: APO08
-    title: IT and its customers talk regularly
-    title_de: IT und Kunden sprechen regelmäßig
+    title: Regular service reviews with customers
+    title_de: Regelmäßige Service-Reviews mit Kunden
     tier: data
     indicator: reviews_held
     kinds: [customer]
   - number: APO09
-    title: What is promised is written down and kept
-    title_de: Zusagen sind festgehalten und werden eingehalten
+    title: SLA definition and compliance
+    title_de: Vereinbarung und Einhaltung von SLAs
     tier: data
     indicator: levels_kept
     kinds: [service_target]
   - number: APO10
-    title: Suppliers deliver what was agreed
-    title_de: Lieferanten liefern das Vereinbarte
+    title: Supplier performance
+    title_de: Leistung der Lieferanten
     tier: data
     indicator: suppliers_reliable
     kinds: [supplier, contract]
   - number: APO11
-    title: Quality is defined and checked
-    title_de: Qualität ist festgelegt und wird geprüft
+    title: Quality standards and checks
+    title_de: Qualitätsstandards und Qualitätsprüfung
     tier: register
     kinds: [control]
   - number: APO12
-    title: Risks are known, treated and looked at again
-    title_de: Risiken sind bekannt, behandelt und werden überprüft
+    title: Risk assessment, treatment and review
+    title_de: Bewertung, Behandlung und Überprüfung von Risiken
     tier: data
     indicator: risks_reviewed
     kinds: [risk]
   - number: APO13
-    title: Security has rules that people know
-    title_de: Sicherheit hat Regeln, die alle kennen
+    title: Security policies and awareness
+    title_de: Sicherheitsrichtlinien und Sensibilisierung
     tier: data
     indicator: policies_read
     kinds: [policy]
   - number: APO14
-    title: Data is cared for from creation to deletion
-    title_de: Daten werden von der Erhebung bis zur Löschung gepflegt
+    title: Data handling from collection to deletion
+    title_de: Umgang mit Daten von der Erhebung bis zur Löschung
     tier: register
     kinds: [processing, retention_rule]
   - number: BAI01
-    title: Related projects are steered together
-    title_de: Zusammengehörige Projekte werden gemeinsam gesteuert
+    title: Coordination of related projects
+    title_de: Koordination zusammengehöriger Projekte
     tier: reference
   - number: BAI02
-    title: Needs are settled before anything is built
-    title_de: Der Bedarf ist geklärt, bevor gebaut wird
+    title: Requirements analysis before development
+    title_de: Anforderungsanalyse vor der Umsetzung
     tier: register
     kinds: [control]
   - number: BAI03
-    title: Solutions are chosen and built to fit
-    title_de: Lösungen werden passend gewählt und gebaut
+    title: Selection and development of solutions
+    title_de: Auswahl und Entwicklung von Lösungen
     tier: register
     kinds: [control]
   - number: BAI04
-    title: Services are up and bear their load
-    title_de: Services laufen und tragen ihre Last
+    title: Service uptime and capacity planning
+    title_de: Serviceverfügbarkeit und Kapazitätsplanung
     tier: data
     indicator: services_available
     kinds: [outage, measurement]
   - number: BAI05
-    title: People are prepared for new ways of working
-    title_de: Menschen werden auf neue Arbeitsweisen vorbereitet
+    title: Preparing staff for new ways of working
+    title_de: Vorbereitung des Personals auf neue Arbeitsweisen
     tier: register
     kinds: [control]
   - number: BAI06
-    title: Changes are weighed and approved beforehand
-    title_de: Änderungen werden vorab bewertet und genehmigt
+    title: Change assessment and approval
+    title_de: Bewertung und Genehmigung von Changes
     tier: data
     indicator: changes_approved
     kinds: [change]
   - number: BAI07
-    title: What is new is tested and goes live safely
-    title_de: Neues wird getestet und geht sicher in Betrieb
+    title: Release testing and go-live
+    title_de: Test und Inbetriebnahme von Releases
     tier: data
     indicator: changes_succeed
     kinds: [release]
   - number: BAI08
-    title: Knowledge is current and at hand
-    title_de: Wissen ist aktuell und greifbar
+    title: Up-to-date, accessible knowledge base
+    title_de: Aktuelle und zugängliche Wissensdatenbank
     tier: data
     indicator: articles_reviewed
     kinds: [article]
   - number: BAI09
-    title: Devices and licences are accounted for
-    title_de: Geräte und Lizenzen sind nachgewiesen
+    title: Hardware and licence inventory
+    title_de: Hardware- und Lizenzinventar
     tier: data
     indicator: licences_covered
     kinds: [asset, licence]
   - number: BAI10
-    title: It is known what runs where and needs what
-    title_de: Es ist bekannt, was wo läuft und was es braucht
+    title: Configuration items and their dependencies
+    title_de: Configuration Items und ihre Abhängigkeiten
     tier: data
     indicator: assets_placed
     kinds: [asset]
   - number: BAI11
-    title: Projects keep scope, time and cost
-    title_de: Projekte halten Umfang, Zeit und Kosten
+    title: Control of project scope, schedule and cost
+    title_de: Steuerung von Projektumfang, Terminen und Kosten
     tier: reference
   - number: DSS01
-    title: Routine work is done and watched
-    title_de: Der Regelbetrieb wird erledigt und überwacht
+    title: Routine operations and monitoring
+    title_de: Regelbetrieb und Monitoring
     tier: data
     indicator: backups_restored
     kinds: [check, alert]
   - number: DSS02
-    title: People get help in time
-    title_de: Menschen bekommen rechtzeitig Hilfe
+    title: Timely handling of incidents and requests
+    title_de: Fristgerechte Bearbeitung von Störungen und Anfragen
     tier: data
     indicator: incidents_moving
     kinds: [incident, request]
   - number: DSS03
-    title: Causes are found and removed
-    title_de: Ursachen werden gefunden und beseitigt
+    title: Root cause analysis and elimination
+    title_de: Ursachenanalyse und Ursachenbeseitigung
     tier: data
     indicator: problems_moving
     kinds: [problem]
   - number: DSS04
-    title: Work goes on after a disaster
-    title_de: Nach einem Notfall geht die Arbeit weiter
+    title: Business continuity and disaster recovery
+    title_de: Notfallvorsorge und Wiederanlauf
     tier: data
     indicator: plans_exercised
     kinds: [plan]
   - number: DSS05
-    title: Only those who should can get in
-    title_de: Nur Befugte kommen hinein
+    title: Protection against unauthorised access
+    title_de: Schutz vor unbefugtem Zugriff
     tier: data
     indicator: access_reviewed
     kinds: [access]
   - number: DSS06
-    title: Business processes keep their data right
-    title_de: Geschäftsprozesse halten ihre Daten richtig
+    title: Data integrity in business processes
+    title_de: Datenintegrität in Geschäftsprozessen
     tier: register
     kinds: [control]
   - number: MEA01
-    title: Performance is held against targets
-    title_de: Leistung wird an Zielen gemessen
+    title: Performance measurement against targets
+    title_de: Leistungsmessung anhand von Zielwerten
     tier: data
     indicator: targets_reached
     kinds: [service_target]
   - number: MEA02
-    title: Controls are tested and work
-    title_de: Kontrollen werden geprüft und wirken
+    title: Testing of control effectiveness
+    title_de: Wirksamkeitsprüfung der Kontrollen
     tier: data
     indicator: controls_tested
     kinds: [control]
   - number: MEA03
-    title: Laws and contracts are known and met
-    title_de: Gesetze und Verträge sind bekannt und erfüllt
+    title: Legal and contractual compliance
+    title_de: Einhaltung gesetzlicher und vertraglicher Pflichten
     tier: data
     indicator: obligations_served
     kinds: [obligation]
   - number: MEA04
-    title: Somebody independent checks, and is acted on
-    title_de: Unabhängige prüfen, und das hat Folgen
+    title: Independent audits and follow-up of findings
+    title_de: Unabhängige Audits und Nachverfolgung der Feststellungen
     tier: data
     indicator: findings_closed
     kinds: [audit, finding]

@@ -9,7 +9,7 @@ entries:
     kinds: [policy]
   - number: A.5.2
     title: Information security roles and responsibilities
-    title_de: Rollen und Verantwortung
+    title_de: Rollen und Verantwortlichkeiten
     tier: register
   - number: A.5.3
     title: Segregation of duties
@@ -31,7 +31,7 @@ entries:
     tier: register
   - number: A.5.7
     title: Threat intelligence
-    title_de: Wissen über Bedrohungen
+    title_de: Bedrohungsanalyse
     tier: register
   - number: A.5.8
     title: Information security in project management
@@ -194,7 +194,7 @@ entries:
     tier: register
   - number: A.6.3
     title: Information security awareness, education and training
-    title_de: Bewusstsein und Schulung
+    title_de: Sensibilisierung und Schulung
     tier: register
   - number: A.6.4
     title: Disciplinary process
@@ -212,7 +212,7 @@ entries:
     tier: register
   - number: A.6.7
     title: Remote working
-    title_de: Arbeit aus der Ferne
+    title_de: Mobiles Arbeiten
     tier: register
   - number: A.6.8
     title: Information security event reporting
@@ -245,7 +245,7 @@ entries:
     tier: register
   - number: A.7.7
     title: Clear desk and clear screen
-    title_de: Aufgeräumter Tisch und gesperrter Bildschirm
+    title_de: Aufgeräumter Arbeitsplatz und Bildschirmsperre
     tier: register
   - number: A.7.8
     title: Equipment siting and protection
@@ -253,7 +253,7 @@ entries:
     tier: register
   - number: A.7.9
     title: Security of assets off-premises
-    title_de: Werte außer Haus
+    title_de: Schutz von Assets außerhalb des Standorts
     tier: register
   - number: A.7.10
     title: Storage media
@@ -352,7 +352,7 @@ entries:
     kinds: [check, alert]
   - number: A.8.17
     title: Clock synchronization
-    title_de: Uhrenabgleich
+    title_de: Zeitsynchronisation
     tier: register
   - number: A.8.18
     title: Use of privileged utility programs
@@ -360,7 +360,7 @@ entries:
     tier: register
   - number: A.8.19
     title: Installation of software on operational systems
-    title_de: Installation auf laufenden Systemen
+    title_de: Softwareinstallation auf Produktivsystemen
     tier: register
     kinds: [release]
   - number: A.8.20
@@ -413,7 +413,7 @@ entries:
     tier: register
   - number: A.8.32
     title: Change management
-    title_de: Änderungssteuerung
+    title_de: Change-Management
     tier: data
     indicator: changes_approved
     kinds: [change]

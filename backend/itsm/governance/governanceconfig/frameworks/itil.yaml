@@ -21,7 +21,7 @@ entries:
     kinds: [problem]
   - number: ITIL04
     title: Change enablement
-    title_de: Änderungssteuerung
+    title_de: Change Enablement
     tier: core
     indicator: changes_approved
     kinds: [change, meeting]
@@ -38,7 +38,7 @@ entries:
     kinds: [service_target]
   - number: ITIL07
     title: Service catalogue management
-    title_de: Pflege des Servicekatalogs
+    title_de: Servicekatalog-Management
     tier: core
     indicator: services_owned
     kinds: [service]
@@ -62,7 +62,7 @@ entries:
     kinds: [bia, plan]
   - number: ITIL11
     title: Monitoring and event management
-    title_de: Überwachung und Ereignisse
+    title_de: Monitoring und Event-Management
     tier: core
     kinds: [alert, check]
   - number: ITIL12
@@ -78,12 +78,12 @@ entries:
     kinds: [article]
   - number: ITIL14
     title: Continual improvement
-    title_de: Ständige Verbesserung
+    title_de: Kontinuierliche Verbesserung
     tier: core
     kinds: [improvement]
   - number: ITIL15
     title: Measurement and reporting
-    title_de: Messen und Berichten
+    title_de: Messung und Berichtswesen
     tier: core
     indicator: targets_reached
     kinds: [report]
@@ -95,7 +95,7 @@ entries:
     kinds: [risk]
   - number: ITIL17
     title: Service financial management
-    title_de: Finanzen der Services
+    title_de: Service-Finanzmanagement
     tier: core
     indicator: budgets_kept
     kinds: [budget, expense]
@@ -136,7 +136,7 @@ entries:
     kinds: [service]
   - number: ITIL24
     title: Deployment management
-    title_de: Ausbringung
+    title_de: Deployment-Management
     tier: supporting
     indicator: changes_succeed
     kinds: [release, task]
@@ -147,7 +147,7 @@ entries:
     kinds: [release, evidence]
   - number: ITIL26
     title: Service design
-    title_de: Service-Entwurf
+    title_de: Service-Design
     tier: supporting
     kinds: [service]
   - number: ITIL27
@@ -157,7 +157,7 @@ entries:
     kinds: [task, policy]
   - number: ITIL28
     title: Workforce and talent management
-    title_de: Personal und Fähigkeiten
+    title_de: Personal- und Talentmanagement
     tier: supporting
     kinds: [team, rota]
   - number: ITIL29
@@ -177,7 +177,7 @@ entries:
     kinds: [task]
   - number: ITIL32
     title: Business analysis
-    title_de: Geschäftsanalyse
+    title_de: Business-Analyse
     tier: linked
     kinds: [task]
   - number: ITIL33

@@ -1,8 +1,8 @@
-# A risk with its control and two alternatives, and two rights that exclude each other.
+# A risk with its control and two treatment options, and two mutually exclusive access rights.
 - key: devices-known
   kind: control
   fields:
-    title: {en: We know who has each device, de: Wir wissen bei jedem Gerät den Verbleib}
+    title: {en: Device inventory with assigned users, de: Geräteinventar mit Benutzerzuordnung}
     owner: "@me"
     serves: [BAI10, A.5.9]
     indicator: assets_placed
@@ -10,7 +10,7 @@
 - key: laptop-lost
   kind: risk
   fields:
-    title: {en: A laptop with customer data is lost, de: Ein Laptop mit Kundendaten geht verloren}
+    title: {en: Loss of a laptop with customer data, de: Verlust eines Laptops mit Kundendaten}
     owner: "@me"
     likelihood: "4"
     risk_impact: "4"
@@ -20,14 +20,14 @@
 - key: encrypt-disks
   kind: risk_alternative
   fields:
-    title: {en: Encrypt all disks, de: Alle Platten verschlüsseln}
+    title: {en: Encrypt all disks, de: Alle Festplatten verschlüsseln}
     of_risk: "@laptop-lost"
     alternative_cost: "5000.00"
     risk_loss: "2000.00"
     risk_impact: "1"
 - key: insure-laptops
   kind: risk_alternative
-  fields: {title: {en: Take out insurance, de: Versichern}, of_risk: "@laptop-lost", alternative_cost: "2000.00", risk_loss: "25000.00", risk_impact: "3"}
+  fields: {title: {en: Take out insurance, de: Versicherung abschließen}, of_risk: "@laptop-lost", alternative_cost: "2000.00", risk_loss: "25000.00", risk_impact: "3"}
 - key: enter-payments
   kind: access_right
   fields: {title: {en: Enter payments, de: Zahlungen erfassen}, owner: "@me"}

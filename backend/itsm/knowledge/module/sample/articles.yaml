@@ -1,4 +1,4 @@
-# The article that tells everybody what helps against the cut connections.
+# Publishes the workaround for the VPN disconnections in the portal.
 - change: reset-vpn
   fields: {in_portal: true}
   links: {explains: ["@vpn-old-clients"]}

@@ -1,4 +1,4 @@
-# Who works here, beside whoever begins the site. They have no addresses that anybody could write to.
+# The staff, in addition to the site's founder. Their email addresses use a reserved domain, so they cannot receive email.
 - key: mara
   kind: person
   fields: {title: Mara Lindqvist, login: mara, email: mara.lindqvist@example.org,

@@ -1,16 +1,16 @@
-# Three people lose their connection in the same way. Behind it stands one problem, whose cause and workaround are known.
+# The problem behind the three VPN incidents, with a known root cause and workaround.
 - key: vpn-old-clients
   kind: problem
   ago: 2d 14:10
   by: "@mara"
   fields:
-    title: {en: VPN closes after an hour on older clients, de: VPN bricht bei älteren Programmen nach einer Stunde ab}
+    title: {en: VPN disconnects after an hour on older clients, de: VPN bricht bei älteren Clients nach einer Stunde ab}
     description:
-      en: Three people in two departments lose their tunnel about 60 minutes after they signed in. It began with the update of the gateway.
-      de: Drei Personen aus zwei Abteilungen verlieren den Tunnel etwa 60 Minuten nach der Anmeldung. Es begann mit dem Update des Gateways.
+      en: Three users in two departments lose their VPN tunnel about 60 minutes after signing in. This started after the gateway update.
+      de: Bei drei Benutzern aus zwei Abteilungen bricht der VPN-Tunnel etwa 60 Minuten nach der Anmeldung ab. Der Fehler tritt seit dem Update des Gateways auf.
     symptoms:
-      en: The tunnel closes on the hour, other internet pages keep working. Signing in again works at once.
-      de: Der Tunnel schließt sich nach einer Stunde, andere Seiten im Internet gehen weiter. Neu anmelden geht sofort.
+      en: The tunnel drops after an hour while other websites keep working. Reconnecting works immediately.
+      de: Der Tunnel bricht nach einer Stunde ab, andere Websites bleiben erreichbar. Eine erneute Anmeldung funktioniert sofort.
     service: "@vpn"
     impact: "2"
     urgency: "2"
@@ -25,15 +25,15 @@
       by: "@mara"
       fields:
         cause:
-          en: Since its update the gateway renews its keys every hour. Clients before version 5.1 do not take part and are cut off.
-          de: Seit seinem Update erneuert das Gateway jede Stunde seine Schlüssel. Programme vor Version 5.1 machen das nicht mit und werden getrennt.
+          en: Since the update, the gateway renews its keys every hour. Clients older than version 5.1 do not support key renewal and are disconnected.
+          de: Seit dem Update erneuert das Gateway stündlich seine Schlüssel. Clients vor Version 5.1 unterstützen das nicht und werden getrennt.
         workaround:
-          en: Choose **Reset connection** in the client and sign in again. Whoever does so before a long call has a full hour.
-          de: Im Programm **Verbindung zurücksetzen** wählen und neu anmelden. Wer das vor einem langen Gespräch tut, hat eine volle Stunde.
+          en: Choose **Reset connection** in the client and sign in again. Do this just before a long call to get a full hour without interruption.
+          de: Wählen Sie im Client **Verbindung zurücksetzen** und melden Sie sich neu an. Tun Sie das direkt vor längeren Gesprächen, dann bleibt die Verbindung eine volle Stunde bestehen.
         fix:
           en: Install client 5.2 on the eleven computers that still have 5.0.
-          de: Auf den elf Rechnern, die noch 5.0 haben, das Programm 5.2 einrichten.
+          de: Client 5.2 auf den elf Rechnern installieren, die noch Version 5.0 verwenden.
       notes:
-        en: The gateway's log shows the cuts at exactly 3600 seconds, and only for client 5.0.
-        de: Im Protokoll des Gateways stehen die Abbrüche bei genau 3600 Sekunden, und nur mit dem Programm 5.0.
+        en: The gateway log shows disconnections after exactly 3600 seconds, and only for client 5.0.
+        de: Das Gateway-Protokoll zeigt Abbrüche nach genau 3600 Sekunden, ausschließlich bei Client 5.0.
     - {ago: 1d 16:30, by: "@mara", fields: {status: fixing}}

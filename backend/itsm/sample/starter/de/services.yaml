@@ -1,4 +1,4 @@
-# Die Texte der Services des Starterpakets, nach ihrem Schlüssel in ../services.yaml.
+# German texts of the starter services, by their key in ../services.yaml.
 exchange:
   title: E-Mail und Kalender (Microsoft Exchange)
   category: E-Mail und Zusammenarbeit
@@ -12,73 +12,73 @@ exchange:
     - Filter gegen Spam und Schadsoftware
     - Zugriff am Telefon, im Browser und am Rechner
 google-workspace:
-  title: Gemeinsam arbeiten (Google Workspace)
+  title: Zusammenarbeit (Google Workspace)
   category: E-Mail und Zusammenarbeit
   description: |
     Gemeinsame Dokumente, Tabellen, Videokonferenzen und Ablagen für Gruppen, die über Standorte hinweg zusammenarbeiten.
   features: |
-    - Dokumente, an denen mehrere gleichzeitig schreiben
+    - Gleichzeitiges Bearbeiten von Dokumenten
     - Videokonferenzen mit bis zu 150 Personen
-    - Ablagen für Teams mit Rechten je Gruppe
+    - Teamablagen mit Berechtigungen je Gruppe
 site-network:
   title: Standortnetz
-  category: Netz und Verbindung
+  category: Netzwerk und Konnektivität
   description: |
-    Kabelnetz und WLAN eines Standorts und seine Verbindung zu den anderen Standorten und ins Internet; wo ein Ausfall den Betrieb trifft, mit einer zweiten Leitung.
+    LAN und WLAN eines Standorts mit Anbindung an die anderen Standorte und das Internet. Kritische Standorte haben eine Backup-Leitung.
   features: |
     - Netzanschluss an jedem Arbeitsplatz
     - Getrenntes WLAN für Beschäftigte und Gäste
-    - Zwei Leitungen mit selbsttätigem Wechsel an wichtigen Standorten
+    - Zwei Leitungen mit automatischem Failover an kritischen Standorten
 vpn:
-  title: Zugang von unterwegs (VPN)
-  category: Netz und Verbindung
+  title: Fernzugriff (VPN)
+  category: Netzwerk und Konnektivität
   description: |
-    Verschlüsselter Zugang zu internen Diensten von außen, mit zweitem Faktor.
+    Verschlüsselter Zugriff auf interne Dienste von unterwegs, mit Zwei-Faktor-Authentifizierung.
   features: |
-    - Programm für Windows, macOS und Linux
+    - Client für Windows, macOS und Linux
     - Zweiter Faktor per App oder Sicherheitsschlüssel
 iaas:
   title: Virtuelle Server (IaaS)
   category: Cloud
   description: |
-    Virtuelle Server mit Prozessoren, Speicher und Platte nach Bedarf, innerhalb eines Arbeitstags bereit.
+    Virtuelle Server mit Prozessoren, Arbeitsspeicher und Speicherplatz nach Bedarf, bereitgestellt innerhalb eines Arbeitstags.
   features: |
-    - Vorlagen für Linux und Windows, jeden Monat aktualisiert
-    - Sicherungspunkt vor jeder Änderung
-    - Überwachung, die die Verantwortlichen alarmiert
+    - Linux- und Windows-Images, monatlich gepatcht
+    - Snapshot vor jedem Change
+    - Monitoring mit Alarmierung der Verantwortlichen
 saas:
   title: Fachanwendungen (SaaS)
   category: Cloud
   description: |
-    Anwendungen, die ein Anbieter für uns betreibt: Bestellung, Anmeldung mit dem eigenen Konto, Überblick über die Lizenzen und eine Ansprechperson beim Anbieter.
+    Anwendungen, die ein externer Anbieter betreibt. Der Service umfasst Beschaffung, Anmeldung mit dem Firmenkonto, Lizenzverwaltung und eine Ansprechperson beim Anbieter.
   features: |
-    - Eine Anmeldung für alles
-    - Lizenzen und Vertrag werden jedes Jahr geprüft
+    - Single Sign-on
+    - Jährliche Lizenz- und Vertragsprüfung
 file-storage:
   title: Dateiablage
   category: Speicher und Backup
   description: |
-    Ordner für Teams und eigene Ordner auf zentralem Speicher, mit früheren Versionen der letzten 30 Tage.
+    Teamordner und persönliche Ordner auf zentralem Speicher. Frühere Versionen werden 30 Tage aufbewahrt.
   features: |
-    - Rechte je Team
-    - Frühere Versionen, die jeder selbst zurückholt
+    - Berechtigungen je Team
+    - Frühere Versionen selbst wiederherstellen
 backup:
   title: Backup und Wiederherstellung
   category: Speicher und Backup
   description: |
-    Tägliches Backup von Servern, Datenbanken und Dateiablage, mit einer Kopie an einem zweiten Standort und einer, die niemand ändern kann. Jedes Quartal wird eine Wiederherstellung geübt.
+    Tägliches Backup von Servern, Datenbanken und Dateiablage, mit einer Kopie an einem zweiten Standort und einer unveränderbaren Kopie. Die Wiederherstellung wird vierteljährlich getestet.
   features: |
-    - 30 tägliche und 12 monatliche Kopien
-    - Eine Kopie ohne Verbindung zum Netz
-    - Eine einzelne Datei ist binnen vier Stunden zurück
+    - 30 tägliche und 12 monatliche Sicherungen
+    - Eine Offline-Kopie
+    - Wiederherstellung einzelner Dateien innerhalb von vier Stunden
 firewall:
   title: Firewall
   category: Sicherheit
   description: |
-    Schutz der Verbindung des Standorts zum Internet: Regeln, Erkennung von Angriffen und ein Protokoll, das ein Jahr aufbewahrt wird.
+    Schützt die Internetanbindung des Standorts mit Firewall-Regeln und Angriffserkennung. Protokolle werden ein Jahr aufbewahrt.
   features: |
-    - Neue Regeln binnen zwei Arbeitstagen
-    - Sperre im Notfall binnen 30 Minuten
+    - Regeländerungen innerhalb von zwei Arbeitstagen
+    - Notfallsperre innerhalb von 30 Minuten
 antivirus:
   title: Virenschutz
   category: Sicherheit
@@ -86,66 +86,66 @@ antivirus:
     Schutz der Rechner und Server vor Schadsoftware, mit Quarantäne und Meldung an den Service Desk.
   features: |
     - Mehrmals täglich aktualisiert
-    - Trennt einen befallenen Rechner sofort vom Netz
+    - Sofortige Isolierung infizierter Rechner
 web-hosting:
   title: Webhosting und CDN
   category: Webhosting und CDN
   description: |
-    Betrieb öffentlicher und interner Websites samt Zertifikaten, ausgeliefert über ein Netz von Servern nahe bei den Besuchern.
+    Hosting öffentlicher und interner Websites, einschließlich Zertifikaten und Auslieferung über ein Content Delivery Network (CDN).
   features: |
-    - Zertifikate erneuern sich von selbst
-    - Testfassung jeder Website
-    - Zugriffszahlen je Monat
+    - Automatische Erneuerung der Zertifikate
+    - Staging-Umgebung für jede Website
+    - Monatliche Zugriffsstatistik
 database:
   title: Datenbanken
   category: Datenbanken
   description: |
-    Einrichtung, Pflege und Überwachung von Datenbanken (PostgreSQL, SQL Server, MariaDB); jeder Stand der letzten 14 Tage lässt sich auf die Minute genau wiederherstellen.
+    Einrichtung, Optimierung, Patching und Monitoring von Datenbanken (PostgreSQL, SQL Server, MariaDB), mit Point-in-Time-Recovery für die letzten 14 Tage.
   features: |
-    - Zweite Kopie in Bereitschaft für kritische Datenbanken
-    - Wiederherstellung auf die Minute genau
-    - Größe und Tempo werden jedes Jahr geprüft
+    - Standby-Replikat für kritische Datenbanken
+    - Minutengenaue Wiederherstellung
+    - Jährliche Kapazitäts- und Leistungsprüfung
 computers:
   title: Computer
   category: Arbeitsplatz
   description: |
-    Ein Laptop oder Desktop-Computer mit Bildschirm, Tastatur und Maus, eingerichtet für die Arbeit, die damit getan wird. Er gehört uns: Wir reparieren ihn, ersetzen ihn nach vier Jahren und nehmen ihn zurück.
+    Ein Laptop oder Desktop-Computer mit Bildschirm, Tastatur und Maus, passend zu Ihrer Tätigkeit eingerichtet. Das Gerät bleibt Firmeneigentum. Die IT repariert es, ersetzt es nach vier Jahren und nimmt es zurück.
 
-    Melden Sie sich hier für einen neuen, für einen zweiten Bildschirm oder mehr Arbeitsspeicher, und wenn etwas kaputt ist.
+    Über diesen Service bestellen Sie einen neuen Computer, einen weiteren Bildschirm oder mehr Arbeitsspeicher und melden Defekte.
   features: |
-    - Bereit am ersten Arbeitstag, wenn er eine Woche vorher bestellt ist
-    - Ersatz binnen vier Stunden, solange Ihrer repariert wird
+    - Einsatzbereit am ersten Arbeitstag bei einer Woche Vorlauf
+    - Leihgerät innerhalb von vier Stunden bei Reparaturen
     - Verschlüsselte Festplatte, gelöscht bei der Rückgabe
 printing:
   title: Drucker und Scanner
   category: Arbeitsplatz
   description: |
-    Drucker auf jedem Stockwerk, die drucken, kopieren und ins Postfach scannen. Was Sie drucken, wartet, bis Sie davorstehen.
+    Multifunktionsgeräte auf jeder Etage zum Drucken, Kopieren und Scannen an E-Mail. Druckaufträge werden erst ausgegeben, wenn Sie sie am Gerät freigeben.
 
-    Sagen Sie Bescheid, wenn der Toner leer ist oder sich Papier immer wieder staut: Die Nummer steht auf dem Etikett.
+    Wenn Sie leeren Toner oder wiederholten Papierstau melden, geben Sie bitte die Nummer auf dem Geräteetikett an.
   features: |
     - Druck an jedem Drucker des Standorts
-    - Neuer Toner binnen eines Arbeitstags
-    - Scans ins Postfach oder in die Ablage eines Teams
+    - Tonerwechsel innerhalb eines Arbeitstags
+    - Scannen an E-Mail oder in einen Teamordner
 phones:
   title: Telefone und Mobilfunk
   category: Arbeitsplatz
   description: |
-    Eine Nummer, die am Schreibtisch, am Rechner und am Mobiltelefon klingelt, und ein Mobiltelefon mit Vertrag, wo die Arbeit eines braucht.
+    Eine Rufnummer für Tischtelefon, Rechner und Mobiltelefon. Wenn Ihre Tätigkeit es erfordert, erhalten Sie ein Mobiltelefon mit Vertrag.
 
-    Ein verlorenes Telefon wird sofort gesperrt: Rufen Sie den Service Desk an, zu jeder Stunde.
+    Bei Verlust Ihres Telefons erreichen Sie den Service Desk rund um die Uhr. Wir sperren das Gerät sofort.
   features: |
-    - Telefonieren und Daten in allen Ländern der EU
+    - Telefonie und Daten in allen EU-Ländern
     - Sprachnachrichten als E-Mail
-    - Verlorene Telefone aus der Ferne gesperrt und gelöscht
+    - Fernsperrung und Fernlöschung bei Verlust
 accounts:
   title: Konten und Passwörter
   category: Zugang
   description: |
-    Das Konto, mit dem Sie sich anmelden, und was es Ihnen erlaubt: Anwendungen, Ablagen von Teams und gemeinsame Postfächer.
+    Ihr Benutzerkonto und seine Berechtigungen für Anwendungen, Teamordner und gemeinsame Postfächer.
 
-    Melden Sie sich hier, wenn jemand anfängt, das Team wechselt oder geht, und wenn ein Passwort vergessen ist. Zugang zu Daten gibt es mit Zustimmung dessen, der für sie verantwortlich ist.
+    Nutzen Sie diesen Service bei Eintritt, Teamwechsel oder Austritt von Beschäftigten und bei vergessenen Passwörtern. Der Zugriff auf Daten erfordert die Genehmigung der Datenverantwortlichen.
   features: |
-    - Neues Passwort binnen 15 Minuten, nach einem Rückruf
+    - Neues Passwort innerhalb von 15 Minuten, nach Rückruf zur Identitätsprüfung
     - Neue Konten bereit am ersten Arbeitstag
-    - Der Zugang endet am letzten Arbeitstag
+    - Entzug der Berechtigungen am letzten Arbeitstag

@@ -1,13 +1,13 @@
-# Die Teams des Starterpakets, nach ihrem Schlüssel in ../teams.yaml.
+# German texts of the starter teams, by their key in ../teams.yaml.
 service-desk:
   title: Service Desk
-  description: Die erste Anlaufstelle für alle. Nimmt Anrufe und Mails an, löst sofort, was geht, und gibt den Rest weiter.
+  description: Zentrale Anlaufstelle für alle Benutzer. Nimmt Anrufe und E-Mails an, leistet First-Level-Support und leitet übrige Tickets weiter.
 workplace:
-  title: Arbeitsplatz und Mail
-  description: Rechner, Mail, Kalender und Zusammenarbeit.
+  title: Arbeitsplatz und E-Mail
+  description: Rechner, E-Mail, Kalender und Zusammenarbeit.
 network:
-  title: Netz und Sicherheit
+  title: Netzwerk und Sicherheit
   description: Verbindungen zwischen den Standorten, WLAN, VPN, Firewall und Virenschutz.
 platform:
   title: Server, Speicher und Datenbanken
-  description: Server in der Cloud und im Haus, Backup, Webhosting und Datenbanken.
+  description: Cloud- und lokale Server, Backup, Webhosting und Datenbanken.

@@ -1,11 +1,11 @@
-# The last days at the service desk.
+# The service desk's tickets of the last few days.
 - key: mailbox
   kind: incident
   ago: 16d 09:05
   by: "@tomas"
   fields:
     title: {en: Shared mailbox sales@ cannot be opened, de: Gemeinsames Postfach vertrieb@ lässt sich nicht öffnen}
-    description: {en: Four people are affected. Outlook says that the server does not answer., de: "Vier Personen sind betroffen. Outlook meldet, dass der Server nicht antwortet."}
+    description: {en: Four people are affected. Outlook reports that the server is not responding., de: "Vier Personen sind betroffen. Outlook meldet, dass der Server nicht antwortet."}
     caller: "@sofia"
     service: "@exchange"
     team: "@workplace"
@@ -21,7 +21,7 @@
       fields:
         status: resolved
         resolution_code: solved
-        resolution_text: {en: The mailbox had reached its size. Moved the mails of two years ago to the archive., de: Das Postfach war voll. Die Mails von vor zwei Jahren liegen jetzt im Archiv.}
+        resolution_text: {en: The mailbox had reached its size limit. Archived the emails from two years ago., de: Das Postfach war voll. E-Mails von vor zwei Jahren archiviert.}
     - {ago: 5d 09:00, by: "@tomas", fields: {status: closed}}
 - key: vpn-nadia
   kind: incident
@@ -31,13 +31,13 @@
     title: {en: VPN drops every hour, de: VPN bricht jede Stunde ab}
     description:
       en: |
-        Since yesterday the tunnel closes after about 60 minutes. Reconnecting works at once.
+        Since yesterday, the tunnel drops after about 60 minutes. Reconnecting works immediately.
 
         Client 5.0, gateway 10.4.0.17.
       de: |
-        Seit gestern bricht der Tunnel nach etwa 60 Minuten ab. Neu verbinden geht sofort.
+        Seit gestern bricht der Tunnel nach etwa 60 Minuten ab. Neu verbinden funktioniert sofort.
 
-        Programm 5.0, Gateway 10.4.0.17.
+        Client 5.0, Gateway 10.4.0.17.
     caller: "@nadia"
     service: "@vpn"
     team: "@network"
@@ -52,19 +52,19 @@
     - {ago: 3d 09:40, by: "@mara", fields: {status: in_progress}}
     - ago: 1d 16:40
       by: "@mara"
-      fields: {status: on_hold, hold_reason: {en: Waits for client 5.2, de: Wartet auf das Programm 5.2}}
+      fields: {status: on_hold, hold_reason: {en: Waiting for client 5.2, de: Warten auf Client 5.2}}
       replies:
-        en: We found the cause. Until your computer has the new client, choose "Reset connection" before a long call.
-        de: Wir haben die Ursache gefunden. Bis Ihr Rechner das neue Programm hat, wählen Sie vor langen Gesprächen „Verbindung zurücksetzen“.
+        en: We have found the cause. Until the new client is installed on your computer, please choose “Reset connection” before long calls.
+        de: Wir haben die Ursache gefunden. Bis der neue Client auf Ihrem Rechner installiert ist, wählen Sie bitte vor längeren Gesprächen „Verbindung zurücksetzen“.
 - key: vpn-emil
   kind: incident
   ago: 2d 11:35
   by: "@tomas"
   fields:
-    title: {en: Connection from home is lost during the monthly closing, de: Verbindung von zu Hause bricht beim Monatsabschluss ab}
+    title: {en: Connection from home drops during month-end closing, de: Verbindung im Homeoffice bricht beim Monatsabschluss ab}
     description:
-      en: The accounting program stops when the VPN closes, and half an hour of entries is gone. It happened twice today, each time after an hour.
-      de: Das Buchhaltungsprogramm hält an, wenn sich das VPN schließt, und eine halbe Stunde Buchungen ist weg. Heute zweimal, jedes Mal nach einer Stunde.
+      en: The accounting software freezes when the VPN disconnects, and I lose half an hour of entries. It happened twice today, each time after an hour.
+      de: Die Buchhaltungssoftware hängt, sobald das VPN abbricht, und die Buchungen der letzten halben Stunde gehen verloren. Das ist heute zweimal passiert, jeweils nach einer Stunde.
     caller: "@emil"
     service: "@vpn"
     team: "@network"
@@ -82,7 +82,7 @@
       fields:
         status: resolved
         resolution_code: solved
-        resolution_text: {en: Installed client 5.2. The tunnel has been open for three hours., de: Das Programm 5.2 ist eingerichtet. Der Tunnel steht seit drei Stunden.}
+        resolution_text: {en: Installed client 5.2. The tunnel has been stable for three hours., de: Client 5.2 installiert. Der Tunnel ist seit drei Stunden stabil.}
 - key: wireless
   kind: incident
   ago: 2d 13:20
@@ -105,16 +105,16 @@
       fields:
         status: resolved
         resolution_code: solved
-        resolution_text: {en: The cable to the access point was broken. Replaced it., de: Das Kabel zum Access Point war gebrochen und ist ersetzt.}
+        resolution_text: {en: Replaced a faulty cable to the access point., de: Defektes Kabel zum Access Point ausgetauscht.}
 - key: vpn-sofia
   kind: incident
   ago: 50m
   by: "@tomas"
   fields:
-    title: {en: VPN closed in the middle of a customer call, de: VPN schließt sich mitten im Kundengespräch}
+    title: {en: VPN disconnected in the middle of a customer call, de: VPN bricht mitten im Kundengespräch ab}
     description:
-      en: The call over the VPN was cut after an hour. There is another one with the same customer this afternoon.
-      de: Das Gespräch über das VPN brach nach einer Stunde ab. Heute Nachmittag ist das nächste mit demselben Kunden.
+      en: The call over the VPN dropped after an hour. I have another call with the same customer this afternoon.
+      de: Das Gespräch über das VPN ist nach einer Stunde abgebrochen. Heute Nachmittag habe ich den nächsten Termin mit demselben Kunden.
     caller: "@sofia"
     service: "@vpn"
     team: "@network"
@@ -161,8 +161,8 @@
   ago: 2h
   by: "@tomas"
   fields:
-    title: {en: "Laptop for a new colleague, starts on the first of next month", de: "Laptop für eine neue Kollegin, Beginn am nächsten Ersten"}
-    description: {en: "Standard model, German keyboard, two screens. With VPN client 5.2, please.", de: "Standardmodell, deutsche Tastatur, zwei Bildschirme. Bitte mit dem VPN-Programm 5.2."}
+    title: {en: "Laptop for a new colleague starting on the first of next month", de: "Laptop für eine neue Kollegin zum nächsten Monatsersten"}
+    description: {en: "Standard model, German keyboard, two screens. Please install VPN client 5.2.", de: "Standardmodell, deutsche Tastatur, zwei Bildschirme. Bitte VPN-Client 5.2 installieren."}
     caller: "@sofia"
     team: "@service-desk"
     impact: "3"

@@ -1,10 +1,10 @@
-# The outage of last week: its alert, its incident and its review, and what is done so that it does not come back.
+# Last week's outage, with its alert, incident, review and follow-up improvement.
 - key: vpn-down
   kind: incident
   ago: "-8 09:10"
   by: "@tomas"
   fields:
-    title: {en: Nobody gets into the VPN, de: Niemand kommt ins VPN}
+    title: {en: VPN unavailable for all users, de: VPN für alle Benutzer nicht erreichbar}
     caller: "@nadia"
     service: "@vpn"
     team: "@network"
@@ -16,13 +16,13 @@
   then:
     - ago: "-8 10:25"
       by: "@mara"
-      fields: {status: resolved, resolution_code: solved, resolution_text: {en: Renewed the certificate., de: Das Zertifikat erneuert.}}
+      fields: {status: resolved, resolution_code: solved, resolution_text: {en: Renewed the certificate., de: Zertifikat erneuert.}}
 - key: vpn-review
   kind: major_incident
   ago: "-8 09:20"
   by: "@jonas"
   fields:
-    title: {en: No work from home, de: Keine Arbeit von zu Hause}
+    title: {en: Remote access outage, de: Ausfall des Fernzugriffs}
     of_incident: "@vpn-down"
     major_lead: "@jonas"
     major_technical: "@mara"
@@ -36,14 +36,14 @@
       fields:
         status: reviewed
         result:
-          en: The gateway's certificate had expired. The reminder went to somebody who has left. From now on a check watches it.
-          de: Das Zertifikat des Gateways war abgelaufen. Die Erinnerung ging an jemanden, der nicht mehr hier ist. Künftig wacht eine Prüfung darüber.
+          en: The gateway certificate had expired. The renewal reminder was sent to a former employee. A monitoring check now tracks the expiry date.
+          de: Das Zertifikat des Gateways war abgelaufen. Die Erinnerung ging an einen ehemaligen Mitarbeiter. Das Ablaufdatum wird jetzt im Monitoring überwacht.
     - {ago: 1d 09:00, by: "@jonas", fields: {status: closed}}
 - key: vpn-alert
   kind: alert
   ago: "-8 09:07"
   fields:
-    title: {en: The VPN gateway refuses connections, de: Das VPN-Gateway lehnt Verbindungen ab}
+    title: {en: VPN gateway is refusing connections, de: VPN-Gateway lehnt Verbindungen ab}
     severity: critical
     service: "@vpn"
     alert_host: lyo-vpn-01
@@ -54,25 +54,25 @@
   then: [{ago: "-8 10:24", by: "@me", fields: {end: -8 10:24, status: cleared}}]
 - key: vpn-alerts
   kind: alert_rule
-  fields: {title: {en: Gateways belong to the VPN, de: Gateways gehören zum VPN}, rule_when: ["host=*-vpn-*"], service: "@vpn", team: "@network"}
+  fields: {title: {en: Assign gateway alerts to the VPN service, de: Gateway-Alarme dem VPN-Service zuordnen}, rule_when: ["host=*-vpn-*"], service: "@vpn", team: "@network"}
 - key: vpn-visit
   kind: visit
   ago: "-8 09:30"
   by: "@mara"
   fields:
-    title: {en: At the gateway, de: Am Gateway}
+    title: {en: Replace the VPN gateway certificate, de: Zertifikat am VPN-Gateway austauschen}
     visit_for: "@vpn-down"
     technician: "@mara"
     set_off_at: -8 09:30
     arrived_at: -8 09:50
     left_at: -8 10:30
-    work_done: {en: Installed the new certificate at the console., de: Das neue Zertifikat an der Konsole eingespielt.}
+    work_done: {en: Installed the new certificate from the console., de: Neues Zertifikat über die Konsole eingespielt.}
 - key: watch-certificates
   kind: improvement
   ago: 2d 14:30
   by: "@jonas"
   fields:
-    title: {en: Watch all certificates, de: Alle Zertifikate überwachen}
+    title: {en: Monitor certificate expiry dates, de: Ablaufdaten der Zertifikate überwachen}
     owner: "@mara"
     figure: availability
     service: "@vpn"
@@ -81,7 +81,7 @@
     status: under_way
 - key: billing-review
   kind: service_review
-  fields: {title: {en: The quarter with Billing, de: Das Quartal mit der Abrechnung}, owner: "@jonas", customer: "@billing", review_on: 14}
+  fields: {title: {en: Quarterly service review with Billing, de: Quartalsreview mit der Abrechnung}, owner: "@jonas", customer: "@billing", review_on: 14}
 - key: toner
   kind: expense
-  fields: {title: {en: Toner for the year, de: Toner für das Jahr}, service: "@printing", amount: "380.00", paid_on: -150}
+  fields: {title: {en: Annual toner order, de: Jahresbestellung Toner}, service: "@printing", amount: "380.00", paid_on: -150}

@@ -1,8 +1,8 @@
-# Last month's audit, with what it looked at: a tested control, who may pay, a policy and the law behind it.
+# Last month's audit and its scope: a tested control, payment permissions, a policy and its legal basis.
 - key: restores-tried
   kind: control
   fields:
-    title: {en: Files are restored on trial, de: Dateien werden zur Probe zurückgeholt}
+    title: {en: Regular restore tests, de: Regelmäßige Wiederherstellungstests}
     owner: "@jonas"
     serves: [DSS04, A.8.13]
     test_months: 6
@@ -10,7 +10,7 @@
   kind: evidence
   ago: "-45 10:00"
   by: "@jonas"
-  fields: {title: {en: Restored the finance folder, de: Den Ordner der Finanzen zurückgeholt}, of_control: "@restores-tried", test_result: passed, tested_on: -45}
+  fields: {title: {en: Test restore of the finance folder, de: Testwiederherstellung des Buchhaltungsordners}, of_control: "@restores-tried", test_result: passed, tested_on: -45}
 - key: emil-enters
   kind: access
   fields:
@@ -29,7 +29,7 @@
     status: granted
 - key: payments-review
   kind: access_review
-  fields: {title: {en: Who may pay, de: Wer zahlen darf}, owner: "@me", due_on: 30}
+  fields: {title: {en: Review of payment permissions, de: Prüfung der Zahlungsberechtigungen}, owner: "@me", due_on: 30}
 - key: yearly-audit
   kind: audit
   ago: "-30 09:00"
@@ -46,7 +46,7 @@
   kind: finding
   ago: "-28 15:00"
   fields:
-    title: {en: No copy lies outside the building, de: Keine Kopie liegt außer Haus}
+    title: {en: No off-site backup copy, de: Keine ausgelagerte Sicherungskopie}
     of_audit: "@yearly-audit"
     of_control: "@restores-tried"
     finding_grade: minor
@@ -55,11 +55,11 @@
 - key: laptop-policy
   kind: policy
   fields:
-    title: {en: Laptops on the road, de: Laptops unterwegs}
+    title: {en: Mobile device policy, de: Richtlinie für mobile Geräte}
     owner: "@me"
     policy_text:
-      en: Lock the screen when you leave. Report a loss on the same day.
-      de: Sperren Sie den Bildschirm beim Weggehen. Melden Sie einen Verlust am selben Tag.
+      en: Lock your screen whenever you leave your laptop. Report a lost device on the same day.
+      de: Sperren Sie den Bildschirm, wenn Sie Ihren Laptop verlassen. Melden Sie ein verlorenes Gerät noch am selben Tag.
     must_read_teams: ["@service-desk"]
 - key: secure-processing
   kind: obligation
@@ -73,22 +73,22 @@
 - key: desk-processing
   kind: processing
   fields:
-    title: {en: The service desk, de: Der Service Desk}
+    title: {en: Service desk operations, de: Betrieb des Service Desks}
     owner: "@me"
-    processing_purpose: {en: Helping staff with their IT, de: Hilfe bei der IT für Beschäftigte}
+    processing_purpose: {en: IT support for employees, de: IT-Support für Beschäftigte}
     legal_basis: interest
     data_subjects: {en: Staff, de: Beschäftigte}
-    data_categories: {en: "Name, address, device, what they report", de: "Name, Adresse, Gerät, Gemeldetes"}
+    data_categories: {en: "Name, address, device, ticket content", de: "Name, Adresse, Gerät, Ticketinhalte"}
     data_kept_for: {en: Three years, de: Drei Jahre}
 - key: three-years
   kind: retention_rule
-  fields: {title: {en: Incidents after three years, de: Störungen nach drei Jahren}, owner: "@me", retained_list: incident, retained_months: 36}
+  fields: {title: {en: Three-year retention for incidents, de: Störungen drei Jahre aufbewahren}, owner: "@me", retained_list: incident, retained_months: 36}
 - key: wrong-recipient
   kind: data_breach
   ago: "-60 11:00"
   fields:
-    title: {en: A list of phone numbers went to the wrong team, de: Eine Telefonliste ging an das falsche Team}
+    title: {en: Phone list sent to the wrong team, de: Telefonliste an das falsche Team gesendet}
     owner: "@me"
     aware_at: -60 11:00
-    decision_reason: {en: Office numbers only; the mail was deleted., de: Nur dienstliche Nummern; die Mail wurde gelöscht.}
+    decision_reason: {en: "The list contained only office numbers, and the email was deleted.", de: "Die Liste enthielt nur dienstliche Nummern, und die E-Mail wurde gelöscht."}
   then: [{ago: "-59 09:00", by: "@me", fields: {status: not_reportable}}]
