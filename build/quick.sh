@@ -4,7 +4,7 @@
 
 quick_stages() {
   cat <<'TABLE'
-quick-shape     3 compute  formatting, imports and line widths
+quick-shape     3 compute  formatting, imports, line widths and translations
 quick-frontend  6 compute  the frontend's types and Oxlint, and Prettier on its changed files
 quick-go       10 alone    the affected Go tests
 quick-vitest    6 alone    the affected unit tests of the frontend
@@ -27,7 +27,7 @@ changed_locales() {
 }
 
 stage_quick_shape() {
-  stage_format && go -C build/tools run ./importmap -root "$top" || return 1
+  stage_format && go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top" || return 1
   go -C build/tools test ./...
 }
 

@@ -21,7 +21,7 @@ old-releases  12 compute  the released programs build, so that the scenarios can
 lint          15 compute  staticcheck
 vet           12 compute  go vet, without and with the window
 frontend-lint  8 compute  the frontend passes Oxlint and Prettier
-shape          5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
+shape          5 compute  imports, line widths, package rules and translations (build/tools), and the tools' own tests
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 types          6 compute  the frontend passes the type checker
 api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
@@ -51,7 +51,10 @@ go_files() {
   done
 }
 
-stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
+stage_shape() {
+  go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top" &&
+    go -C build/tools vet ./... && go -C build/tools test -count=1 ./...
+}
 
 # Every set of compiler flags costs a compilation of the whole program. The linters and the window therefore use those of the race tests.
 # Test binaries are linked without debugging information, so the compiler need not produce it.

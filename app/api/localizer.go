@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -22,7 +21,6 @@ type LocaleParams struct {
 // Localizer translates texts and formats dates and numbers for a document's reader.
 type Localizer struct {
 	Locale    i18n.Locale
-	German    bool
 	Location  *time.Location
 	Overrides map[string]string
 }
@@ -30,7 +28,7 @@ type Localizer struct {
 // Localizer returns a Localizer for the requested language, time zone and label overrides. It fails for an unknown time zone.
 func (p *LocaleParams) Localizer(v *Services) (Localizer, error) {
 	zone, err := v.ZoneByName(p.Zone)
-	s := Localizer{Locale: i18n.For(p.Language), German: p.Language == "de", Location: zone, Overrides: ParseOverrides(p.Words)}
+	s := Localizer{Locale: i18n.For(p.Language), Location: zone, Overrides: ParseOverrides(p.Words)}
 	return s, err
 }
 
@@ -50,17 +48,6 @@ func (l Localizer) Text(text i18n.Text) string { return l.Override(l.Locale.Text
 
 // Term returns the override or the translation of the label of a kind, field, state or choice.
 func (l Localizer) Term(label string) string { return cmp.Or(l.Overrides[label], l.Locale.Term(label)) }
-
-// Translate returns the override or translation of a built-in text, or the text itself if there is none.
-func (l Localizer) Translate(word string) string {
-	if override := l.Overrides[word]; override != "" {
-		return override
-	}
-	if l.German {
-		return cmp.Or(germanMessages[word], word)
-	}
-	return word
-}
 
 // Override applies only the requested overrides and does not translate, because programs read exported tables back.
 func (l Localizer) Override(word string) string { return cmp.Or(l.Overrides[word], word) }
@@ -106,11 +93,6 @@ func (l Localizer) Minutes(minutes int) string {
 // Number formats a value with the given number of decimals and the language's decimal and thousands separators.
 func (l Localizer) Number(value float64, decimals int) string {
 	return l.Locale.Decimal(value, decimals)
-}
-
-// Translatef translates a format string and fills in its arguments.
-func (l Localizer) Translatef(format string, args ...any) string {
-	return fmt.Sprintf(l.Translate(format), args...)
 }
 
 // Period formats a period with its first and last included days.

@@ -59,7 +59,7 @@ type SiteOptions struct {
 	Encrypt            bool   // encrypt the data folder
 	// Passphrase unlocks the encrypted folder. If it is empty, the system keyring or the environment's passphrase is used.
 	Passphrase string
-	// Language is "de" for a German configuration, starter pack and sample organisation. The default is English.
+	// Language is the language of the configuration, starter pack and sample organisation, such as "de". The default is English.
 	Language string
 	Keep     bool // also create the recovery key, and store the secrets until they are written down
 }

@@ -28,14 +28,15 @@ var developerPages = []string{"architecture.md", "contributing.md", "libraries.m
 
 var markdownLink = regexp.MustCompile(`(!?)\[([^\]]*)\]\(([^):#]*)(?:#[^)]*)?\)`)
 
-// Manual returns all pages: the tasks in the order of their table of contents, then the runbooks and the reference. The tasks are in German
-// if language is "de", and in English otherwise.
+// Manual returns all pages: the tasks in the order of their table of contents, then the runbooks and the reference. The tasks are in the
+// given language if the manual has a folder for it, and in English otherwise.
 func Manual(language string) []Page {
-	folder := "manual/en"
-	if language == "de" {
-		folder = "manual/de"
+	folder := "manual/" + language
+	contents, err := files.ReadFile(folder + "/README.md")
+	if err != nil {
+		folder = "manual/en"
+		contents, _ = files.ReadFile(folder + "/README.md") // embedded files cannot fail to read
 	}
-	contents, _ := files.ReadFile(folder + "/README.md") // embedded files cannot fail to read
 	var names []string
 	for _, found := range markdownLink.FindAllStringSubmatch(string(contents), -1) {
 		names = append(names, path.Join(folder, found[3]))

@@ -49,28 +49,16 @@ func (f *Fault) Error() string {
 func (f *Fault) Unwrap() error { return f.Err }
 
 // New returns a fault without a cause. op names the failing function, such as "store.Open", and message is for users.
-func New[M string | i18n.Text](code Code, op string, message M) *Fault {
-	return &Fault{Code: code, Op: op, Message: transitional(message)}
-}
-
-func transitional(message any) i18n.Text {
-	if text, ok := message.(string); ok {
-		return i18n.Verbatim(text)
-	}
-	return message.(i18n.Text)
-}
-
-// Newf is New with a formatted message.
-func Newf(code Code, op, format string, args ...any) *Fault {
-	return New(code, op, fmt.Sprintf(format, args...))
+func New(code Code, op string, message i18n.Text) *Fault {
+	return &Fault{Code: code, Op: op, Message: message}
 }
 
 // Wrap returns a fault with err as its cause. It returns nil for a nil err.
-func Wrap[M string | i18n.Text](err error, code Code, op string, message M) error {
+func Wrap(err error, code Code, op string, message i18n.Text) error {
 	if err == nil {
 		return nil
 	}
-	return &Fault{Code: code, Op: op, Message: transitional(message), Err: err}
+	return &Fault{Code: code, Op: op, Message: message, Err: err}
 }
 
 // CodeOf returns the code of the outermost fault in err's chain, or Internal when there is none.

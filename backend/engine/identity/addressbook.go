@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -20,8 +21,14 @@ const (
 	FieldNotificationPreferences = "notice_wishes"
 )
 
-// German is the key of the second language; any other means English.
-const German = "de"
+// languageChoices returns the languages that Holdfast is translated into, each under its own name.
+func languageChoices() []record.Choice {
+	var choices []record.Choice
+	for _, language := range i18n.Languages() {
+		choices = append(choices, record.Choice{Key: language.Tag, Label: language.Name})
+	}
+	return choices
+}
 
 // LanguageField returns the field for the language in which a person receives messages.
 func LanguageField() record.Definition { return contactFields()[0] }
@@ -30,10 +37,7 @@ func LanguageField() record.Definition { return contactFields()[0] }
 // The language comes first.
 func contactFields() []record.Definition {
 	return []record.Definition{
-		{Name: FieldLanguage, Label: "Language", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-			{Key: "en", Label: "English"},
-			{Key: German, Label: "Deutsch"},
-		}},
+		{Name: FieldLanguage, Label: "Language", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: languageChoices()},
 		{Name: FieldOtherEmails, Label: "Additional email addresses", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldBounced, Label: "Bounced email address", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDepartment, Label: "Department", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},

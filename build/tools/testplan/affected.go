@@ -8,10 +8,14 @@ import (
 
 // affectedBy returns the import paths of the packages whose tests could notice a change to the files, which are named relative to the
 // repository. A file belongs to the nearest package above it, which covers embedded files and test data. A change to a test file affects
-// only its own package, and one to go.mod or go.sum affects all.
+// only its own package, and one to go.mod or go.sum affects all. The interface's translations affect none, because only the frontend
+// bundles them.
 func affectedBy(packages []*goPackage, files []string) map[string]bool {
 	rebuilt, affected := map[string]bool{}, map[string]bool{}
 	for _, file := range files {
+		if isInterface, _ := path.Match("build/locales/*/interface", path.Dir(file)); isInterface {
+			continue
+		}
 		for _, p := range packages {
 			if file == "go.mod" || file == "go.sum" {
 				rebuilt[p.ImportPath] = true
