@@ -17,7 +17,7 @@ const links = [
 export function ContinuityNav() {
   const t = useText();
   return (
-    <AreaNav label={t.continuity.title} links={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
+    <AreaNav label={t.continuity.title} links={links.map(([name, to]) => ({ to, label: t.continuity.tabs[name] }))} />
   );
 }
 

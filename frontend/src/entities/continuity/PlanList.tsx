@@ -72,7 +72,7 @@ function ReadinessSummary({ readiness }: { readiness: PlanReadiness }) {
     overdue && due,
     readiness.rto > 0 &&
       readiness.recovery > readiness.rto &&
-      t.continuity.over({ duration: formatDurationMinutes(t, readiness.recovery - readiness.rto) }),
+      t.continuity.exceedsRto({ duration: formatDurationMinutes(t, readiness.recovery - readiness.rto) }),
     readiness.findings > 0 && t.continuity.findings({ count: readiness.findings }),
   ].filter(Boolean);
   return (

@@ -26,24 +26,24 @@ export function AssignedAssets({ person }: { person: { id: string; title: string
   return (
     <>
       <Section
-        title={t.stock.holds}
-        hint={data.total === 0 ? undefined : t.stock.holdsHint}
+        title={t.stock.assignedDevices}
+        hint={data.total === 0 ? undefined : t.stock.assignedDevicesHint}
         action={
           data.total === 0 ? undefined : (
             <HandoverButton
               direction="back"
               devices={devices}
               person={person}
-              label={t.stock.takeAllBack}
+              label={t.stock.checkInSelected}
               disabled={devices.length === 0}
             />
           )
         }
       >
         {data.rows.length === 0 ? (
-          <Empty compact title={t.stock.holdsNothing} />
+          <Empty compact title={t.stock.noAssignedDevices} />
         ) : (
-          <ul className={classes.lines} aria-label={t.stock.holds}>
+          <ul className={classes.lines} aria-label={t.stock.assignedDevices}>
             {data.rows.map((row) => (
               <li key={row.id}>
                 <Checkbox

@@ -32,12 +32,12 @@ export function HandoverButton({ label, disabled = false, ...handover }: Handove
           setOpen(true);
         }}
       >
-        {label ?? (out ? t.stock.handOut : t.stock.takeBack)}
+        {label ?? (out ? t.stock.checkOut : t.stock.checkIn)}
       </Button>
       <Dialog
         opened={open}
         onClose={close}
-        title={out ? t.stock.handOutTitle({ name: what }) : t.stock.takeBackTitle({ name: what })}
+        title={out ? t.stock.checkOutTitle({ name: what }) : t.stock.checkInTitle({ name: what })}
         closeOnClickOutside={false}
       >
         {open && <HandoverForm {...handover} close={close} />}

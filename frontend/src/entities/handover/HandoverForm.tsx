@@ -53,8 +53,8 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
       await client.invalidateQueries();
       toast({
         tone: 'good',
-        message: `${out ? t.stock.handedOut : t.stock.takenBack}: ${receipt.title}`,
-        action: { label: t.stock.sheet, run: () => void saveReceipt(receipt) },
+        message: `${out ? t.stock.checkedOut : t.stock.checkedIn}: ${receipt.title}`,
+        action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
       });
       close();
     } catch (error) {
@@ -92,7 +92,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
         <DateInput label={t.stock.until} description={t.stock.untilHint} value={until} onChange={setUntil} />
       ) : (
         <TextInput
-          label={t.stock.whereTo}
+          label={t.stock.newLocation}
           value={location}
           maxLength={200}
           onChange={(event) => {
@@ -107,7 +107,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
           {t.stock.clear}
         </Button>
         <Button type="submit" loading={busy} disabled={signer === null}>
-          {out ? t.stock.handOut.replace(/\s?…$/, '') : t.stock.takeBack.replace(/\s?…$/, '')}
+          {out ? t.stock.checkOut.replace(/\s?…$/, '') : t.stock.checkIn.replace(/\s?…$/, '')}
         </Button>
       </Group>
     </form>

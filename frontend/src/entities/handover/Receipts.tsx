@@ -28,7 +28,7 @@ export function Receipts({ filter }: { filter: string }) {
             <RecordLink record={row} className="muted ellipsis" />
             <RelativeTime at={row.createdAt} className="muted" />
             <Button variant="subtle" size="compact-xs" onClick={() => void saveReceipt(row)}>
-              {t.stock.sheet}
+              {t.stock.receiptPdf}
             </Button>
           </li>
         ))}

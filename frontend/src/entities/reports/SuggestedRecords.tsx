@@ -43,12 +43,12 @@ export function SuggestedRecords({
             <Button
               size="compact-sm"
               variant="default"
-              aria-label={`${t.reports.takeUp}: ${proposal.title}`}
+              aria-label={`${t.reports.acceptSuggestion}: ${proposal.title}`}
               onClick={() => {
                 creation.mutate(proposal);
               }}
             >
-              {t.reports.takeUp}
+              {t.reports.acceptSuggestion}
             </Button>
           </li>
         ))}

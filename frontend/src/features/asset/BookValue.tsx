@@ -19,27 +19,27 @@ export function BookValue({ record }: SectionProps) {
   const amount = (cents: number) => formatAmount(cents, language, data.currency);
   if (data.lacking.length > 0)
     return (
-      <Section title={c.worth}>
-        <p className="muted">{c.worthLacks({ fields: data.lacking.map(labelByName).join(', ') })}</p>
+      <Section title={c.bookValue}>
+        <p className="muted">{c.bookValueMissing({ fields: data.lacking.map(labelByName).join(', ') })}</p>
       </Section>
     );
   const metrics: MetricSummaryItem[] = [
-    { label: data.left === undefined ? c.worthOf : c.worthLeft, value: amount(data.value) },
-    { label: c.price, value: amount(data.price), hint: c.writtenOver({ months: data.months }) },
+    { label: data.left === undefined ? c.currentBookValue : c.valueAtDisposal, value: amount(data.value) },
+    { label: c.price, value: amount(data.price), hint: c.depreciatedOver({ months: data.months }) },
   ];
   if (data.soldFor !== undefined) metrics.push({ label: c.soldFor, value: amount(data.soldFor) });
   if (data.gain !== undefined && data.gain !== 0)
     metrics.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
   return (
-    <Section title={c.worth}>
+    <Section title={c.bookValue}>
       <MetricSummary metrics={metrics} />
       <MetricTable
-        label={c.worth}
+        label={c.bookValue}
         columns={[
           { label: c.year },
-          { label: c.before, numeric: true },
-          { label: c.writtenOff, numeric: true },
-          { label: c.after, numeric: true },
+          { label: c.openingValue, numeric: true },
+          { label: c.depreciation, numeric: true },
+          { label: c.closingValue, numeric: true },
         ]}
         rows={data.years.map((year) => ({
           key: year.first,

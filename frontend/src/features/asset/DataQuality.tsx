@@ -25,7 +25,7 @@ export function DataQualityLink() {
   if (data === undefined || data.total === 0) return null;
   return (
     <Link to="/assets/tidy" className="muted">
-      {t.stock.tidyCount({ count: data.total })}
+      {t.stock.dataIssueCount({ count: data.total })}
     </Link>
   );
 }
@@ -37,17 +37,17 @@ export function DataQualityScreen() {
   const t = useText();
   const query = useQuery(queries.assetIssues());
   return (
-    <Page title={t.stock.tidy} count={query.data?.total} narrow>
+    <Page title={t.stock.dataQuality} count={query.data?.total} narrow>
       <Loaded query={query}>
         {({ found }) =>
           found.length === 0 ? (
-            <Empty icon={IconCircleCheck} title={t.stock.tidied} />
+            <Empty icon={IconCircleCheck} title={t.stock.noDataIssues} />
           ) : (
             issueTypes.map((kind) => {
               const issues = found.filter((issue) => issue.what === kind);
               return issues.length === 0 ? null : (
-                <Section key={kind} title={t.stock.untidy[kind]} hint={issues.length}>
-                  <ul className={classes.untidy} aria-label={t.stock.untidy[kind]}>
+                <Section key={kind} title={t.stock.dataIssues[kind]} hint={issues.length}>
+                  <ul className={classes.untidy} aria-label={t.stock.dataIssues[kind]}>
                     {issues.map((issue) => (
                       <li key={issue.asset.id}>
                         <span className={classes.what}>
@@ -97,14 +97,14 @@ function FixButton({ issue: { what, asset, other } }: { issue: DataQualityIssue 
     try {
       const { reasons } = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
       for (const { code, sentence } of reasons) toast({ tone: 'bad', message: sentence, code });
-      if (reasons.length === 0) toastWithUndo(t, `${t.stock.done}: ${asset.title}`, undo);
+      if (reasons.length === 0) toastWithUndo(t, `${t.stock.corrected}: ${asset.title}`, undo);
     } catch (error) {
       toastError(error);
     }
   };
   return (
     <Button variant="default" size="compact-sm" onClick={() => void fix()}>
-      {what === 'retired' ? t.stock.backInStock : t.stock.noWarranty}
+      {what === 'retired' ? t.stock.backInStock : t.stock.removeWarranty}
     </Button>
   );
 }

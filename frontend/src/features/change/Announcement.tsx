@@ -29,7 +29,7 @@ export function Announcement({ record }: SectionProps) {
         leftSection={<IconSpeakerphone size={14} stroke={1.5} aria-hidden />}
         onClick={open}
       >
-        {data.sent ? t.changes.told : t.changes.notice[data.when]}
+        {data.sent ? t.changes.sendAgain : t.changes.notice[data.when]}
       </Button>
       <Dialog opened={opened} onClose={close} size="lg" title={t.changes.notice[data.when]}>
         <AnnouncementForm key={data.when} id={record.id} notice={data} done={close} />
@@ -69,8 +69,8 @@ function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNoti
       />
       <span className="muted">
         {names.length === 0
-          ? t.changes.noticeNobody
-          : t.changes.noticeGoes({ count: notice.people.length, names: names.join(', ') })}
+          ? t.changes.noRecipients
+          : t.changes.noticeRecipients({ count: notice.people.length, names: names.join(', ') })}
       </span>
       <Group gap="xs">
         <Button

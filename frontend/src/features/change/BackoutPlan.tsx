@@ -21,7 +21,7 @@ export function BackoutPlan({ record, edits }: SectionProps) {
       icon={<IconArrowBackUp size={18} />}
       title={t.changes.failed({ tasks: failed.map((task) => task.title).join('; ') })}
     >
-      {plan === '' ? <p>{t.changes.noWayBack}</p> : <Html html={plan} />}
+      {plan === '' ? <p>{t.changes.noBackoutPlan}</p> : <Html html={plan} />}
       <Button
         size="compact-sm"
         color="red"

@@ -38,7 +38,7 @@ export function RiskAssessment({ record }: SectionProps) {
       <summary>
         <strong>{t.changes.risk}</strong>{' '}
         <span className="muted">
-          {data.risk === '' ? t.changes.riskOpen : labelOf(t.changes.bands, data.risk)}
+          {data.risk === '' ? t.changes.riskNotAssessed : labelOf(t.changes.bands, data.risk)}
           {data.score !== null && ` · ${t.changes.score({ score: data.score, points: data.sum, maximum: data.most })}`}
           {data.condition !== '' && ` · ${t.term(data.condition)}`}
           {unanswered > 0 && ` · ${t.changes.questionsOpen({ count: unanswered })}`}

@@ -198,10 +198,10 @@ function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
             <>
               {time.format(new Date(landing.start))}:{' '}
               {conflict === undefined ? (
-                t.changes.fits
+                t.changes.noConflicts
               ) : (
                 <strong>
-                  {landing.conflicts.length > 1 && `${t.changes.inTheWay({ count: landing.conflicts.length })} · `}
+                  {landing.conflicts.length > 1 && `${t.changes.conflictCount({ count: landing.conflicts.length })} · `}
                   <ConflictLine conflict={conflict} />
                 </strong>
               )}
@@ -213,7 +213,7 @@ function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
               `${numberOf(hovered)} ${hovered.title}`,
               t.term(hovered.statusLabel ?? ''),
               time.formatRange(new Date(hovered.start), new Date(hovered.end)),
-              ...(hovered.clashes > 0 ? [t.changes.inTheWay({ count: hovered.clashes })] : []),
+              ...(hovered.clashes > 0 ? [t.changes.conflictCount({ count: hovered.clashes })] : []),
             ].join(' · ')
           )}
         </p>

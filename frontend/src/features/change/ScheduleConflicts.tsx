@@ -25,9 +25,9 @@ export function ScheduleConflicts({ record, edits }: SectionProps) {
     await edits.save('edit', [...mutationsFor(start, start, free), ...mutationsFor(end, end, until)]);
   };
   return (
-    <section className={classes.clashes} aria-label={t.changes.clashes}>
+    <section className={classes.clashes} aria-label={t.changes.conflicts}>
       <h2>
-        <IconAlertTriangle size={16} stroke={1.5} /> {t.changes.clashes}
+        <IconAlertTriangle size={16} stroke={1.5} /> {t.changes.conflicts}
       </h2>
       <ul>
         {clashes.map((conflict, i) => (
@@ -38,10 +38,10 @@ export function ScheduleConflicts({ record, edits }: SectionProps) {
       </ul>
       {free !== null && (
         <p>
-          {t.changes.free({ time: formatDateOrTime(new Date(free), language) })}{' '}
+          {t.changes.nextFreeSlot({ time: formatDateOrTime(new Date(free), language) })}{' '}
           {start?.readOnly !== true && (
             <Button size="compact-xs" variant="light" onClick={() => void moveToFreeSlot()}>
-              {t.changes.moveThere}
+              {t.changes.moveToFreeSlot}
             </Button>
           )}
         </p>

@@ -20,7 +20,7 @@ const maxIndent = 6;
 export function ContactsScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.contacts());
-  const { role, holder, deputy, calledBy, ways } = t.continuity;
+  const { role, holder, deputy, calledBy, tabs } = t.continuity;
   const contactCell = (reach: EmergencyContact | undefined, hotline = '') => (
     <>
       <ContactLine contact={reach} />
@@ -34,7 +34,7 @@ export function ContactsScreen() {
     </Button>
   );
   return (
-    <ContinuityPage title={ways.contacts} actions={actions}>
+    <ContinuityPage title={tabs.contacts} actions={actions}>
       <Loaded query={query}>
         {({ contacts, own }) => (
           <>
@@ -43,7 +43,7 @@ export function ContactsScreen() {
               <Empty icon={IconPhoneCall} title={t.continuity.noRoles} hint={t.continuity.noRolesHint} />
             ) : (
               <MetricTable
-                label={ways.contacts}
+                label={tabs.contacts}
                 columns={[role, holder, deputy, calledBy].map((label) => ({ label }))}
                 rows={contacts.map((contact) => ({
                   key: contact.role.id,

@@ -18,7 +18,7 @@ export function EmergencyPackScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.pack());
   return (
-    <ContinuityPage title={t.continuity.ways.pack}>
+    <ContinuityPage title={t.continuity.tabs.pack}>
       <Loaded query={query}>{(saved) => <PackSettingsForm settings={saved} />}</Loaded>
     </ContinuityPage>
   );
@@ -45,13 +45,13 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});
-      toast({ tone: 'good', message: messages.kept });
+      toast({ tone: 'good', message: messages.saved });
     },
     onError: toastError,
   });
   const hasUnsavedEncryption =
     (settings.encrypted ?? false) !== (saved.encrypted ?? false) || (settings.passphrase ?? '') !== '';
-  const name = t.continuity.ways.pack;
+  const name = t.continuity.tabs.pack;
   return (
     <Stack maw={680}>
       <span className="muted">{messages.about}</span>
@@ -87,14 +87,14 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
       </Group>
       <Group gap="xs" mb="md">
         <Button onClick={() => void savePdf(t, name, continuityFiles.packPdf(language, settings))}>
-          {messages.paper}
+          {messages.savePdf}
         </Button>
         <Button
           variant="default"
           disabled={hasUnsavedEncryption}
           onClick={() => void savePdf(t, name, continuityFiles.packPage(language, settings), 'html')}
         >
-          {messages.page}
+          {messages.saveUsbCopy}
         </Button>
         {hasUnsavedEncryption && <span className="muted">{messages.saveFirst}</span>}
       </Group>
@@ -135,7 +135,7 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
           save.mutate();
         }}
       >
-        {messages.keep}
+        {messages.saveSettings}
       </Button>
       {written !== undefined && (
         <span className="muted">{messages.written({ time: formatDateTime(new Date(written), language) })}</span>

@@ -21,12 +21,12 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
     <div>
       <ImpactGrid record={record} edits={edits} />
       <Contradictions conflicts={contradictions} />
-      <Section title={t.continuity.needs}>
+      <Section title={t.continuity.dependencies}>
         {needs.length === 0 ? (
-          <span className="muted">{t.continuity.needsNothing}</span>
+          <span className="muted">{t.continuity.noDependencies}</span>
         ) : (
           <MetricTable
-            label={t.continuity.needs}
+            label={t.continuity.dependencies}
             columns={[{ label: t.common.name }, { label: 'RTO', numeric: true }, { label: 'RPO', numeric: true }]}
             rows={paging.shown.map(({ record: needed, rto, rpo }) => ({
               key: needed.id,

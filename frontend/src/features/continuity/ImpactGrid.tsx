@@ -48,7 +48,7 @@ export function ImpactGrid({ record, edits }: SectionProps) {
         key={impactType}
         className={classes.grade}
         data-grade={currentGrade}
-        aria-label={`${t.continuity.harms[impactType]}, ${label}`}
+        aria-label={`${t.continuity.impactTypes[impactType]}, ${label}`}
         disabled={hourly?.readOnly === true}
         value={currentGrade}
         onChange={(event) => {
@@ -66,12 +66,12 @@ export function ImpactGrid({ record, edits }: SectionProps) {
   const loss = (minutes: number) =>
     typeof hourly?.value === 'number' ? formatAmount(Math.round((hourly.value * minutes) / 60), language) : '–';
   return (
-    <Section title={t.continuity.harm} hint={t.continuity.harmHint}>
+    <Section title={t.continuity.impactOverTime} hint={t.continuity.impactOverTimeHint}>
       <MetricTable
-        label={t.continuity.harm}
+        label={t.continuity.impactOverTime}
         columns={[
           { label: t.continuity.after },
-          ...impactTypes.map((impactType) => ({ label: t.continuity.harms[impactType] })),
+          ...impactTypes.map((impactType) => ({ label: t.continuity.impactTypes[impactType] })),
           { label: t.continuity.loss, numeric: true },
         ]}
         rows={horizons.map(({ minutes, label }) => ({

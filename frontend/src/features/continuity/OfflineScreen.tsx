@@ -24,7 +24,7 @@ export function OfflineScreen() {
   const t = useText();
   const query = useQuery(queries.sync());
   return (
-    <ContinuityPage title={t.continuity.ways.cutOff}>
+    <ContinuityPage title={t.continuity.tabs.cutOff}>
       <Loaded query={query}>{(status) => <ConnectivityStatus status={status} />}</Loaded>
       <Section title={t.offline.plans}>
         <PlanList thisSiteOnly />

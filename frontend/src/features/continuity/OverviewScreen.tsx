@@ -36,7 +36,7 @@ export function OverviewScreen() {
     <ContinuityPage title={t.continuity.title} actions={actions}>
       <ActiveEvents />
       <Section
-        title={t.continuity.ways.plans}
+        title={t.continuity.tabs.plans}
         action={
           staleContacts > 0 && <Link to="/continuity/contacts">{t.continuity.stale({ count: staleContacts })}</Link>
         }
@@ -113,7 +113,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
         label={t.continuity.unprovenHint}
         columns={[
           { label: t.continuity.service },
-          { label: t.continuity.ways.plans },
+          { label: t.continuity.tabs.plans },
           { label: t.continuity.objective, numeric: true },
         ]}
         rows={paging.shown.map(({ service, planned, rto }) => ({

@@ -8,7 +8,7 @@ export function ContractNav() {
   const kinds = [useKind('contract'), useKind('licence'), useKind('supplier')];
   const links = [
     ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
-    { to: '/contracts/endings', label: t.contracts.endings },
+    { to: '/contracts/endings', label: t.contracts.expiring },
   ];
   return <AreaNav label={t.contracts.contractsWith} links={links} />;
 }

@@ -113,7 +113,7 @@ function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: 
     metrics.push({ label: t.contracts.noticeGiven, value: formatIsoDay(terms.noticeGiven, language) });
   else if (!ended)
     metrics.push({
-      label: t.contracts.noticeUntil,
+      label: t.contracts.noticeDeadline,
       value: `${formatIsoDay(terms.noticeUntil, language)}, ${terms.daysLeft < 0 ? t.contracts.deadlinePassed : t.contracts.daysLeft({ days: terms.daysLeft })}`,
       hint:
         terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy({ date: formatIsoDay(terms.sendBy, language) }),
@@ -122,7 +122,7 @@ function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: 
   metrics.push({ label: t.contracts.endsOn, value: formatIsoDay(terms.end, language) });
   if (!ended && terms.noticeGiven === undefined)
     metrics.push({
-      label: terms.goesOnUntil === undefined ? t.contracts.withoutNotice : t.contracts.goesOnUntil,
+      label: terms.goesOnUntil === undefined ? t.contracts.withoutNotice : t.contracts.renewsUntil,
       value: terms.goesOnUntil === undefined ? t.contracts.ends : formatIsoDay(terms.goesOnUntil, language),
     });
   if (terms.yearly > 0)

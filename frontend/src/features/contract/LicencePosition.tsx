@@ -25,14 +25,14 @@ export function LicencePosition({ record }: SectionProps) {
           { label: t.contracts.owned, value: formatCount(data.owned) },
           { label: t.contracts.used, value: formatCount(data.used) },
           data.short > 0
-            ? { label: t.contracts.short, value: formatCount(data.short), bad: true }
+            ? { label: t.contracts.shortfall, value: formatCount(data.short), bad: true }
             : { label: t.contracts.spare, value: formatCount(data.spare) },
         ]}
       />
       {data.uses.length === 0 ? (
         <p className="muted">{t.contracts.notUsed}</p>
       ) : (
-        <ul className={classes.lines} aria-label={t.contracts.who}>
+        <ul className={classes.lines} aria-label={t.contracts.usedBy}>
           {data.uses.map((use) => (
             <li key={`${use.device?.id ?? ''}${use.person?.id ?? ''}`}>
               <span className="ellipsis">
@@ -53,8 +53,8 @@ export function LicencePosition({ record }: SectionProps) {
       )}
       {data.parts.length > 1 && (
         <>
-          <h3 className={classes.sub}>{t.contracts.parts}</h3>
-          <ul className={classes.lines} aria-label={t.contracts.parts}>
+          <h3 className={classes.sub}>{t.contracts.pooled}</h3>
+          <ul className={classes.lines} aria-label={t.contracts.pooled}>
             {data.parts.map((part) => (
               <li key={part.licence.id}>
                 <span className="num muted">{part.licence.number ?? ''}</span>
@@ -63,7 +63,7 @@ export function LicencePosition({ record }: SectionProps) {
                   {part.counts
                     ? part.validUntil !== undefined &&
                       t.contracts.until({ date: formatIsoDay(part.validUntil, language) })
-                    : t.contracts.over}
+                    : t.contracts.notValid}
                 </span>
                 <span className="num">{t.contracts.seats({ count: part.seats })}</span>
               </li>

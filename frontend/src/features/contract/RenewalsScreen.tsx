@@ -30,11 +30,11 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   const days = dayRanges.find((span) => span === requestedDays) ?? defaultDays;
   const query = useQuery(queries.expirations(Number(days)));
   const c = t.contracts;
-  const headings = [c.what, c.number, c.name, c.lastDay, c.noticeUntil, c.owner, c.cost];
+  const headings = [c.type, c.number, c.name, c.lastDay, c.noticeDeadline, c.owner, c.cost];
   const exportTranslations = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
   return (
     <Page
-      title={c.endsSoon}
+      title={c.expiriesTitle}
       nav={<ContractNav />}
       count={query.data?.endings.length}
       actions={
@@ -51,7 +51,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
             }}
           />
           <ExportReport
-            title={c.endsSoon}
+            title={c.expiriesTitle}
             address={(format) =>
               api.expirationsExportUrl({
                 days: Number(days),
@@ -68,7 +68,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
       <Loaded query={query}>
         {(list) =>
           list.endings.length === 0 ? (
-            <Empty icon={IconCalendarOff} title={c.noEndings} hint={c.noEndingsHint} />
+            <Empty icon={IconCalendarOff} title={c.noExpiries} hint={c.noExpiriesHint} />
           ) : (
             <RenewalsTable list={list} />
           )
@@ -98,7 +98,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
   return (
     <>
       <p className={`muted ${classes.hint ?? ''}`}>
-        {c.endingsHint({ days: list.days })}. {c.costHint}
+        {c.expiringHint({ days: list.days })}. {c.costHint}
       </p>
       <MetricSummary
         metrics={list.sums.map((sum) => ({
@@ -107,12 +107,12 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
         }))}
       />
       <MetricTable
-        label={c.endsSoon}
+        label={c.expiriesTitle}
         columns={[
-          { label: c.what },
+          { label: c.type },
           { label: c.name },
           { label: c.lastDay },
-          { label: c.noticeUntil },
+          { label: c.noticeDeadline },
           { label: c.decideBy },
           { label: c.owner },
           { label: c.cost, numeric: true },

@@ -88,25 +88,25 @@ function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScore
   const measuredTargets = score.kept + score.broken;
   if (measuredTargets > 0)
     metrics.push({
-      label: t.contracts.kept,
-      value: t.contracts.keptOf({ met: score.kept, total: measuredTargets }),
+      label: t.contracts.targetsMet,
+      value: t.contracts.metOf({ met: score.kept, total: measuredTargets }),
       hint:
-        score.minutes === null ? '' : `${t.contracts.minutes}: ${formatDuration(t, score.minutes * secondsPerMinute)}`,
+        score.minutes === null ? '' : `${t.contracts.typicalTime}: ${formatDuration(t, score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
   metrics.push({
     label: t.contracts.deliveries,
     value: formatCount(score.deliveries),
-    hint: score.days === null ? '' : `${t.contracts.days}: ${t.contracts.dayCount({ count: score.days })}`,
+    hint: score.days === null ? '' : `${t.contracts.leadTime}: ${t.contracts.dayCount({ count: score.days })}`,
   });
   const measuredDeliveries = score.onTime + score.late;
   if (measuredDeliveries > 0)
     metrics.push({
       label: t.contracts.onTime,
-      value: t.contracts.keptOf({ met: score.onTime, total: measuredDeliveries }),
+      value: t.contracts.metOf({ met: score.onTime, total: measuredDeliveries }),
       bad: score.late > 0,
     });
-  if (score.awaited > 0) metrics.push({ label: t.contracts.awaited, value: formatCount(score.awaited) });
+  if (score.awaited > 0) metrics.push({ label: t.contracts.onOrder, value: formatCount(score.awaited) });
   metrics.push({ label: t.contracts.assets, value: formatCount(score.assets) });
   return metrics;
 }

@@ -19,7 +19,7 @@ export function BreachDeadline({ record }: SectionProps) {
   const reported = status === 'reported' && typeof reportedAt === 'string';
   const hours = Math.floor((Date.parse(deadline) - (reported ? Date.parse(reportedAt) : now.getTime())) / hourMs);
   const [inTime, late] = reported
-    ? [t.governance.toldInTime, t.governance.toldLate]
+    ? [t.governance.reportedInTime, t.governance.reportedLate]
     : [t.governance.hoursLeft({ hours }), t.governance.hoursOver];
   return (
     <MetricSummary

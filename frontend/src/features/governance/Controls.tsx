@@ -38,7 +38,7 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
     level + aim !== '' && t.governance.level({ current: level || '–', target: aim || '–' }),
     light === 'red' &&
       lastHeld !== undefined &&
-      `${t.governance.lastHeld}: ${formatDate(new Date(lastHeld), language)}`,
+      `${t.governance.lastEffective}: ${formatDate(new Date(lastHeld), language)}`,
   ];
   return (
     <>
@@ -116,7 +116,7 @@ export function ControlEvidence({ record }: SectionProps) {
         metrics={[
           { label: t.fields.status, value: <ControlStatusLight status={light} /> },
           {
-            label: t.governance.lastHeld,
+            label: t.governance.lastEffective,
             value: lastHeld === undefined ? '–' : formatDate(new Date(lastHeld), language),
           },
         ]}

@@ -86,7 +86,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
                 }}
               />
               <TextInput
-                label={t.governance.narrow}
+                label={t.governance.filter}
                 value={filterText}
                 onChange={(event) => {
                   setFilterText(event.currentTarget.value);

@@ -14,12 +14,12 @@ interface ErasureStatusProps {
 /** A button that erases data after confirmation, or a notice if the user lacks the permission. */
 export function ErasureStatus({ mayErase, message, disabled, remove }: ErasureStatusProps) {
   const t = useText();
-  if (!mayErase) return <span className="muted">{t.governance.mayNotRemove}</span>;
+  if (!mayErase) return <span className="muted">{t.governance.mayNotErase}</span>;
   return (
     <ConfirmButton
       danger
       size="sm"
-      label={t.governance.remove}
+      label={t.governance.erase}
       message={message}
       disabled={disabled}
       onConfirm={remove}
@@ -34,7 +34,7 @@ export function ErasureReceipt({ removed }: { removed: number }) {
   const committed = data?.waiting === 0 && isFetchedAfterMount;
   return (
     <p role="status">
-      {committed ? t.governance.removedAgreed({ count: removed }) : t.governance.removed({ count: removed })}
+      {committed ? t.governance.erasureCommitted({ count: removed }) : t.governance.erasurePending({ count: removed })}
     </p>
   );
 }

@@ -52,8 +52,8 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
           aria-label={t.governance.heatMap}
           value={when}
           data={[
-            { value: 'now', label: t.governance.now },
-            { value: 'before', label: t.governance.before },
+            { value: 'now', label: t.governance.residualRisk },
+            { value: 'before', label: t.governance.inherentRisk },
           ]}
           onChange={(next) => {
             setSearch({ when: next });

@@ -25,7 +25,7 @@ export function PolicyVersions({ record }: SectionProps) {
   const versionLabel = ({ number, at, by }: PolicyVersion) =>
     [t.governance.version({ version: number }), formatDate(new Date(at), language), by].join(' · ');
   return (
-    <Section title={t.governance.inForce} hint={current && versionLabel(current)}>
+    <Section title={t.governance.publishedVersion} hint={current && versionLabel(current)}>
       {current === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={current.html} />}
       <Group my="sm">
         {current !== undefined && !policy.read && (

@@ -59,7 +59,7 @@ function OccurrenceList({
           .filter((occurrence) => selected.includes(occurrence))
           .reverse()
           .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
-        t.governance.why,
+        t.governance.erasureReason,
       ),
     onSuccess: ({ removed }) => {
       onRemoved(removed);
@@ -74,7 +74,7 @@ function OccurrenceList({
       </p>
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
-          label={t.governance.markAll}
+          label={t.governance.selectAll}
           checked={certain.length > 0 && certain.every((occurrence) => selected.includes(occurrence))}
           onChange={(event) => {
             setSelected(event.currentTarget.checked ? certain : []);
@@ -82,7 +82,7 @@ function OccurrenceList({
         />
         <ErasureStatus
           mayErase={personalData.mayRemove}
-          message={t.governance.removeAsk({ count: selected.length })}
+          message={t.governance.confirmErase({ count: selected.length })}
           disabled={selected.length === 0 || isPending}
           remove={() => {
             remove();
@@ -112,7 +112,7 @@ function OccurrenceList({
               </div>
             </div>
             <span className="muted">
-              {t.governance.hows[occurrence.how]}
+              {t.governance.matchTypes[occurrence.how]}
               {occurrence.shared === true && ` · ${t.governance.sharedFile}`}
             </span>
           </li>
@@ -175,7 +175,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           }}
         />
         <TextInput
-          label={t.governance.also}
+          label={t.governance.otherTerms}
           value={typed}
           onKeyDown={(event) => {
             if (event.key === 'Enter' && ready && !isPending) find();
@@ -194,13 +194,13 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
               void savePdf(t, name ?? t.governance.person, governanceFiles.person(person, extraTerms, language), 'html')
             }
           >
-            {t.governance.giveOut}
+            {t.governance.exportPersonalData}
           </Button>
         )}
       </Group>
       {isPending && (
         <p role="status" className={classes.told}>
-          {t.governance.finding}
+          {t.governance.searching}
         </p>
       )}
       {removed !== undefined && (

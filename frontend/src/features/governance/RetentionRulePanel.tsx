@@ -64,7 +64,7 @@ function RetentionRun({ rule }: { rule: string }) {
         {run !== undefined && !erasure.isPending && (
           <ErasureStatus
             mayErase={run.mayRemove}
-            message={t.governance.removeAllAsk({ count: run.total })}
+            message={t.governance.confirmEraseAll({ count: run.total })}
             disabled={run.total === 0}
             remove={() => {
               erasure.mutate(run);
@@ -76,7 +76,7 @@ function RetentionRun({ rule }: { rule: string }) {
             <Button variant="default" onClick={stop}>
               {t.governance.stop}
             </Button>
-            <span role="status">{t.governance.removing}</span>
+            <span role="status">{t.governance.erasing}</span>
           </>
         )}
       </Group>
@@ -84,7 +84,7 @@ function RetentionRun({ rule }: { rule: string }) {
       {run !== undefined && (
         <>
           <p role="status">
-            {t.governance.outlived({ count: run.total, date: formatDate(new Date(run.before), language) })}
+            {t.governance.pastRetention({ count: run.total, date: formatDate(new Date(run.before), language) })}
           </p>
           <RecordLines records={run.records} />
         </>

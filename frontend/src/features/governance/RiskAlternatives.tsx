@@ -48,8 +48,8 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
     <>
       <MetricSummary
         metrics={[
-          { label: t.governance.before, value: <RiskBand exposure={risk.before} /> },
-          { label: t.governance.now, value: <RiskBand exposure={risk.now} /> },
+          { label: t.governance.inherentRisk, value: <RiskBand exposure={risk.before} /> },
+          { label: t.governance.residualRisk, value: <RiskBand exposure={risk.now} /> },
         ]}
       />
       <Section
@@ -71,7 +71,7 @@ export function RiskAlternatives({ record, edits }: SectionProps) {
             { label: t.fields.title },
             { label: t.fields.alternative_cost, numeric: true },
             { label: t.governance.yearly, numeric: true },
-            { label: t.governance.left },
+            { label: t.governance.remainingRisk },
             { label: t.governance.decision },
           ]}
         />

@@ -187,7 +187,7 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
       role="button"
       tabIndex={0}
       className={classes.box}
-      aria-label={t.impact.spread({ count: box.nodes.length })}
+      aria-label={t.impact.expandGroup({ count: box.nodes.length })}
       onClick={open}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -195,10 +195,10 @@ function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
         open();
       }}
     >
-      <title>{t.impact.spread({ count: box.nodes.length })}</title>
+      <title>{t.impact.expandGroup({ count: box.nodes.length })}</title>
       <BoxFrame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {truncateToWidth(t.impact.gathered({ count: box.nodes.length, type: typeLabel(node) }), maxTitleWidth)}
+        {truncateToWidth(t.impact.group({ count: box.nodes.length, type: typeLabel(node) }), maxTitleWidth)}
       </text>
       <NodeTypeIcon node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>

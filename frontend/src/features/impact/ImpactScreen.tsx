@@ -114,7 +114,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
       <Loaded query={query}>
         {(graph) =>
           graph.nodes.length === 0 ? (
-            <Empty icon={IconSitemap} title={t.impact.about} hint={t.impact.aboutHint} />
+            <Empty icon={IconSitemap} title={t.impact.nothingLinked} hint={t.impact.nothingLinkedHint} />
           ) : (
             <>
               <Summary graph={graph} />
@@ -149,7 +149,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
 function Summary({ graph }: { graph: ImpactView }) {
   const t = useText();
   const shownCount = graph.nodes.filter((node) => node.steps > 0).length;
-  if (graph.total === 0) return <p>{graph.direction === 'needs' ? t.impact.nothingNeeded : t.impact.nothingBreaks}</p>;
+  if (graph.total === 0) return <p>{graph.direction === 'needs' ? t.impact.noDependencies : t.impact.noDependents}</p>;
   return (
     <p className={classes.summary}>
       {graph.kinds.map((kind) => (

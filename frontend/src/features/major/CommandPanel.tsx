@@ -47,14 +47,14 @@ export function CommandPanel({ record, edits }: SectionProps) {
         {isResolved && <span className="muted">{t.majorIncidents.actions}</span>}
         {data.others.filter(isOpen).map((other) => (
           <div key={other.id}>
-            {t.majorIncidents.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
+            {t.majorIncidents.duplicate} <RecordLink record={other}>{numberOf(other)}</RecordLink>
           </div>
         ))}
       </Stack>
       {(active || data.public || status.value === 'resolved') && (
         <UpdateForm id={record.id} tickets={data.reports.filter(isOpen).length} announced={data.public} />
       )}
-      <Section title={t.majorIncidents.reports} hint={t.majorIncidents.resolveThere}>
+      <Section title={t.majorIncidents.reports} hint={t.majorIncidents.resolveHint}>
         <ul className={shared.lines}>
           {paging.shown.map((incident) => (
             <li key={incident.id}>

@@ -35,7 +35,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
     onError: toastError,
   });
   return (
-    <Section title={t.majorIncidents.tell}>
+    <Section title={t.majorIncidents.postUpdate}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -54,7 +54,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
           />
           <Checkbox.Group value={audiences} onChange={setAudiences}>
             <Group>
-              <Checkbox value="callers" label={t.majorIncidents.callers({ count: tickets })} />
+              <Checkbox value="callers" label={t.majorIncidents.replyOnTickets({ count: tickets })} />
               <Checkbox value="public" label={t.majorIncidents.public} />
             </Group>
           </Checkbox.Group>
@@ -78,7 +78,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
               }}
             />
             <Button type="submit" disabled={publish.isPending || text.text.trim() === ''}>
-              {t.majorIncidents.tell}
+              {t.majorIncidents.postUpdate}
             </Button>
           </Group>
         </Stack>
@@ -94,7 +94,7 @@ export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
   const now = useNow();
   if (updates.length === 0) return null;
   return (
-    <Section title={t.majorIncidents.told}>
+    <Section title={t.majorIncidents.communicationLog}>
       <ol className={shared.lines}>
         {[...updates].reverse().map((update, i) => (
           <li key={i}>
@@ -105,7 +105,7 @@ export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
               <span className="muted">
                 {update.by?.title} →{' '}
                 {[
-                  update.tickets > 0 && t.majorIncidents.callers({ count: update.tickets }),
+                  update.tickets > 0 && t.majorIncidents.replyOnTickets({ count: update.tickets }),
                   update.public && t.majorIncidents.public,
                   update.others,
                 ]

@@ -48,12 +48,12 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
         <div className={classes.answer}>
           <Vote id={change.id} recordName={change.title} approval={approval} meeting={meeting} />
           {proxyVoters.length > 0 && (
-            <span className="muted">{t.meetings.speakFor({ names: joinNames(proxyVoters) })}</span>
+            <span className="muted">{t.meetings.votingFor({ names: joinNames(proxyVoters) })}</span>
           )}
         </div>
       )}
       {inSession && waiting && !approval.may && proxyVoters.length === 0 && (
-        <div className="muted">{t.meetings.notYours}</div>
+        <div className="muted">{t.meetings.cannotVoteFor}</div>
       )}
     </li>
   );

@@ -37,7 +37,7 @@ export function ChecksScreen() {
           paging.all === 0 ? (
             <Empty icon={kind.icon} title={t.monitoring.noChecks} hint={t.monitoring.noChecksHint} />
           ) : (
-            <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
+            <Section title={t.monitoring.results} hint={t.monitoring.resultsHint}>
               <ul className={shared.lines}>
                 {paging.shown.map(({ check, target, sites }) => (
                   <li key={check.id}>
@@ -66,7 +66,7 @@ export function CheckResults({ record }: SectionProps) {
   const found = useQuery(monitoringQueries.checks()).data?.checks.find(({ check }) => check.id === record.id);
   if (found === undefined) return null;
   return (
-    <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
+    <Section title={t.monitoring.results} hint={t.monitoring.resultsHint}>
       <SiteResults sites={found.sites} />
     </Section>
   );

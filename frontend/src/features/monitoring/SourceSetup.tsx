@@ -34,10 +34,10 @@ export function SourceSetup({ record }: SectionProps) {
           <div>
             {token?.seen.length === 0 ? (
               <Button disabled={createToken.isPending} onClick={generate}>
-                {messages.makeToken}
+                {messages.generateToken}
               </Button>
             ) : (
-              <ConfirmButton label={messages.newToken} message={messages.voids} onConfirm={generate} />
+              <ConfirmButton label={messages.newToken} message={messages.newTokenWarning} onConfirm={generate} />
             )}
           </div>
         )}

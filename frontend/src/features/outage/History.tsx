@@ -56,7 +56,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
           { label: t.fields.services },
           { label: t.fields.extent },
           { label: t.fields.start },
-          { label: t.serviceStatus.lasted, numeric: true },
+          { label: t.serviceStatus.duration, numeric: true },
         ]}
         rows={paging.shown.map(({ outage, services, extent, start, end = start }) => ({
           key: outage.id + outage.title,

@@ -43,7 +43,7 @@ export function StatusScreen() {
         {messages.page}
       </Button>
       <Button variant="default" onClick={() => void savePdf(t, 'status', continuityFiles.statusPdf(language))}>
-        {messages.paper}
+        {messages.savePdf}
       </Button>
       {canReport && (
         <Button component={Link} to="/continuity/status/new">
@@ -53,12 +53,12 @@ export function StatusScreen() {
     </>
   );
   return (
-    <ContinuityPage title={t.continuity.ways.status} actions={actions}>
+    <ContinuityPage title={t.continuity.tabs.status} actions={actions}>
       <Loaded query={query}>
         {({ current, coming, past, services, text }) => (
           <>
             <Section title={messages.now}>
-              {current.length === 0 && <ToneBadge tone="good" icon={IconCheck} label={messages.allWell} />}
+              {current.length === 0 && <ToneBadge tone="good" icon={IconCheck} label={messages.noOutages} />}
               <ul className={shared.lines}>
                 {current.map((outage) => (
                   <OutageItem
@@ -81,7 +81,7 @@ export function StatusScreen() {
             )}
             <Section
               title={messages.services}
-              hint={messages.agreedOnly}
+              hint={messages.serviceHoursOnly}
               action={
                 <SegmentedControl
                   ml="auto"
@@ -96,7 +96,7 @@ export function StatusScreen() {
               <Availability services={services} />
             </Section>
             <Section
-              title={messages.passOn}
+              title={messages.announcement}
               action={
                 <CopyButton value={text}>
                   {({ copied, copy }) => (
@@ -150,7 +150,7 @@ function OutageItem({ view, ongoing, mayEnd }: { view: OutageView; ongoing: bool
       </Stack>
       {mayEnd && end !== undefined && (
         <Button variant="default" onClick={() => void edits.setField(end, end, new Date().toISOString())}>
-          {messages.over}
+          {messages.endOutage}
         </Button>
       )}
     </li>

@@ -29,7 +29,7 @@ export function EventClock({ event }: { event: EventView }) {
   if (event.records.every(({ status }) => status === 'cancelled'))
     return (
       <div className={classes.clock}>
-        <ToneBadge tone="idle" icon={IconMinus} label={t.plans.calledOff} filled />
+        <ToneBadge tone="idle" icon={IconMinus} label={t.plans.cancelled} filled />
       </div>
     );
   return (
@@ -46,7 +46,7 @@ export function EventClock({ event }: { event: EventView }) {
             ? [{ label: t.plans.elapsed, value: <Elapsed since={Date.parse(event.start)} />, hint: time(0) }]
             : []),
           {
-            label: isRunning ? t.plans.forecast : t.plans.backAfter,
+            label: isRunning ? t.plans.forecast : t.plans.recoveryTime,
             value: formatDurationMinutes(t, event.recovery),
             hint: time(event.recovery),
           },
@@ -63,7 +63,7 @@ export function EventClock({ event }: { event: EventView }) {
       )}
       {isRunning && (
         <div>
-          <span className="muted">{t.plans.free}:</span>{' '}
+          <span className="muted">{t.plans.available}:</span>{' '}
           {event.free.map((person) => person.title).join(', ') || t.plans.nobody}
         </div>
       )}

@@ -86,7 +86,7 @@ function MySteps({ id, event }: { id: string; event: EventView }) {
   const currentSteps = [...disputed, ...myStepsWithStatus('begun'), ...myStepsWithStatus('ready')].slice(0, maxCards);
   const [next] = myStepsWithStatus('waiting').sort((a, b) => a.begin - b.begin);
   return (
-    <Section title={t.plans.yours} action={<Link to="/continuity/contacts">{t.continuity.ways.contacts}</Link>}>
+    <Section title={t.plans.yours} action={<Link to="/continuity/contacts">{t.continuity.tabs.contacts}</Link>}>
       {currentSteps.map((step, i) => (
         <StepCard key={step.key} event={id} step={step} keyboard={i === 0} />
       ))}

@@ -24,7 +24,7 @@ export function EventReview({ id, event }: { id: string; event: EventView }) {
     .join();
   return (
     <Section
-      title={t.plans.wasLate}
+      title={t.plans.delays}
       action={
         <Button size="compact-sm" onClick={() => void savePdf(t, name, continuityFiles.report(id, language))}>
           {t.plans.report}
@@ -48,7 +48,7 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Rec
   const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
   const reason = [
     t.plans.lateBy({ duration: formatDurationMinutes(t, step.late) }),
-    step.begin > step.ready && t.plans.layWaiting({ duration: formatDurationMinutes(t, step.begin - step.ready) }),
+    step.begin > step.ready && t.plans.waitedToStart({ duration: formatDurationMinutes(t, step.begin - step.ready) }),
     ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)

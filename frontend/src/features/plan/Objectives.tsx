@@ -51,11 +51,11 @@ export function ServiceRecoveryTable({
   return (
     <Section title={t.serviceStatus.services}>
       <MetricTable
-        label={t.plans.backAfter}
+        label={t.plans.recoveryTime}
         columns={[
           t.continuity.service,
-          t.plans.backAfter,
-          `${t.continuity.objective} (RTO)`,
+          t.plans.recoveryTime,
+          t.continuity.objective,
           `${t.plans.dataLost} (RPO)`,
         ].map((label) => ({ label }))}
         rows={services.map(({ service, back, rto, rpo }) => ({

@@ -35,7 +35,7 @@ export function PlanOverview({ record }: SectionProps) {
       {data.steps.length > 0 && (
         <Group justify="space-between" align="start" mb="xs">
           <MetricSummary
-            metrics={[{ label: t.plans.back, value: formatDurationMinutes(t, data.recovery) }, rtoMetric(t, data)]}
+            metrics={[{ label: t.plans.totalRecoveryTime, value: formatDurationMinutes(t, data.recovery) }, rtoMetric(t, data)]}
           />
           <ActivatePlanButtons plan={record.id} keyboard />
         </Group>
@@ -65,10 +65,10 @@ export function PlanOverview({ record }: SectionProps) {
                       setEditing({ step: about.id });
                     }}
                   >
-                    {t.plans.putRight}
+                    {t.plans.fixIssue}
                   </Button>
                 ) : (
-                  <RecordLink record={about}>{t.plans.putRight}</RecordLink>
+                  <RecordLink record={about}>{t.plans.fixIssue}</RecordLink>
                 ))}
             </li>
           ))}

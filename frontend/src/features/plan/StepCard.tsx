@@ -122,7 +122,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
       {backdatedTo !== null && (
         <RefInput
           target="person"
-          label={t.plans.who}
+          label={t.plans.performedBy}
           value={performer?.id ?? null}
           display={performer?.title ?? ''}
           onChange={(id, title) => {
@@ -197,7 +197,7 @@ export function StepBadges({ step }: { step: RecoveryStep }) {
   const t = useText();
   return (
     <>
-      <ToneBadge {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
+      <ToneBadge {...statusBadges[step.standing]} label={t.plans.stepStatuses[step.standing]} />
       {step.late > 0 && (
         <ToneBadge
           tone="bad"

@@ -33,7 +33,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
               {formatClockTime(new Date(line.at), now, language)}
             </time>
             <div className={shared.wide}>
-              {line.by?.title} <span className="muted">{t.plans.did[line.what]}</span>{' '}
+              {line.by?.title} <span className="muted">{t.plans.timelineActions[line.what]}</span>{' '}
               {event.steps[line.step - 1]?.title} {line.answer !== '' && `→ ${line.answer}`}
               {line.what === 'attached' && line.record !== id ? (
                 <RecordLink record={{ id: line.record ?? id, kind: 'continuity_event', title: line.text }} />

@@ -171,7 +171,7 @@ function Wallboard({
       title={`${t.term(dashboard.label)} · ${periods?.find(({ key }) => key === dashboard.period)?.label ?? ''}`}
     >
       <Checkbox
-        label={t.reports.hold}
+        label={t.reports.pauseRotation}
         checked={paused}
         onChange={() => {
           setPaused(!paused);

@@ -23,7 +23,7 @@ export function FinanceScreen() {
   const t = useText();
   return (
     <AreaPage
-      title={t.reports.money}
+      title={t.reports.finance}
       nav={<ReportsNav />}
       actions={
         <>
@@ -101,10 +101,10 @@ export function Budgets({ record }: Partial<SectionProps>) {
                         <StatusLight
                           key="status"
                           status="red"
-                          label={messages.over({ amount: formatAmount(line.forecast - line.amount, language) })}
+                          label={messages.overBudget({ amount: formatAmount(line.forecast - line.amount, language) })}
                         />
                       ) : (
-                        <StatusLight key="status" status="green" label={messages.within} />
+                        <StatusLight key="status" status="green" label={messages.withinBudget} />
                       ),
                     ],
                   }))}

@@ -77,7 +77,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
           <Button
             key={filter}
             variant="light"
-            aria-label={messages.without({ filter: query.data?.where[i] ?? filter })}
+            aria-label={messages.removeFilter({ filter: query.data?.where[i] ?? filter })}
             onClick={() => {
               set({ where: reportQuery.where.toSpliced(i, 1) });
             }}
@@ -218,7 +218,7 @@ function SaveReportButton({
         createReport.mutate();
       }}
     >
-      {t.reports.keep}
+      {t.reports.saveAsReport}
     </Button>
   );
 }

@@ -21,7 +21,7 @@ export function ReportsNav() {
         { to: '/figures', label: t.reports.dashboards },
         { to: explorerPath, label: t.reports.explore },
         ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
-        { to: '/figures/money', label: t.reports.money },
+        { to: '/figures/money', label: t.reports.finance },
         { to: '/figures/portfolio', label: t.reports.portfolio },
       ]}
     />

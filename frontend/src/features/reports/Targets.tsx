@@ -113,7 +113,7 @@ export function RecordMetric({ record }: SectionProps) {
     <Section title={t.fields.figure} hint={gauge.report?.period}>
       <div>
         {gauge.figure === '' ? (
-          <p>{isReport ? t.reports.serviceHint : t.reports.noFigure}</p>
+          <p>{isReport ? t.reports.serviceHint : t.reports.noMetric}</p>
         ) : (
           <Tile question={toReportQuery(gauge)} />
         )}
@@ -163,7 +163,7 @@ export function ServicePerformance({ record }: SectionProps) {
   );
   const customer = findScopeId(where, 'customer');
   return (
-    <Section title={t.reports.title} hint={t.reportPeriods.last90Days}>
+    <Section title={t.reports.explore} hint={t.reportPeriods.last90Days}>
       <div className={classes.tiles}>
         <Tile question={{ figure: 'sla', by: 'clock', period: '90d', where }} />
         <Tile question={{ figure: 'satisfaction', by: 'mark', period: '90d', where }} />

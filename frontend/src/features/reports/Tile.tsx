@@ -72,7 +72,7 @@ export function Tile({
     return (
       <div className={classes.tile} aria-busy={error === null}>
         {metrics !== undefined && <h2>{metric?.label ?? labelFromKey(t, tileQuery.figure)}</h2>}
-        <p className="muted">{error === null ? t.reports.reckoning : describeError(error).message}</p>
+        <p className="muted">{error === null ? t.reports.calculating : describeError(error).message}</p>
       </div>
     );
   return (

@@ -25,9 +25,9 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
     if (chosen) row.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
   const fixLabels = {
-    elsewhere: t.stock.isHere,
+    elsewhere: t.stock.updateLocation,
     retired: t.stock.backInStock,
-    missing: t.stock.isThere,
+    missing: t.stock.markFound,
     unknown: t.stock.add,
   };
   return (
@@ -67,7 +67,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
 /** Shows an asset with the details that distinguish it from others of the same name. */
 export function AssetSummary({ asset }: { asset: CountedAsset }) {
   const t = useText();
-  const place = asset.location === '' ? t.stock.belongsNowhere : asset.location;
+  const place = asset.location === '' ? t.stock.noLocation : asset.location;
   const seen = asset.by.length === 0 ? '' : t.stock.seenBy({ names: asset.by.join(', ') });
   return (
     <span className={classes.what}>

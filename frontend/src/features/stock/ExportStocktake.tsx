@@ -4,8 +4,8 @@ import { ExportReport } from '@/entities/reports/ExportReport';
 
 /** Exports the results of a stock-take as a spreadsheet. */
 export function ExportStocktake({ id, location }: { id: string; location: string }) {
-  const { missing, elsewhere, retired, unknown, onLoan, found, takeHeadings } = useText().stock;
-  const headings = Object.values(takeHeadings);
+  const { missing, elsewhere, retired, unknown, onLoan, found, exportHeadings } = useText().stock;
+  const headings = Object.values(exportHeadings);
   const exportTranslations = [
     `Missing=${missing}`,
     `Elsewhere=${elsewhere}`,

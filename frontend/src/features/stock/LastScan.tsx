@@ -18,9 +18,9 @@ export function LastScan({ scanned }: { scanned: ScanResult | null }) {
     <div role="status" className={classes.last}>
       {scanned !== null && (
         <>
-          <ToneBadge {...outcomeBadges[scanned.outcome]} label={t.stock.said[scanned.outcome]} filled />
+          <ToneBadge {...outcomeBadges[scanned.outcome]} label={t.stock.scanOutcomes[scanned.outcome]} filled />
           <b>{scanned.asset?.title ?? scanned.code}</b>
-          {scanned.again && <span className="muted">{t.stock.seenBefore}</span>}
+          {scanned.again && <span className="muted">{t.stock.alreadyScanned}</span>}
         </>
       )}
     </div>

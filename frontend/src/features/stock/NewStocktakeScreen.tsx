@@ -31,8 +31,8 @@ export function NewStocktakeScreen() {
     }
   };
   return (
-    <Page title={t.stock.take} narrow>
-      <p className="muted">{t.stock.takeHint}</p>
+    <Page title={t.stock.startStocktake} narrow>
+      <p className="muted">{t.stock.stocktakeHint}</p>
       <form
         className={classes.form}
         onSubmit={(event) => {

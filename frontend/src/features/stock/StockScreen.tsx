@@ -23,7 +23,7 @@ export function StockScreen() {
       narrow
       actions={
         <Button component={Link} to="/stocktakes/new">
-          {t.stock.take}
+          {t.stock.startStocktake}
         </Button>
       }
     >
@@ -42,19 +42,19 @@ function StocktakeList() {
   const stocktakes = query.data?.stocktakes ?? [];
   const rows = stocktakes.filter((stocktake, i) => showAll || stocktake.open || i < maxShown);
   return (
-    <Section title={t.stock.takes}>
+    <Section title={t.stock.stocktakes}>
       <Loaded query={query} lines={2}>
         {() =>
           rows.length === 0 ? (
-            <Empty compact title={t.stock.noTakes} />
+            <Empty compact title={t.stock.noStocktakes} />
           ) : (
-            <ul className={classes.lines} aria-label={t.stock.takes}>
+            <ul className={classes.lines} aria-label={t.stock.stocktakes}>
               {rows.map((row) => (
                 <li key={row.id}>
                   <span className={classes.what}>
                     <RecordLink record={{ id: row.id, kind: 'stocktake', title: row.place }} />
                   </span>
-                  <span>{row.open ? t.stock.goingOn : t.stock.finished}</span>
+                  <span>{row.open ? t.stock.inProgress : t.stock.finished}</span>
                   <RelativeTime at={row.begun} className="muted" />
                 </li>
               ))}
@@ -69,7 +69,7 @@ function StocktakeList() {
             setShowAll(true);
           }}
         >
-          {t.stock.olderTakes}
+          {t.stock.olderStocktakes}
         </Button>
       )}
     </Section>

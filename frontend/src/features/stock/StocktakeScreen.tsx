@@ -89,7 +89,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       await editRecords(
         [line.asset.id],
         fixMutations(line.outcome, stocktake.place),
-        `${t.stock.done}: ${line.asset.title}`,
+        `${t.stock.corrected}: ${line.asset.title}`,
       );
     setLast(null);
     setChosen(next?.key ?? '');
@@ -100,7 +100,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       await editRecords(
         [line.code.round],
         [{ op: 'remove', field: 'unknown_codes', value: line.code.code }],
-        t.stock.done,
+        t.stock.corrected,
       );
     } else {
       const reason = t.stock.lostReason({
@@ -117,7 +117,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
     return editRecords(
       rounds,
       [{ op: 'transition', to, from: '', with: {} }],
-      to === 'finished' ? t.stock.isFinished : t.stock.goOn,
+      to === 'finished' ? t.stock.isFinished : t.stock.resume,
     );
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -139,7 +139,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
         <>
           <ExportStocktake id={id} location={stocktake.place} />
           <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
-            {isOpen ? t.stock.finish : t.stock.goOn}
+            {isOpen ? t.stock.finish : t.stock.resume}
           </Button>
         </>
       }
@@ -182,7 +182,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
             .join(' · ')}
         </p>
       )}
-      {discrepancies.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.allRight} compact />}
+      {discrepancies.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.noDiscrepancies} compact />}
       {groups.map((group) => {
         const inGroup = discrepancies.filter((line) => line.outcome === group);
         const total = group === 'unknown' ? inGroup.length : stocktake[group].total;

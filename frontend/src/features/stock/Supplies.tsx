@@ -83,22 +83,22 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
       <Button
         variant="default"
         size="compact-sm"
-        aria-label={t.stock.takeOutOf({ name: supply.title })}
+        aria-label={t.stock.issueTitle({ name: supply.title })}
         onClick={() => {
           setSign(-1);
         }}
       >
-        {t.stock.takeOut}
+        {t.stock.issue}
       </Button>
       <Button
         variant="default"
         size="compact-sm"
-        aria-label={t.stock.putInto({ name: supply.title })}
+        aria-label={t.stock.receiveTitle({ name: supply.title })}
         onClick={() => {
           setSign(1);
         }}
       >
-        {t.stock.putIn}
+        {t.stock.receive}
       </Button>
       {sign !== null && (
         <BookingDialog
@@ -131,7 +131,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
       opened
       onClose={close}
       size="sm"
-      title={sign < 0 ? t.stock.takeOutOf({ name: supply.title }) : t.stock.putInto({ name: supply.title })}
+      title={sign < 0 ? t.stock.issueTitle({ name: supply.title }) : t.stock.receiveTitle({ name: supply.title })}
     >
       <form
         className={classes.form}
@@ -141,7 +141,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
         }}
       >
         <WholeNumberInput
-          label={t.stock.pieces}
+          label={t.stock.quantity}
           error={tooFew && t.stock.tooFew({ count: supply.quantity })}
           upTo={1_000_000}
           value={amount}
@@ -159,7 +159,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
           />
         )}
         <Button type="submit" disabled={amount === null}>
-          {tooFew ? t.stock.takeAnyway : (sign < 0 ? t.stock.takeOut : t.stock.putIn).replace(/\s?…$/, '')}
+          {tooFew ? t.stock.issueAnyway : (sign < 0 ? t.stock.issue : t.stock.receive).replace(/\s?…$/, '')}
         </Button>
       </form>
     </Dialog>

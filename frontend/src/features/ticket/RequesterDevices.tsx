@@ -36,14 +36,14 @@ export function RequesterDevices({
   const link = useLinking(ticket.id);
   if (!hasRequester || data === undefined || data.rows.length === 0) return null;
   return (
-    <section className={classes.group} aria-label={t.assets.ofCaller}>
-      <div className={classes.groupTitle}>{t.assets.ofCaller}</div>
+    <section className={classes.group} aria-label={t.assets.requesterDevices}>
+      <div className={classes.groupTitle}>{t.assets.requesterDevices}</div>
       <ul className={classes.devices}>
         {data.rows.map((device) => {
           const existingLink = links.find((candidate) => candidate.record.id === device.id);
           const label =
             existingLink === undefined
-              ? t.assets.isAbout({ name: device.title })
+              ? t.assets.linkDevice({ name: device.title })
               : t.links.remove({ record: device.title });
           return (
             <li key={device.id}>

@@ -30,7 +30,7 @@ export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
       ) : (
         <p className={shared.said}>
           {[
-            messages.marked({ rating: rating.mark }),
+            messages.rated({ rating: rating.mark }),
             rating.recommend !== undefined && messages.recommended({ score: rating.recommend }),
             rating.text,
           ]
@@ -71,7 +71,7 @@ function SurveyDialog({ id, onClose }: { id: string; onClose: () => void }) {
   return (
     <Dialog opened onClose={onClose} title={messages.survey}>
       <Stack>
-        <Radio.Group label={messages.mark} value={score} onChange={setScore}>
+        <Radio.Group label={messages.ratingQuestion} value={score} onChange={setScore}>
           <Group mt="xs">
             {scale(1, 5).map((value) => (
               <Radio key={value} size="md" value={value} label={value} />

@@ -11,13 +11,13 @@ export function ConflictingChanges() {
   const changes = useQuery(queries.conflictingChanges()).data ?? [];
   if (changes.length === 0) return null;
   return (
-    <Section title={t.changes.clashing} hint={t.changes.clashingHint}>
-      <ul className={classes.lines} aria-label={t.changes.clashing}>
+    <Section title={t.changes.yourConflicts} hint={t.changes.yourConflictsHint}>
+      <ul className={classes.lines} aria-label={t.changes.yourConflicts}>
         {changes.map(({ change, clashes }) => (
           <li key={change.id} className={classes.approval}>
             <span className="num muted">{numberOf(change)}</span>
             <RecordLink record={change} className={classes.decisionTitle ?? ''} />
-            <span className="muted">{t.changes.inTheWay({ count: clashes.length })}</span>
+            <span className="muted">{t.changes.conflictCount({ count: clashes.length })}</span>
           </li>
         ))}
       </ul>

@@ -36,8 +36,8 @@ export interface Messages {
     comment: string;
   };
   assets: {
-    ofCaller: string;
-    isAbout: (values: { name: string }) => string;
+    requesterDevices: string;
+    linkDevice: (values: { name: string }) => string;
     addSupplier: (values: { name: string }) => string;
     tickets: string;
     noTickets: string;
@@ -200,9 +200,9 @@ export interface Messages {
     emergency: string;
   };
   changes: {
-    clashes: string;
-    clashing: string;
-    clashingHint: string;
+    conflicts: string;
+    yourConflicts: string;
+    yourConflictsHint: string;
     conflictReasons: {
       asset: (values: { asset: string; duration: string }) => string;
       related: (values: { asset: string; duration: string; relatedAsset: string }) => string;
@@ -211,11 +211,11 @@ export interface Messages {
       blackout: (values: { duration: string; period: string }) => string;
     };
     blocks: string;
-    inTheWay: (values: { count: number }) => string;
-    free: (values: { time: string }) => string;
-    moveThere: string;
+    conflictCount: (values: { count: number }) => string;
+    nextFreeSlot: (values: { time: string }) => string;
+    moveToFreeSlot: string;
     risk: string;
-    riskOpen: string;
+    riskNotAssessed: string;
     bands: {
       low: string;
       moderate: string;
@@ -230,7 +230,7 @@ export interface Messages {
     scheduleHint: string;
     find: string;
     moved: (values: { title: string }) => string;
-    fits: string;
+    noConflicts: string;
     span: string;
     spans: {
       day: string;
@@ -256,7 +256,7 @@ export interface Messages {
     suspects: string;
     suspectsHint: string;
     moreSuspects: (values: { count: number }) => string;
-    causedIt: string;
+    confirmCause: string;
     caused: (values: { count: number }) => string;
     recent: string;
     reviewBy: (values: { date: string }) => string;
@@ -266,10 +266,10 @@ export interface Messages {
       during: string;
       after: string;
     };
-    told: string;
+    sendAgain: string;
     noticeText: string;
-    noticeGoes: (values: { count: number; names: string }) => string;
-    noticeNobody: string;
+    noticeRecipients: (values: { count: number; names: string }) => string;
+    noRecipients: string;
     sendNotice: string;
     copyText: string;
     copyAddresses: string;
@@ -285,7 +285,7 @@ export interface Messages {
     nothingScheduled: string;
     nothingHint: string;
     failed: (values: { tasks: string }) => string;
-    noWayBack: string;
+    noBackoutPlan: string;
     backedOut: string;
   };
   childTickets: {
@@ -624,7 +624,7 @@ export interface Messages {
   };
   continuity: {
     title: string;
-    ways: {
+    tabs: {
       overview: string;
       status: string;
       plans: string;
@@ -651,7 +651,7 @@ export interface Messages {
     fromFile: string;
     noText: string;
     takes: (values: { duration: string }) => string;
-    over: (values: { duration: string }) => string;
+    exceedsRto: (values: { duration: string }) => string;
     findings: (values: { count: number }) => string;
     never: string;
     exercised: (values: { date: string }) => string;
@@ -667,9 +667,9 @@ export interface Messages {
       rpo: (values: { dependency: string; provided: string; required: string }) => string;
       harm: (values: { provided: string; required: string }) => string;
     };
-    harm: string;
-    harmHint: string;
-    harms: {
+    impactOverTime: string;
+    impactOverTimeHint: string;
+    impactTypes: {
       money: string;
       safety: string;
       law: string;
@@ -682,8 +682,8 @@ export interface Messages {
     };
     after: string;
     loss: string;
-    needs: string;
-    needsNothing: string;
+    dependencies: string;
+    noDependencies: string;
     stale: (values: { count: number }) => string;
     role: string;
     holder: string;
@@ -700,20 +700,19 @@ export interface Messages {
   };
   contracts: {
     terms: string;
-    noticeUntil: string;
+    noticeDeadline: string;
     sendBy: (values: { date: string }) => string;
     daysLeft: (values: { days: number }) => string;
     deadlinePassed: string;
     noEnd: string;
     endsOn: string;
-    goesOnUntil: string;
+    renewsUntil: string;
     withoutNotice: string;
     ends: string;
     noticeGiven: string;
     yearly: string;
     giveNotice: string;
     renew: string;
-    renewed: (values: { number: string }) => string;
     chain: string;
     reminders: string;
     remindersHint: string;
@@ -722,37 +721,37 @@ export interface Messages {
     position: string;
     owned: string;
     used: string;
-    short: string;
+    shortfall: string;
     spare: string;
     notUsed: string;
-    who: string;
+    usedBy: string;
     noSeat: (values: { count: number }) => string;
     nobody: string;
-    parts: string;
+    pooled: string;
     seats: (values: { count: number }) => string;
-    over: string;
+    notValid: string;
     until: (values: { date: string }) => string;
     score: string;
     targets: string;
     noTargets: string;
     tickets: string;
-    kept: string;
-    keptOf: (values: { met: number; total: number }) => string;
-    minutes: string;
+    targetsMet: string;
+    metOf: (values: { met: number; total: number }) => string;
+    typicalTime: string;
     deliveries: string;
     onTime: string;
-    days: string;
+    leadTime: string;
     dayCount: (values: { count: number }) => string;
-    awaited: string;
+    onOrder: string;
     assets: string;
     contractsWith: string;
     noContracts: string;
     contacts: string;
-    endsSoon: string;
-    endings: string;
-    endingsHint: (values: { days: number }) => string;
-    noEndings: string;
-    noEndingsHint: string;
+    expiriesTitle: string;
+    expiring: string;
+    expiringHint: (values: { days: number }) => string;
+    noExpiries: string;
+    noExpiriesHint: string;
     within: string;
     sorts: {
       contract: string;
@@ -766,25 +765,25 @@ export interface Messages {
       expiry: string;
       warranty: string;
     };
-    what: string;
+    type: string;
     name: string;
     lastDay: string;
     decideBy: string;
     owner: string;
     cost: string;
     costHint: string;
-    worth: string;
-    worthOf: string;
-    worthLeft: string;
-    worthLacks: (values: { fields: string }) => string;
+    bookValue: string;
+    currentBookValue: string;
+    valueAtDisposal: string;
+    bookValueMissing: (values: { fields: string }) => string;
     soldFor: string;
     gain: string;
     loss: string;
-    writtenOver: (values: { months: number }) => string;
+    depreciatedOver: (values: { months: number }) => string;
     year: string;
-    before: string;
-    writtenOff: string;
-    after: string;
+    openingValue: string;
+    depreciation: string;
+    closingValue: string;
     price: string;
     values: string;
     total: string;
@@ -792,7 +791,7 @@ export interface Messages {
     noValuesHint: string;
     bought: string;
     byClass: string;
-    oneByOne: string;
+    byAsset: string;
     count: string;
     shownOf: (values: { shown: number; total: number }) => string;
     software: string;
@@ -948,10 +947,10 @@ export interface Messages {
     folder: string;
     folderHint: string;
     written: (values: { time: string }) => string;
-    paper: string;
-    page: string;
-    keep: string;
-    kept: string;
+    savePdf: string;
+    saveUsbCopy: string;
+    saveSettings: string;
+    saved: string;
   };
   erasure: {
     open: (values: { name: string }) => string;
@@ -1236,10 +1235,10 @@ export interface Messages {
     asList: string;
     framework: string;
     entries: (values: { count: number }) => string;
-    narrow: string;
+    filter: string;
     heatMap: string;
-    before: string;
-    now: string;
+    inherentRisk: string;
+    residualRisk: string;
     allRisks: string;
     noRisks: string;
     bands: {
@@ -1259,12 +1258,12 @@ export interface Messages {
     alternativeHint: string;
     doNothing: string;
     yearly: string;
-    left: string;
+    remainingRisk: string;
     decision: string;
     choose: string;
     chosen: string;
     cheapest: string;
-    lastHeld: string;
+    lastEffective: string;
     level: (values: { current: string; target: string }) => string;
     evidence: string;
     noEvidence: string;
@@ -1290,7 +1289,7 @@ export interface Messages {
     pack: string;
     savePack: string;
     packHint: string;
-    inForce: string;
+    publishedVersion: string;
     version: (values: { version: number }) => string;
     unpublished: string;
     publish: string;
@@ -1299,30 +1298,30 @@ export interface Messages {
     notRead: string;
     hoursLeft: (values: { hours: number }) => string;
     hoursOver: string;
-    toldInTime: string;
-    toldLate: string;
+    reportedInTime: string;
+    reportedLate: string;
     dryRun: string;
-    outlived: (values: { count: number; date: string }) => string;
-    remove: string;
-    removeAsk: (values: { count: number }) => string;
-    removed: (values: { count: number }) => string;
-    removedAgreed: (values: { count: number }) => string;
-    removeAllAsk: (values: { count: number }) => string;
-    removing: string;
+    pastRetention: (values: { count: number; date: string }) => string;
+    erase: string;
+    confirmErase: (values: { count: number }) => string;
+    erasurePending: (values: { count: number }) => string;
+    erasureCommitted: (values: { count: number }) => string;
+    confirmEraseAll: (values: { count: number }) => string;
+    erasing: string;
     stop: string;
-    finding: string;
+    searching: string;
     sharedFile: string;
-    mayNotRemove: string;
-    why: string;
+    mayNotErase: string;
+    erasureReason: string;
     person: string;
-    also: string;
+    otherTerms: string;
     find: string;
     findHint: string;
     found: (values: { count: number; names: string }) => string;
     unread: (values: { count: number }) => string;
-    giveOut: string;
-    markAll: string;
-    hows: {
+    exportPersonalData: string;
+    selectAll: string;
+    matchTypes: {
       own: string;
       named: string;
       wrote: string;
@@ -1369,14 +1368,14 @@ export interface Messages {
     save: string;
     pictureFile: string;
     print: string;
-    nothingBreaks: string;
-    nothingNeeded: string;
+    noDependents: string;
+    noDependencies: string;
     nothingHint: string;
-    about: string;
-    aboutHint: string;
+    nothingLinked: string;
+    nothingLinkedHint: string;
     more: (values: { count: number }) => string;
-    gathered: (values: { count: number; type: string }) => string;
-    spread: (values: { count: number }) => string;
+    group: (values: { count: number; type: string }) => string;
+    expandGroup: (values: { count: number }) => string;
     further: string;
     drawn: (values: { count: number; total: number }) => string;
     loose: string;
@@ -1387,8 +1386,8 @@ export interface Messages {
     openWork: (values: { count: number }) => string;
     people: string;
     morePeople: (values: { count: number }) => string;
-    whole: string;
-    around: string;
+    map: string;
+    dependencies: string;
     affected: string;
     affectedAdded: (values: { count: number }) => string;
     addAffected: (values: { count: number }) => string;
@@ -2151,15 +2150,15 @@ export interface Messages {
     reviewDue: (values: { date: string }) => string;
     actions: string;
     stillPublic: string;
-    also: string;
+    duplicate: string;
     reports: string;
-    resolveThere: string;
-    tell: string;
+    resolveHint: string;
+    postUpdate: string;
     text: string;
-    callers: (values: { count: number }) => string;
+    replyOnTickets: (values: { count: number }) => string;
     public: string;
     others: string;
-    told: string;
+    communicationLog: string;
     plans: string;
   };
   meetings: {
@@ -2176,8 +2175,8 @@ export interface Messages {
     attend: string;
     attendHint: string;
     leave: string;
-    notYours: string;
-    speakFor: (values: { names: string }) => string;
+    cannotVoteFor: string;
+    votingFor: (values: { names: string }) => string;
     waitsFor: (values: { names: string }) => string;
     minute: string;
     minuteOf: (values: { title: string }) => string;
@@ -2198,16 +2197,16 @@ export interface Messages {
     connect: string;
     connectHint: string;
     path: string;
-    makeToken: string;
+    generateToken: string;
     newToken: string;
-    voids: string;
+    newTokenWarning: string;
     shownOnce: string;
     newCheck: string;
     noChecks: string;
     noChecksHint: string;
     notYet: string;
-    found: string;
-    foundHint: string;
+    results: string;
+    resultsHint: string;
     outcomes: {
       passed: string;
       failed: string;
@@ -2519,8 +2518,8 @@ export interface Messages {
   };
   plans: {
     enteredBy: (values: { name: string }) => string;
-    who: string;
-    noSpan: string;
+    performedBy: string;
+    invalidDuration: string;
     briefing: string;
     steps: string;
     addStep: string;
@@ -2533,10 +2532,10 @@ export interface Messages {
       includes: string;
     };
     makeRole: (values: { name: string }) => string;
-    putRight: string;
+    fixIssue: string;
     contested: string;
-    back: string;
-    backAfter: string;
+    totalRecoveryTime: string;
+    recoveryTime: string;
     reached: (values: { duration: string }) => string;
     missed: (values: { duration: string }) => string;
     critical: string;
@@ -2545,7 +2544,7 @@ export interface Messages {
     after: (values: { numbers: string }) => string;
     onlyIf: (values: { answers: string }) => string;
     decision: string;
-    standings: {
+    stepStatuses: {
       waiting: string;
       ready: string;
       begun: string;
@@ -2555,11 +2554,11 @@ export interface Messages {
     clock: string;
     elapsed: string;
     forecast: string;
-    calledOff: string;
+    cancelled: string;
     dataLost: string;
     late: string;
     lateBy: (values: { duration: string }) => string;
-    free: string;
+    available: string;
     nobody: string;
     yours: string;
     nothingYours: string;
@@ -2579,7 +2578,7 @@ export interface Messages {
     earlier: string;
     when: string;
     timeline: string;
-    did: {
+    timelineActions: {
       started: string;
       begun: string;
       done: string;
@@ -2591,9 +2590,9 @@ export interface Messages {
     };
     together: string;
     report: string;
-    wasLate: string;
+    delays: string;
     noneLate: string;
-    layWaiting: (values: { duration: string }) => string;
+    waitedToStart: (values: { duration: string }) => string;
     improve: string;
     improvement: (values: { title: string }) => string;
   };
@@ -2789,10 +2788,10 @@ export interface Messages {
     dashboards: string;
     dashboard: string;
     explore: string;
-    money: string;
+    finance: string;
     portfolio: string;
     period: string;
-    ownPeriod: string;
+    customPeriod: string;
     from: string;
     to: string;
     steps: {
@@ -2812,15 +2811,15 @@ export interface Messages {
     more: (values: { count: number }) => string;
     nothing: string;
     unfiltered: (values: { filters: string }) => string;
-    reckoning: string;
+    calculating: string;
     records: string;
     allRows: string;
     onlyRow: string;
-    without: (values: { filter: string }) => string;
+    removeFilter: (values: { filter: string }) => string;
     earlier: string;
     later: string;
     when: string;
-    keep: string;
+    saveAsReport: string;
     serviceReport: string;
     serviceHint: string;
     lastMonth: string;
@@ -2836,19 +2835,19 @@ export interface Messages {
     drafted: string;
     noDashboard: string;
     wall: string;
-    hold: string;
+    pauseRotation: string;
     reached: string;
     missed: string;
     unknown: string;
     noTargets: string;
     noTargetsHint: string;
-    noFigure: string;
+    noMetric: string;
     measure: {
       baseline: string;
       measured_result: string;
     };
     proposals: (values: { count: number }) => string;
-    takeUp: string;
+    acceptSuggestion: string;
     billing: {
       title: string;
       beginning: string;
@@ -2863,8 +2862,8 @@ export interface Messages {
       paid: string;
       forecast: string;
     };
-    over: (values: { amount: string }) => string;
-    within: string;
+    overBudget: (values: { amount: string }) => string;
+    withinBudget: string;
     risk: string;
     yearCost: string;
     hours: (values: { hours: number }) => string;
@@ -2873,10 +2872,10 @@ export interface Messages {
     free: string;
     survey: string;
     ask: string;
-    mark: string;
+    ratingQuestion: string;
     recommend: string;
     comment: string;
-    marked: (values: { rating: number }) => string;
+    rated: (values: { rating: number }) => string;
     recommended: (values: { score: number }) => string;
     due: string;
     past: (values: { count: number; currentPercent: string; draftPercent: string }) => string;
@@ -2974,7 +2973,7 @@ export interface Messages {
     pipeline: string;
   };
   serviceStatus: {
-    agreedOnly: string;
+    serviceHoursOnly: string;
     extents: {
       works: string;
       impaired: string;
@@ -2982,14 +2981,14 @@ export interface Messages {
       down: string;
     };
     now: string;
-    allWell: string;
+    noOutages: string;
     report: string;
     coming: string;
     since: string;
     until: string;
     next: string;
     unknown: string;
-    over: string;
+    endOutage: string;
     services: string;
     noServices: string;
     span: string;
@@ -2999,11 +2998,11 @@ export interface Messages {
     failures: string;
     mttr: string;
     past: string;
-    lasted: string;
-    passOn: string;
+    duration: string;
+    announcement: string;
     copy: string;
     page: string;
-    paper: string;
+    savePdf: string;
   };
   settings: {
     title: string;
@@ -3284,19 +3283,18 @@ export interface Messages {
   };
   stock: {
     title: string;
-    take: string;
-    takeHint: string;
-    takeAgain: string;
+    startStocktake: string;
+    stocktakeHint: string;
     where: string;
     whereHint: string;
     begin: string;
     devicesThere: (values: { count: number }) => string;
-    takes: string;
+    stocktakes: string;
     onLoan: string;
-    goingOn: string;
+    inProgress: string;
     finished: string;
-    olderTakes: string;
-    takeHeadings: {
+    olderStocktakes: string;
+    exportHeadings: {
       outcome: string;
       number: string;
       name: string;
@@ -3307,39 +3305,37 @@ export interface Messages {
     };
     inStock: string;
     tooFew: (values: { count: number }) => string;
-    takeAnyway: string;
+    issueAnyway: string;
     overdrawn: (values: { count: number; name: string }) => string;
     misdated: (values: { purchaseDate: string; warrantyEnd: string }) => string;
-    noTakes: string;
+    noStocktakes: string;
     seenOf: (values: { seen: number; total: number }) => string;
     finish: string;
-    goOn: string;
+    resume: string;
     isFinished: string;
     scan: string;
     scanHint: string;
     camera: string;
     stopCamera: string;
     cameraFailed: string;
-    said: {
+    scanOutcomes: {
       found: string;
       elsewhere: string;
       retired: string;
       unknown: string;
     };
-    seenBefore: string;
-    toDo: string;
-    allRight: string;
+    alreadyScanned: string;
+    noDiscrepancies: string;
     missing: string;
     elsewhere: string;
     retired: string;
     unknown: string;
     found: string;
     more: (values: { count: number }) => string;
-    belongsTo: (values: { location: string }) => string;
-    belongsNowhere: string;
+    noLocation: string;
     seenBy: (values: { names: string }) => string;
-    isHere: string;
-    isThere: string;
+    updateLocation: string;
+    markFound: string;
     lost: string;
     lostTitle: (values: { name: string }) => string;
     lostReason: (values: { date: string; location: string }) => string;
@@ -3347,7 +3343,7 @@ export interface Messages {
     add: string;
     addTitle: (values: { code: string }) => string;
     misread: (values: { code: string }) => string;
-    done: string;
+    corrected: string;
     name: string;
     class: string;
     round: (values: { name: string; seen: number }) => string;
@@ -3358,11 +3354,11 @@ export interface Messages {
     left: (values: { count: number }) => string;
     low: string;
     minimumIs: (values: { count: number }) => string;
-    takeOut: string;
-    putIn: string;
-    takeOutOf: (values: { name: string }) => string;
-    putInto: (values: { name: string }) => string;
-    pieces: string;
+    issue: string;
+    receive: string;
+    issueTitle: (values: { name: string }) => string;
+    receiveTitle: (values: { name: string }) => string;
+    quantity: string;
     usedFor: string;
     booked: (values: { count: number; name: string }) => string;
     runsLow: (values: { count: number; name: string }) => string;
@@ -3370,38 +3366,38 @@ export interface Messages {
     noLoans: string;
     loansDue: string;
     loansDueHint: string;
-    handOut: string;
-    takeBack: string;
-    handOutTitle: (values: { name: string }) => string;
-    takeBackTitle: (values: { name: string }) => string;
+    checkOut: string;
+    checkIn: string;
+    checkOutTitle: (values: { name: string }) => string;
+    checkInTitle: (values: { name: string }) => string;
     devices: (values: { count: number }) => string;
     to: string;
     from: string;
     until: string;
     untilHint: string;
-    whereTo: string;
+    newLocation: string;
     signHere: string;
     signHint: string;
     signedAs: string;
     clear: string;
-    handedOut: string;
-    takenBack: string;
-    sheet: string;
+    checkedOut: string;
+    checkedIn: string;
+    receiptPdf: string;
     receipts: string;
-    holds: string;
-    holdsHint: string;
-    holdsNothing: string;
-    takeAllBack: string;
-    tidy: string;
-    tidyCount: (values: { count: number }) => string;
-    tidied: string;
-    untidy: {
+    assignedDevices: string;
+    assignedDevicesHint: string;
+    noAssignedDevices: string;
+    checkInSelected: string;
+    dataQuality: string;
+    dataIssueCount: (values: { count: number }) => string;
+    noDataIssues: string;
+    dataIssues: {
       duplicate: string;
       retired: string;
       left: string;
       warranty: string;
     };
-    noWarranty: string;
+    removeWarranty: string;
     mergeInto: (values: { name: string }) => string;
     merged: (values: { archived: string; kept: string }) => string;
     labels: string;

@@ -12,7 +12,7 @@ export const formatChangeSummary = (
     emergency && t.changeTypes.emergency,
     start !== null && formatDateOrTime(new Date(start), language),
     risk !== '' && `${t.changes.risk}: ${labelOf(t.changes.bands, risk)}`,
-    clashes > 0 && t.changes.inTheWay({ count: clashes }),
+    clashes > 0 && t.changes.conflictCount({ count: clashes }),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -21,16 +21,16 @@ export function DependencySummary({ id }: { id: string }) {
   if (needs.total === 0 && breaks.total === 0 && breaks.peopleCount === 0) return null;
   return (
     <Section
-      title={t.impact.around}
+      title={t.impact.dependencies}
       action={
         <Link to="/impact/$id" params={{ id }} className={classes.whole}>
-          <IconSitemap size={15} stroke={1.5} aria-hidden /> {t.impact.whole}
+          <IconSitemap size={15} stroke={1.5} aria-hidden /> {t.impact.map}
         </Link>
       }
     >
       <div className={classes.sides}>
-        <DependencyList title={t.impact.needs} graph={needs} none={t.impact.nothingNeeded} />
-        <DependencyList title={t.impact.breaks} graph={breaks} none={t.impact.nothingBreaks} />
+        <DependencyList title={t.impact.needs} graph={needs} none={t.impact.noDependencies} />
+        <DependencyList title={t.impact.breaks} graph={breaks} none={t.impact.noDependents} />
         {breaks.peopleCount > 0 && (
           <div role="group" aria-label={t.impact.people}>
             <h3>

@@ -25,10 +25,10 @@ export function SuggestedCauses({ id, linkType, proposed }: CausesProps) {
           <Button
             size="compact-xs"
             variant="default"
-            aria-label={`${t.changes.causedIt}: ${candidate.title}`}
+            aria-label={`${t.changes.confirmCause}: ${candidate.title}`}
             onClick={() => void link({ as: linkType, to: candidate.id })}
           >
-            {t.changes.causedIt}
+            {t.changes.confirmCause}
           </Button>
         </li>
       ))}

@@ -83,7 +83,7 @@ export function MinutesInput({ value, onChange, ...input }: NumberInputProps) {
       onChange={onChange}
       parse={parseMinutes}
       format={String}
-      parseError={t.plans.noSpan}
+      parseError={t.plans.invalidDuration}
     />
   );
 }
