@@ -65,13 +65,13 @@ journey(
     await a.frame.workOffline(false);
 
     await expect(b.page.getByRole('button', { name: /Scheduled/ })).toBeVisible(soon);
-    const clashes = b.page.getByRole('region', { name: 'Gets in the way' });
+    const clashes = b.page.getByRole('region', { name: 'Schedule conflicts' });
     await expect(clashes).toContainText('affects Core switch at the same time. The overlap is 60 minutes', soon);
-    await expect(a.page.getByRole('list', { name: 'Your changes that get in the way' })).toContainText(
+    await expect(a.page.getByRole('list', { name: 'Your changes with schedule conflicts' })).toContainText(
       'New cables',
       soon,
     );
-    await clashes.getByRole('button', { name: 'Move there' }).click();
+    await clashes.getByRole('button', { name: 'Move to free slot' }).click();
     await expect(clashes).toHaveCount(0);
     await expect(b.page.getByRole('button', { name: /Approval/ })).toBeVisible(soon); // other dates are approved anew
     await expect(b.page.getByRole('note')).toContainText(/Changed since somebody decided on it.*Start/);
@@ -86,7 +86,7 @@ journey(
     await expect(said).toContainText('affects Core switch at the same time');
     await a.page.mouse.move(700, 300);
     await a.page.mouse.up();
-    await expect(said).toContainText('Nothing is in the way there.');
+    await expect(said).toContainText('No schedule conflicts.');
 
     // Blaise chairs the board, and is never asked about his own; Ada answers on the agenda.
     const board = await b.device.call<Created>('POST', '/records/meeting', {
@@ -94,14 +94,14 @@ journey(
     });
     await open(b.page, `/meetings/${board.id}`);
     await step(b.page, 'Scheduled', 'Start meeting');
-    await expect(part(b.page, 'To decide')).toContainText('Waits for Ada Lovelace');
+    await expect(part(b.page, 'For decision')).toContainText('Waiting for Ada Lovelace');
     await expect(b.page.getByRole('button', { name: 'Approve: New firmware' })).toHaveCount(0);
     await b.page.getByLabel('Minutes: New firmware').fill('After the cables');
     await b.page.keyboard.press('Tab');
     await expect(b.frame.chip).toHaveText('Up to date');
     await open(a.page, `/meetings/${board.id}`);
-    await press(a.page, 'I am there');
-    await expect(part(b.page, 'Who is there')).toContainText('Ada Lovelace');
+    await press(a.page, 'Join meeting');
+    await expect(part(b.page, 'Attendance')).toContainText('Ada Lovelace');
     await press(a.page, 'Approve: New firmware');
     await expect(part(b.page, 'Discussed')).toContainText(/New firmware.*Approved.*After the cables/);
   },
@@ -129,8 +129,8 @@ journey(
     await a.page.getByRole('button', { name: 'Approve: Patch the exchange' }).click({ timeout: 60_000 });
 
     await step(b.page, 'Scheduled', 'Start implementation');
-    await press(b.page, 'Tell those affected that it has begun');
-    await press(b.page, 'Send the notice');
+    await press(b.page, 'Announce start of change');
+    await press(b.page, 'Send announcement');
     await expect(a.page.getByText('Work on “Patch the exchange” has started').first()).toBeVisible();
     await b.device.call('POST', '/records/task', { fields: { title: 'Load it', task_for: id } });
     await part(b.page, 'Tasks')
@@ -139,10 +139,10 @@ journey(
     await expect(b.page.getByRole('alert').filter({ hasText: 'Failed: Load it' })).toContainText(
       'Load the old firmware',
     );
-    await press(b.page, 'We are back: go to the review');
+    await press(b.page, 'Confirm backout and start review');
     await a.device.incident({ title: 'No dial tone', service: service.id });
-    await press(b.page, 'Caused by it: No dial tone');
-    await expect(b.page.getByText('It caused 1 incident')).toBeVisible();
+    await press(b.page, 'Confirm cause: No dial tone');
+    await expect(b.page.getByText('This change caused 1 incident')).toBeVisible();
 
     await node.start();
     for (const { frame } of [a, b]) await expect(frame.chip).toHaveText('Up to date', { timeout: 60_000 });
@@ -179,10 +179,10 @@ journey(
       },
     });
     await b.device.call('POST', '/records/task', {
-      fields: { title: 'Try the way back', task_for: id, task_compulsory: true },
+      fields: { title: 'Test the backout plan', task_for: id, task_compulsory: true },
     });
     await open(b.page, `/releases/${id}`);
-    await press(b.page, 'Write the release notes');
+    await press(b.page, 'Generate release notes');
     await expect(part(b.page, 'Release notes')).toContainText('Calls drop');
     await step(b.page, 'In planning', 'Start development');
     await step(b.page, 'In development', 'Start testing');
@@ -193,7 +193,7 @@ journey(
     await press(b.page, /^Change status: Approved/);
     const rollOut = b.page.getByRole('menuitem', { name: 'Deploy' });
     await expect(rollOut).toBeDisabled();
-    await expect(rollOut).toContainText('Try the way back');
+    await expect(rollOut).toContainText('Test the backout plan');
     await expect(b.page.getByRole('menuitem', { name: 'Reschedule' })).toBeFocused();
     await b.page.keyboard.press('Escape');
     await part(b.page, 'Tasks').getByRole('checkbox').click();

@@ -8,14 +8,14 @@ import { type Desktop, expect, journey } from '../support/world';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const yours = ({ page }: Desktop, step: string) => region(page, 'Your step now').getByRole('group', { name: step });
+const yours = ({ page }: Desktop, step: string) => region(page, 'Your current step').getByRole('group', { name: step });
 
 async function finish({ page }: Desktop, step: string, note = ''): Promise<void> {
   const row = region(page, 'Steps').getByRole('listitem').filter({ hasText: step });
   await row.getByRole('button').first().click();
   await row.getByRole('textbox').fill(note);
   await row.getByRole('button', { name: 'Done', exact: true }).click();
-  await expect(row.getByRole('button', { name: 'Open again' })).toBeVisible();
+  await expect(row.getByRole('button', { name: 'Reopen step' })).toBeVisible();
 }
 
 journey('an exercise on three desktops, two cut off and one killed, ends in one timeline', async ({ world }) => {
@@ -38,7 +38,7 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
     ['Switches', 'Network'],
     ['Disks', 'Storage'],
   ] as const) {
-    await press(a.page, 'Add a step');
+    await press(a.page, 'Add step');
     await a.page.getByRole('dialog').getByRole('textbox', { name: 'Title' }).fill(title);
     await a.page.getByRole('combobox', { name: 'Emergency role' }).fill(role);
     await a.page.getByRole('option', { name: role, exact: true }).click();
@@ -53,11 +53,11 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
   await a.page.keyboard.press('x');
   await expect(yours(a, 'Call everybody')).toBeVisible();
   await a.page.keyboard.press('d');
-  await expect(region(a.page, 'Timeline')).toContainText('finished Call everybody');
+  await expect(region(a.page, 'Timeline')).toContainText('completed Call everybody');
   const event = new URL(a.page.url()).pathname;
   await c.frame.goTo('Continuity');
-  await region(c.page, 'What runs now').getByRole('link', { name: 'Power cut' }).click();
-  await expect(region(c.page, 'Timeline')).toContainText('finished Call everybody');
+  await region(c.page, 'Active events').getByRole('link', { name: 'Power cut' }).click();
+  await expect(region(c.page, 'Timeline')).toContainText('completed Call everybody');
   await c.device.call('POST', '/sync/pause');
 
   // Blaise has heard nothing of it, and starts the plan himself.
@@ -71,34 +71,34 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
     .setInputFiles({ name: 'ports.txt', mimeType: 'text/plain', buffer: Buffer.from('7') });
   await expect(region(b.page, 'Timeline')).toContainText('ports.txt');
   await finish(c, 'Switches');
-  await yours(c, 'Disks').getByRole('button', { name: 'Begin' }).click();
-  await expect(yours(c, 'Disks')).toContainText('Under way');
+  await yours(c, 'Disks').getByRole('button', { name: 'Start step' }).click();
+  await expect(yours(c, 'Disks')).toContainText('In progress');
   await c.page.close();
   await c.device.kill();
   c = await world.open(await c.device.start());
   await expect(region(c.page, 'Exercise: Power cut')).toContainText('Your step: Disks');
   await navigateInApp(c.page, event);
-  await expect(yours(c, 'Disks')).toContainText('Under way');
+  await expect(yours(c, 'Disks')).toContainText('In progress');
   expect(await accessibilityViolations(c.page, false)).toEqual([]);
   await yours(c, 'Disks').getByRole('button', { name: 'Done' }).click();
 
   for (const { device } of [b, c]) await device.call('POST', '/sync/resume');
   const lines = [
     'Ada Lovelace started the plan',
-    'Ada Lovelace finished Call everybody',
+    'Ada Lovelace completed Call everybody',
     'Blaise Pascal started the plan',
-    'Blaise Pascal finished Call everybody',
-    'Blaise Pascal finished Switches Port 7 is dead',
+    'Blaise Pascal completed Call everybody',
+    'Blaise Pascal completed Switches Port 7 is dead',
     'Blaise Pascal attached ports.txt',
-    'Carl Gauss finished Switches',
-    'Carl Gauss began Disks',
-    'Carl Gauss finished Disks',
+    'Carl Gauss completed Switches',
+    'Carl Gauss started Disks',
+    'Carl Gauss completed Disks',
   ];
   for (const { page } of [a, b, c])
     await expect(region(page, 'Timeline').getByRole('listitem')).toContainText([...lines].reverse());
-  await region(b.page, 'Your step now').getByRole('button', { name: 'Everything works again' }).click();
+  await region(b.page, 'Your current step').getByRole('button', { name: 'Confirm recovery' }).click();
   for (const { page, frame } of [a, b, c]) {
-    await expect(page.getByRole('button', { name: 'Report as PDF' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Save PDF report' })).toBeVisible();
     await expect(frame.chip).toHaveText('Up to date');
   }
 });
@@ -109,8 +109,8 @@ journey(
     const { page, device, frame } = await world.site('A', { starter: true, sample: true });
     await device.incident({ title: 'The whole floor is dark', impact: '1', urgency: '1' });
     await frame.goTo('Continuity');
-    await expect(region(page, 'Contradictions')).toContainText(
-      'Order intake has to be back in 4 h, but needs lyo-vm-files, which promises 8 h.',
+    await expect(region(page, 'Conflicting objectives')).toContainText(
+      'Order intake has an RTO of 4 h but depends on lyo-vm-files, which has an RTO of 8 h.',
     );
     await page.getByRole('listitem').filter({ hasText: 'The whole floor is dark' }).getByRole('button').click();
     await press(page, 'Accept');
@@ -119,13 +119,13 @@ journey(
       await page.getByRole('option', { name: 'Ada Lovelace' }).click();
     }
     await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
-    await expect(page.getByText('People wait for an update')).toBeVisible();
-    await page.getByLabel('How it stands').fill('The electrician is on the way');
+    await expect(page.getByText('Status update overdue')).toBeVisible();
+    await page.getByLabel('Current situation').fill('The electrician is on the way');
     await page.getByLabel('Heading on the status page').fill('No power upstairs');
-    await press(page, 'Tell people');
+    await press(page, 'Post update');
     await expect(page.getByText('Next update due at')).toBeVisible();
     await navigateInApp(page, '/continuity/status');
-    await expect(region(page, 'Now')).toContainText('The electrician is on the way');
+    await expect(region(page, 'Current status')).toContainText('The electrician is on the way');
     expect(await accessibilityViolations(page, false)).toEqual([]);
 
     await navigateInApp(page, '/continuity/cut-off');
@@ -140,14 +140,14 @@ journey(
 
     await navigateInApp(page, '/continuity/pack');
     const saved = async (name: string) => {
-      const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Copy for a stick')]);
+      const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save USB copy')]);
       await download.saveAs(join(world.folder, name));
       return pathToFileURL(join(world.folder, name)).href;
     };
     const open = await saved('open.html');
-    await page.getByLabel('Encrypt the copy').check();
+    await page.getByLabel('Encrypt the USB copy').check();
     await page.getByRole('textbox', { name: 'Passphrase' }).fill('vier Wörter öffnen sie');
-    await press(page, 'Save these choices');
+    await press(page, 'Save settings');
     const shut = await saved('shut.html');
     await page.goto(open);
     await device.kill();

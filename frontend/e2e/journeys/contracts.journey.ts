@@ -20,7 +20,7 @@ journey(
 
     // The owner is reminded before it is too late, and may have that rest.
     await open(page, '/my-work');
-    const reminders = page.getByRole('list', { name: 'Contracts to decide on' });
+    const reminders = page.getByRole('list', { name: 'Contracts due for a decision' });
     await expect(reminders).toContainText('Printer maintenance');
     await reminders.getByRole('link', { name: 'Printer maintenance' }).click();
     const terms = page.getByRole('region', { name: 'Term and notice' });
@@ -42,8 +42,8 @@ journey(
     // Three seats, four installations: who has none is named, and one program less settles it.
     await open(page, '/licences');
     await page.getByRole('link', { name: 'Fenwick Office 2024' }).click();
-    const position = page.getByRole('region', { name: 'Owned and used' });
-    await expect(position).toContainText('Missing1');
+    const position = page.getByRole('region', { name: 'Licence position' });
+    await expect(position).toContainText('Shortfall1');
     await expect(position.getByRole('listitem')).toHaveCount(4);
     const without = position.getByRole('listitem').filter({ hasText: 'no seat' });
     await expect(without).toHaveCount(1);
@@ -51,12 +51,12 @@ journey(
     await without.getByRole('link').click();
     await page.getByRole('button', { name: 'Remove Fenwick Office' }).click();
     await expect(page.getByRole('list', { name: 'Installed software' }).getByRole('listitem')).toHaveCount(1);
-    await expect(page.getByRole('region', { name: 'Value' }).first()).toContainText('written off over 36 months');
+    await expect(page.getByRole('region', { name: 'Book value' }).first()).toContainText('depreciated over 36 months');
     await page.getByRole('link', { name: 'Open: Brightline Systems' }).click();
     await expect(page.getByRole('list', { name: 'Contracts' })).toContainText('Printer maintenance');
     await open(page, '/licences');
     await page.getByRole('link', { name: 'Fenwick Office 2024' }).click();
-    await expect(position).toContainText('Spare0');
+    await expect(position).toContainText('Available0');
 
     // What ends soon and what all is worth, for whoever answers for the money.
     await open(page, '/contracts/endings');

@@ -31,7 +31,7 @@ journey(
       });
     await frame.goTo('Governance');
     await page.getByRole('button', { name: 'Repeated outages: Billing' }).click();
-    await press(page, 'New alternative');
+    await press(page, 'New treatment option');
     await page.getByRole('dialog').getByRole('textbox', { name: 'Title' }).fill('A second line');
     await page.getByRole('textbox', { name: 'Annual cost' }).fill('5000');
     await page.keyboard.press('Control+Enter');
@@ -63,7 +63,7 @@ journey(
     });
     await follow(page, 'Audits');
     await page.getByText('Yearly check').click();
-    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the audit pack')]);
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save audit pack')]);
     const pack = join(world.folder, 'pack.html');
     await download.saveAs(pack);
     await page.goto(pathToFileURL(pack).href);
@@ -104,7 +104,7 @@ journey(
     await follow(a.page, 'Access reviews');
     await a.page.getByText('Autumn review').click();
     await changed(a, review, { op: 'transition', to: 'closed' });
-    const lines = a.page.getByRole('region', { name: 'Accesses to review' }).getByRole('listitem');
+    const lines = a.page.getByRole('region', { name: 'Access to review' }).getByRole('listitem');
     await expect(lines).toContainText(['To be revoked', 'To be revoked', 'To be revoked']);
     await b.device.call('POST', '/sync/resume');
     await expect(lines).toContainText(['Granted', 'To be revoked', 'To be revoked']);
@@ -126,32 +126,32 @@ journey(
       retained_list: 'Incidents',
       retained_months: 12,
     });
-    const removeForGood = async () => {
-      await press(page, 'Remove for good');
-      await page.getByRole('group', { name: 'cannot be brought back' }).getByRole('button').first().click();
+    const erasePermanently = async () => {
+      await press(page, 'Erase permanently');
+      await page.getByRole('group', { name: 'cannot be undone' }).getByRole('button').first().click();
     };
 
     await frame.goTo('Governance');
     await follow(page, 'Privacy');
-    await page.getByLabel('Also look for').fill('Jördis Müller');
+    await page.getByLabel('Other search terms').fill('Jördis Müller');
     await page.keyboard.press('Enter');
-    await page.getByLabel('Mark all that is theirs or names them').check();
-    await removeForGood();
-    await expect(page.getByText('files removed for good: 1.')).toBeVisible();
+    await page.getByLabel('Select everything by or about this person').check();
+    await erasePermanently();
+    await expect(page.getByText('files erased permanently: 1.')).toBeVisible();
     await press(page, 'Find');
-    await expect(page.getByText('Places found: 0.')).toBeVisible();
+    await expect(page.getByText('Matches: 0.')).toBeVisible();
 
     await follow(page, 'Retention rules');
     await page.getByText('After a year').click();
     await press(page, 'Dry run');
-    await expect(page.getByText('still have texts: 103.')).toBeVisible();
+    await expect(page.getByText('still contain text: 103.')).toBeVisible();
     await changed(a, rule, { op: 'set', field: 'retained_months', value: 13 });
-    await expect(page.getByText('still have texts')).toBeHidden();
+    await expect(page.getByText('still contain text')).toBeHidden();
     await press(page, 'Dry run');
-    await expect(page.getByText('still have texts: 103.')).toBeVisible();
-    await removeForGood();
-    await expect(page.getByText('still have texts: 0.')).toBeVisible({ timeout: 60_000 });
-    await expect(page.getByText('files removed for good: 103.')).toBeVisible();
+    await expect(page.getByText('still contain text: 103.')).toBeVisible();
+    await erasePermanently();
+    await expect(page.getByText('still contain text: 0.')).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText('files erased permanently: 103.')).toBeVisible();
   },
 );
 
@@ -168,5 +168,5 @@ journey('a breach that is reported late says why, in the form of that step', asy
   await page.getByRole('menuitem', { name: 'Mark as reported' }).click();
   await page.getByRole('textbox', { name: 'Reason for the delay' }).fill('Nobody was in');
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByText('Told after the 72 hours')).toBeVisible();
+  await expect(page.getByText('Reported after the 72-hour deadline')).toBeVisible();
 });

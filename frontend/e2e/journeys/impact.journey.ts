@@ -16,25 +16,25 @@ journey(
     const rack = found.records[0]?.id ?? '';
 
     await open(page, `/assets/${rack}`);
-    const around = page.getByRole('region', { name: 'What hangs on what' });
-    await expect(around.getByRole('group', { name: 'What it needs' })).toContainText('lyo-ups-01');
-    await expect(around.getByRole('group', { name: 'Breaks without it' })).toContainText('File storage');
-    await around.getByRole('link', { name: 'Whole picture' }).click();
+    const around = page.getByRole('region', { name: 'Dependencies', exact: true });
+    await expect(around.getByRole('group', { name: 'Depends on' })).toContainText('lyo-ups-01');
+    await expect(around.getByRole('group', { name: 'Required by' })).toContainText('File storage');
+    await around.getByRole('link', { name: 'Dependency map' }).click();
 
-    const picture = page.getByRole('group', { name: /What hangs on lyo-rack-01/ });
+    const picture = page.getByRole('group', { name: /Dependency map: lyo-rack-01/ });
     await expect(picture.getByRole('link', { name: /lyo-vm-mail/ })).toBeVisible();
     await expect(picture.getByRole('link', { name: /VPN drops every hour/ })).toBeVisible();
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save the picture' }).click();
+    await page.getByRole('button', { name: 'Save image' }).click();
     const drawn = await readFile(await (await saving).path(), 'utf8');
     expect(drawn).toContain('lyo-vm-mail');
     expect(drawn).not.toContain('var(');
 
     await page.getByText('List', { exact: true }).click();
-    const list = page.getByRole('list', { name: /What hangs on lyo-rack-01/ });
+    const list = page.getByRole('list', { name: /Dependency map: lyo-rack-01/ });
     await expect(list.getByRole('link', { name: 'lyo-vm-mail', exact: true })).toBeVisible();
     await expect(list.getByText('see above').first()).toBeVisible();
-    await page.getByText('What it needs', { exact: true }).click();
+    await page.getByRole('radiogroup', { name: 'Direction' }).getByText('Depends on', { exact: true }).click();
     await expect(page.getByRole('link', { name: 'lyo-ups-01', exact: true })).toBeVisible();
 
     const ticket = await device.incident({ title: 'The rack is dark' });
@@ -50,8 +50,8 @@ journey(
       .getByRole('list', { name: 'affects' })
       .getByRole('link', { name: /File storage/ })
       .click();
-    const service = page.getByRole('region', { name: 'What hangs on what' });
-    await expect(service.getByRole('group', { name: 'What it needs' })).toContainText('lyo-vm-files');
+    const service = page.getByRole('region', { name: 'Dependencies', exact: true });
+    await expect(service.getByRole('group', { name: 'Depends on' })).toContainText('lyo-vm-files');
     await expect(page.getByRole('region', { name: 'Open tickets' })).toContainText('The rack is dark');
   },
 );

@@ -6,23 +6,23 @@ journey('a dashboard is arranged, and leads by keyboard to the tickets behind a 
   await device.incident({ title: 'Scanner jams' });
   await frame.goTo('Figures');
   await page.getByRole('combobox', { name: 'Dashboard' }).selectOption('team-lead');
-  await page.getByRole('button', { name: 'Arrange' }).click();
+  await page.getByRole('button', { name: 'Edit dashboard' }).click();
   const tiles = page.getByRole('main').getByRole('heading', { level: 2 });
   await expect(tiles.nth(2)).toContainText('age in days');
   await tiles.nth(2).dragTo(tiles.first());
   await page.getByRole('button', { name: 'Save', exact: true }).click();
-  await expect(page.getByText('Saved for everybody.')).toBeVisible();
+  await expect(page.getByText('Saved for everyone.')).toBeVisible();
   await page.reload();
   await expect(tiles.first()).toContainText('age in days');
   expect(await accessibilityViolations(page, false)).toEqual([]);
 
   await page.getByRole('link', { name: '8-30: 0' }).press('ArrowUp');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Records behind it' })).toContainText('Scanner jams');
+  await expect(page.getByRole('region', { name: 'Underlying records' })).toContainText('Scanner jams');
   await page.keyboard.press('t');
   await expect(page.getByRole('row', { name: '0-7 1 1' })).toBeVisible();
   expect(await accessibilityViolations(page, false)).toEqual([]);
-  await page.getByRole('button', { name: 'Keep as report' }).click();
+  await page.getByRole('button', { name: 'Save as report' }).click();
   await expect(page).toHaveURL(/figures\/reports\//);
   await expect(page.getByRole('link', { name: 'Backlog: 1' })).toBeVisible();
 });

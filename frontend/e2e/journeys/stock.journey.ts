@@ -13,9 +13,9 @@ async function scan(page: Page, code: string): Promise<void> {
 
 async function takeStock(page: Page): Promise<void> {
   await page.goto(`${new URL(page.url()).origin}/stocktakes/new`);
-  await page.getByRole('combobox', { name: 'Which place?' }).fill('Building 1');
+  await page.getByRole('combobox', { name: 'Location' }).fill('Building 1');
   await page.keyboard.press('Escape');
-  await button(page, 'Begin').click();
+  await button(page, 'Start scanning').click();
   await expect(page.getByRole('heading', { name: 'Building 1' })).toBeVisible();
 }
 
@@ -40,13 +40,13 @@ journey(
     for (const { device } of [a, b]) await device.call('POST', '/sync/pause');
     await Promise.all([takeStock(a.page), takeStock(b.page)]);
     for (const code of ['A-1', 'A-4']) await scan(a.page, code);
-    await expect(part(a.page, 'Belongs elsewhere').getByRole('listitem')).toContainText('nb-4');
+    await expect(part(a.page, 'Wrong location').getByRole('listitem')).toContainText('nb-4');
     await a.page.keyboard.press('F2');
-    await expect(part(a.page, 'Belongs elsewhere')).toHaveCount(0);
+    await expect(part(a.page, 'Wrong location')).toHaveCount(0);
     await mockCameraWithQrCode(b.page, 'A-2');
     await button(b.page, 'Scan with the camera').click();
-    await expect(b.page.getByText('1 of 3 seen')).toBeVisible();
-    await button(b.page, 'Stop the camera').click();
+    await expect(b.page.getByText('1 of 3 scanned')).toBeVisible();
+    await button(b.page, 'Stop camera').click();
     for (const code of ['a-1', 'X-9']) await scan(b.page, code);
     await expect(part(b.page, 'Unknown codes')).toContainText('X-9');
     // Both take toner meanwhile.
@@ -54,7 +54,7 @@ journey(
     for (const { device } of [a, b]) await device.call('POST', '/sync/resume');
 
     for (const { page } of [a, b]) {
-      await expect(page.getByText('3 of 4 seen')).toBeVisible({ timeout: 20_000 });
+      await expect(page.getByText('3 of 4 scanned')).toBeVisible({ timeout: 20_000 });
       await expect(part(page, 'Missing').getByRole('listitem')).toHaveCount(1);
       await expect(part(page, 'Missing')).toContainText('nb-3');
       await expect(part(page, 'Unknown codes').getByRole('listitem')).toHaveCount(1);
@@ -68,35 +68,37 @@ journey(
     await button(page, 'Add').click();
     await expect(part(page, 'Unknown codes')).toHaveCount(0);
     await page.getByRole('link', { name: 'Stock', exact: true }).click();
-    await expect(part(page, 'Supplies').getByRole('listitem')).toContainText(/order more\s*1 left/);
-    await expect(part(page, 'Stock-takes').getByRole('listitem')).toHaveCount(1);
+    await expect(part(page, 'Consumables').getByRole('listitem')).toContainText(/Low stock\s*1 left/);
+    await expect(part(page, 'Stocktakes').getByRole('listitem')).toHaveCount(1);
     await page.getByRole('link', { name: 'Toner 26X' }).click();
-    await part(page, 'In stock').getByRole('button', { name: /^Take/ }).click();
-    await page.getByLabel('Pieces').fill('5');
+    await part(page, 'In stock')
+      .getByRole('button', { name: /^Issue/ })
+      .click();
+    await page.getByRole('dialog').getByLabel('Quantity').fill('5');
     await expect(page.getByRole('dialog')).toContainText('Only 1 in stock');
 
     await page.goto(`${new URL(page.url()).origin}/assets/${last.id}`);
-    await button(page, 'Hand out…').click();
+    await button(page, 'Check out…').click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('To', { exact: false }).first().fill('Blaise');
     await page.getByRole('option', { name: 'Blaise Pascal' }).click();
-    await dialog.getByLabel('Back on').fill(new Date().toISOString().slice(0, 10));
+    await dialog.getByLabel('Return date').fill(new Date().toISOString().slice(0, 10));
     const pad = await dialog.getByRole('img', { name: /^Sign here/ }).boundingBox();
     if (pad === null) throw new Error('nowhere to sign');
     await page.mouse.move(pad.x + 20, pad.y + 60);
     await page.mouse.down();
     await page.mouse.move(pad.x + 160, pad.y + 100, { steps: 8 });
     await page.mouse.up();
-    await button(page, 'Hand out').click();
-    await expect(part(page, 'Handed out and given back')).toContainText('Handed out: Blaise Pascal');
+    await button(page, 'Check out').click();
+    await expect(part(page, 'Check-out history')).toContainText('Checked out: Blaise Pascal');
     await page.getByRole('link', { name: /^My work/ }).click();
-    await expect(part(page, 'Loans to come back')).toContainText('nb-4');
+    await expect(part(page, 'Loans due for return')).toContainText('nb-4');
 
     await page.getByRole('link', { name: 'People', exact: true }).click();
     await page.getByRole('main').getByRole('link', { name: 'Blaise Pascal' }).first().click();
     await page.getByRole('checkbox', { name: 'nb-4' }).check();
-    await button(page, 'Take the ticked ones back…').click();
-    await button(page, 'Take back').click();
-    await expect(part(page, 'Devices')).toContainText('Has no devices');
+    await button(page, 'Check in selected…').click();
+    await button(page, 'Check in').click();
+    await expect(part(page, 'Devices')).toContainText('No devices assigned');
   },
 );

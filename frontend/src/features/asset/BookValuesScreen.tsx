@@ -37,7 +37,16 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   const query = useQuery(queries.assetValues(Number.isInteger(requestedYear) ? requestedYear : 0));
   const kind = useKind('asset');
   const c = t.contracts;
-  const headings = [c.number, c.name, t.fields.class, c.bought, c.price, c.openingValue, c.depreciation, c.closingValue];
+  const headings = [
+    c.number,
+    c.name,
+    t.fields.class,
+    c.bought,
+    c.price,
+    c.openingValue,
+    c.depreciation,
+    c.closingValue,
+  ];
   const report = query.data;
   const shiftYear = (years: number) => {
     if (report !== undefined) setSearch({ year: String(report.begins + years) });
@@ -108,7 +117,10 @@ function FiscalYearTables({ list }: { list: BookValueReport }) {
   const amount = (cents: number) => formatAmount(cents, language, list.currency);
   const amounts = (sum: Pick<BookValueTotal, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
-  const amountColumns = [c.price, c.openingValue, c.depreciation, c.closingValue].map((label) => ({ label, numeric: true as const }));
+  const amountColumns = [c.price, c.openingValue, c.depreciation, c.closingValue].map((label) => ({
+    label,
+    numeric: true as const,
+  }));
   const total = [c.total, list.total.count.toLocaleString(formatLocale(language)), ...amounts(list.total)];
   return (
     <>

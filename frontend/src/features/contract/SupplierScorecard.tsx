@@ -91,7 +91,9 @@ function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScore
       label: t.contracts.targetsMet,
       value: t.contracts.metOf({ met: score.kept, total: measuredTargets }),
       hint:
-        score.minutes === null ? '' : `${t.contracts.typicalTime}: ${formatDuration(t, score.minutes * secondsPerMinute)}`,
+        score.minutes === null
+          ? ''
+          : `${t.contracts.typicalTime}: ${formatDuration(t, score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
   metrics.push({

@@ -52,12 +52,9 @@ export function ServiceRecoveryTable({
     <Section title={t.serviceStatus.services}>
       <MetricTable
         label={t.plans.recoveryTime}
-        columns={[
-          t.continuity.service,
-          t.plans.recoveryTime,
-          t.continuity.objective,
-          `${t.plans.dataLost} (RPO)`,
-        ].map((label) => ({ label }))}
+        columns={[t.continuity.service, t.plans.recoveryTime, t.continuity.objective, `${t.plans.dataLost} (RPO)`].map(
+          (label) => ({ label }),
+        )}
         rows={services.map(({ service, back, rto, rpo }) => ({
           key: service.id,
           cells: [

@@ -35,7 +35,10 @@ export function PlanOverview({ record }: SectionProps) {
       {data.steps.length > 0 && (
         <Group justify="space-between" align="start" mb="xs">
           <MetricSummary
-            metrics={[{ label: t.plans.totalRecoveryTime, value: formatDurationMinutes(t, data.recovery) }, rtoMetric(t, data)]}
+            metrics={[
+              { label: t.plans.totalRecoveryTime, value: formatDurationMinutes(t, data.recovery) },
+              rtoMetric(t, data),
+            ]}
           />
           <ActivatePlanButtons plan={record.id} keyboard />
         </Group>

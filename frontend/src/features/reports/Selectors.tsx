@@ -30,7 +30,10 @@ export function PeriodSelector({
       <NativeSelect
         label={t.reports.period}
         value={isCustomRange ? '' : period}
-        data={[...periods.map(({ key, label }) => ({ value: key, label })), { value: '', label: t.reports.customPeriod }]}
+        data={[
+          ...periods.map(({ key, label }) => ({ value: key, label })),
+          { value: '', label: t.reports.customPeriod },
+        ]}
         onChange={({ currentTarget: { value } }) => {
           onChange({
             period: value || 'all',
