@@ -70,7 +70,7 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publ
 			}
 			return publication, se.applyPublished(ctx)
 		case outcome.Reason.Code != record.ReasonClaimed:
-			return publication, fault.New(fault.Forbidden, op, outcome.Reason.Sentence)
+			return publication, fault.New(fault.Forbidden, op, outcome.Reason.Message())
 		}
 		merged = true
 		if _, err := se.dismissOvertaken(ctx); err != nil {

@@ -160,7 +160,7 @@ func ParseInvite(text string) (Invite, error) {
 	}
 	invite, err := wire.invite()
 	if err != nil {
-		return Invite{}, fault.Wrap(err, InviteDamaged, op, damaged.Message.String())
+		return Invite{}, fault.Wrap(err, InviteDamaged, op, damaged.Message)
 	}
 	return invite, nil
 }
