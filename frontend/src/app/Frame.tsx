@@ -221,7 +221,7 @@ function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => voi
         <ActionIcon
           className={classes.fold ?? ''}
           onClick={toggle}
-          aria-label={collapsed ? t.frame.unfold : t.frame.fold}
+          aria-label={collapsed ? t.frame.expand : t.frame.collapse}
         >
           <Fold size={18} stroke={1.5} />
         </ActionIcon>

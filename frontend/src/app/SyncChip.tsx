@@ -40,9 +40,9 @@ export function chipAppearance(
 ): ChipAppearance {
   if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, label: t.frame.chip.unreachable };
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, label: t.frame.chip.unknown };
-  if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.shutOut };
+  if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.revoked };
   if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.inactive };
-  if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.leftBehind };
+  if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.removedFromCluster };
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };
@@ -53,7 +53,7 @@ export function chipAppearance(
       return {
         tone: 'risk',
         icon: IconAlertTriangle,
-        label: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince({ time: since }),
+        label: since === '' ? t.frame.chip.cut_off : t.frame.chip.offlineSince({ time: since }),
       };
     case 'paused':
       return { tone: 'quiet', icon: IconCloudOff, label: pausedLabel(t, status.waiting, since) };
@@ -87,8 +87,8 @@ const hasNoPeers = (status: SyncStatus): boolean => (status.peers ?? []).length 
 
 function initialSyncLabel(t: Catalogue, { records, of }: InitialSyncProgress): string {
   return records < of
-    ? t.frame.chip.arriving({ percent: Math.floor((100 * records) / of) })
-    : t.frame.chip.historyArriving;
+    ? t.frame.chip.initialSync({ percent: Math.floor((100 * records) / of) })
+    : t.frame.chip.downloadingHistory;
 }
 
 /** Says that sync is paused, since when (if `since` is not empty) and how many edits are not synced yet. */

@@ -43,7 +43,7 @@ export function useSlaNotifications(): void {
     const [title, body] =
       others.length === 0
         ? [`${record.number ?? ''} ${record.title}`.trim(), first.summary]
-        : [t.sla.ticketsRunOut({ count: others.length + 1 }), record.title];
+        : [t.sla.ticketsAtRisk({ count: others.length + 1 }), record.title];
     if (!off.includes('window:clock')) toast({ tone: 'idle', message: `${title}: ${body}` });
     if (!off.includes('system:clock')) notify(first.id, title, body);
   }, [notices, t, settings, isPending]);

@@ -76,7 +76,7 @@ export function useUndo(): () => void {
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
     const { changed, refused, edits: undoEdits } = await undoBulkEdit(client, edits);
-    if (refused > 0) toast({ tone: 'idle', message: t.undo.manyKept({ count: refused }) });
+    if (refused > 0) toast({ tone: 'idle', message: t.undo.manySkipped({ count: refused }) });
     if (changed === 0) return;
     if (isRedo) pushUndo({ action: entry.action, done: [], bulkEdits: undoEdits });
     const redo = {
@@ -97,7 +97,7 @@ export function useUndo(): () => void {
     const record = refOf(await api.record(id));
     toast({
       tone: 'idle',
-      message: t.undo.lasting({ action: actionLabel(t, action), record: recordLabel(record) }),
+      message: t.undo.irreversible({ action: actionLabel(t, action), record: recordLabel(record) }),
       action: open(record),
     });
   };

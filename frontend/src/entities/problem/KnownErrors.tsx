@@ -52,7 +52,7 @@ export function KnownErrors({ text, service, replyText, onUse, onChoose, chosen 
                     onUse(known);
                   }}
                 >
-                  {t.problems.use}
+                  {t.problems.insertIntoReply}
                 </Button>
               )}
               <Button
@@ -63,7 +63,7 @@ export function KnownErrors({ text, service, replyText, onUse, onChoose, chosen 
                   onChoose(known);
                 }}
               >
-                {t.problems.isIt}
+                {t.problems.linkToProblem}
               </Button>
             </div>
             <Html html={known.workaround} />

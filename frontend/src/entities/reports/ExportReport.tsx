@@ -12,7 +12,7 @@ export function ExportReport({ title, address }: { title: string; address: (form
   const t = useText();
   const save = (format: Format) => {
     const name = `${title.replaceAll('/', '-')}.${format}`;
-    saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
+    saveDownloads({ title: t.records.export, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address(format),
     ])
       .then((path) => {
@@ -24,7 +24,7 @@ export function ExportReport({ title, address }: { title: string; address: (form
     <Menu position="bottom-end">
       <Menu.Target>
         <Button variant="subtle" color="gray" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
-          {t.records.saveTable}
+          {t.records.export}
         </Button>
       </Menu.Target>
       <Menu.Dropdown>

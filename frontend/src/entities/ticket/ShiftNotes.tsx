@@ -21,7 +21,7 @@ export function ShiftNotes() {
     if (me === null) return;
     await client.fetchQuery(queries.detail(id)); // so that undo knows the previous state
     const step = { op: 'transition', to: 'taken', from: 'waiting', with: { assignee: me.id } } as const;
-    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', message: t.shiftHandover.taken });
+    if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', message: t.shiftHandover.accepted });
   };
   return notes.map((note) => (
     <section key={note.id} className={classes.note} aria-label={t.shiftHandover.from({ person: note.by?.title ?? '' })}>
@@ -34,7 +34,7 @@ export function ShiftNotes() {
         </span>
         {note.pending && <PendingDot />}
         <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void accept(note.id)}>
-          {t.shiftHandover.take}
+          {t.shiftHandover.accept}
         </Button>
       </div>
       <Html html={note.html} />

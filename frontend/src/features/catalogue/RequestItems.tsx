@@ -140,7 +140,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         <FieldInput
           spec={{
             ...resolveFieldSpec(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }),
-            label: t.requests.caller,
+            label: t.requests.requestedFor,
           }}
           value={requester?.id ?? null}
           display={requester?.title}
@@ -180,7 +180,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
           </span>
           {approvers.length > 0 && (
             <span className="muted">
-              {t.requests.decides({ approvers: approvers.map((approver) => t.term(approver)).join(', ') })}
+              {t.requests.approvers({ approvers: approvers.map((approver) => t.term(approver)).join(', ') })}
             </span>
           )}
         </div>

@@ -80,7 +80,7 @@ export function AutomationForm({ value, change }: { value: Mapping; change: Upda
             label={t.automation.after}
             visible
             value={formatTarget(t, getString(value, 'after'))}
-            error={t.sla.targetBad}
+            error={t.sla.targetInvalid}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null || duration === '') return false;

@@ -67,7 +67,7 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
               label={t.sla.days[day]}
               value={formatHours(week, day)}
               placeholder={t.sla.closed}
-              error={t.sla.hoursBad}
+              error={t.sla.hoursInvalid}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;
@@ -117,7 +117,7 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
               label={`${t.sla.hours}: ${itemName}`}
               value={formatHours(exception, 'windows')}
               placeholder={t.sla.closed}
-              error={t.sla.hoursBad}
+              error={t.sla.hoursInvalid}
               commit={(text) => {
                 const hours = parseHours(text);
                 if (hours === null) return false;

@@ -40,14 +40,14 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
     <section className={classes.section} aria-label={t.sla.effects}>
       <h3 className={classes.title}>{t.sla.effects}</h3>
       {emptyHint !== '' && <p className={classes.hint}>{emptyHint}</p>}
-      {emptyHint === '' && (broken || query.isError) && <p className={classes.hint}>{t.sla.effectsWrong}</p>}
+      {emptyHint === '' && (broken || query.isError) && <p className={classes.hint}>{t.sla.effectsUnavailable}</p>}
       {effects !== undefined && !broken && (
         <p role="status">
           {effects.earlier + effects.later === 0
             ? t.sla.effectsNone({ count: effects.tickets })
             : t.sla.effectsSome({ earlier: effects.earlier, later: effects.later })}{' '}
           {effects.overdue > 0 && <b className={classes.overdue}>{t.sla.effectsOverdue({ count: effects.overdue })}</b>}{' '}
-          {effects.left > 0 && t.sla.effectsLeft({ count: effects.left })}
+          {effects.left > 0 && t.sla.effectsUnchecked({ count: effects.left })}
         </p>
       )}
       {past?.kept !== undefined && past.would !== undefined && !broken && (
@@ -69,7 +69,7 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
               setFullScanText(text);
             }}
           >
-            {t.sla.lookAtAll({ count: effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0) })}
+            {t.sla.checkAll({ count: effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0) })}
           </Button>
         </div>
       )}
@@ -78,8 +78,8 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
           <thead>
             <tr>
               <th scope="col">{t.tickets.titleColumn}</th>
-              <th scope="col">{t.sla.now}</th>
-              <th scope="col">{t.sla.then}</th>
+              <th scope="col">{t.sla.currentDue}</th>
+              <th scope="col">{t.sla.newDue}</th>
             </tr>
           </thead>
           <tbody>

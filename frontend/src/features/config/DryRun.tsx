@@ -20,7 +20,7 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>
       <h3 className={classes.title}>{t.automation.rehearsal}</h3>
-      <p className={classes.hint}>{invalid ? t.sla.effectsWrong : t.automation.rehearsalHint}</p>
+      <p className={classes.hint}>{invalid ? t.sla.effectsUnavailable : t.automation.rehearsalHint}</p>
       <div className={classes.actions}>
         <Button
           size="compact-xs"
@@ -42,7 +42,7 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
               run.mutate(true);
             }}
           >
-            {t.sla.lookAtAll({ count: result.records + result.left })}
+            {t.sla.checkAll({ count: result.records + result.left })}
           </Button>
         )}
       </div>

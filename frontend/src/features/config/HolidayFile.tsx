@@ -73,7 +73,7 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
             );
           })}
           {parsed !== null && parsed.left > 0 && (
-            <p className={classes.hint}>{t.sla.holidaysLeft({ count: parsed.left })}</p>
+            <p className={classes.hint}>{t.sla.holidaysSkipped({ count: parsed.left })}</p>
           )}
           {parsed?.lastYear !== undefined && (
             <p className={classes.hint}>{t.sla.holidaysThrough({ year: parsed.lastYear })}</p>
@@ -89,7 +89,7 @@ export function HolidayFile({ change }: { change: UpdateValue }) {
                 setParsed(null);
               }}
             >
-              {t.sla.take({ count: selectedDays.length })}
+              {t.sla.importDays({ count: selectedDays.length })}
             </Button>
           </Row>
         </div>

@@ -55,7 +55,7 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
       {detail !== undefined && (
         <ActionFields
           detail={detail}
-          title={t.macros.does}
+          title={t.macros.actions}
           hint={`${t.macros.placeholders} ${t.macros.me}`}
           value={value}
           change={change}

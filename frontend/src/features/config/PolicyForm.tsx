@@ -102,9 +102,9 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
           set('default', event.currentTarget.checked);
         }}
       />
-      <section className={classes.section} aria-label={t.sla.promises}>
-        <h3 className={classes.title}>{t.sla.promises}</h3>
-        <p className={classes.hint}>{t.sla.promisesHint}</p>
+      <section className={classes.section} aria-label={t.sla.targets}>
+        <h3 className={classes.title}>{t.sla.targets}</h3>
+        <p className={classes.hint}>{t.sla.targetsHint}</p>
         <table className={classes.promises}>
           <thead>
             <tr>
@@ -129,7 +129,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                       <CommitInput
                         label={`${t.sla[column]}, ${priorityLabel}`}
                         value={formatTarget(t, getString(priorityTargets, name))}
-                        error={t.sla.targetBad}
+                        error={t.sla.targetInvalid}
                         commit={(text) => {
                           const duration = parseTarget(text);
                           if (duration === null) return false;
@@ -146,7 +146,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                       allowDeselect={false}
                       value={getString(priorityTargets, 'calendar')}
                       data={[
-                        { value: '', label: t.sla.likeAbove },
+                        { value: '', label: t.sla.asAbove },
                         { value: 'none', label: t.sla.always },
                         ...calendars,
                       ]}
@@ -168,7 +168,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
               open(optionsPath);
             }}
           >
-            {t.sla.beyond}
+            {t.sla.moreOptions}
           </Button>
         </div>
       </section>

@@ -36,8 +36,8 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
   };
   return (
     <>
-      <section className={classes.section} aria-label={t.sla.manner}>
-        <h3 className={classes.title}>{t.sla.manner}</h3>
+      <section className={classes.section} aria-label={t.sla.options}>
+        <h3 className={classes.title}>{t.sla.options}</h3>
         <Checkbox
           size="xs"
           label={t.sla.keepInformed}
@@ -62,7 +62,7 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
             visible
             value={formatTarget(t, getString(value, 'approval'))}
             placeholder={t.sla.decisionHint}
-            error={t.sla.targetBad}
+            error={t.sla.targetInvalid}
             commit={(text) => {
               const duration = parseTarget(text);
               if (duration === null) return false;
@@ -95,7 +95,7 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
               t,
               all.filter((entry) => getString(entry, 'clock') === clock).flatMap((entry) => getStrings(entry, 'at')),
             )}
-            error={t.sla.stepsBad}
+            error={t.sla.stepsInvalid}
             commit={(text) => {
               const at = parseEscalationSteps(text);
               if (at === null) return false;
@@ -145,7 +145,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             <CommitInput
               label={`${t.sla.within}: ${team}`}
               value={formatTarget(t, getString(entry, 'within'))}
-              error={t.sla.targetBad}
+              error={t.sla.targetInvalid}
               commit={(text) => {
                 const duration = parseTarget(text);
                 if (duration === null || duration === '') return false;

@@ -89,7 +89,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
           <div className={classes.ways}>
             {job.contact !== null && <b>{job.contact.name}</b>}
             {job.place !== '' && <span>{job.place}</span>}
-            {job.place === '' && job.address === '' && <span className="faint">{t.visits.noPlace}</span>}
+            {job.place === '' && job.address === '' && <span className="faint">{t.visits.noLocation}</span>}
             <ContactActions job={job} />
           </div>
         </Section>
@@ -165,7 +165,7 @@ function VisitStepButtons({ visits, recordStep }: { visits: JobVisits; recordSte
       </Button>
       {!begun && (
         <Button size="md" variant="subtle" fullWidth onClick={() => void recordStep('arrived_at')}>
-          {t.visits.thereAlready}
+          {t.visits.alreadyOnSite}
         </Button>
       )}
     </div>
@@ -180,7 +180,7 @@ function Device({ deviceAtJob }: { deviceAtJob: DeviceAtJob }) {
       <div className={classes.ways}>
         <RecordLink record={deviceAtJob.device} className={classes.touch ?? ''} />
         {deviceAtJob.last === null ? (
-          <span className="faint">{t.visits.neverBefore}</span>
+          <span className="faint">{t.visits.noPreviousTickets}</span>
         ) : (
           <div>
             <span className="muted">

@@ -90,8 +90,8 @@ function CommentForm({
   return (
     <div className={classes.word}>
       <Textarea
-        label={helped ? t.knowledgeReview.whatHelped : t.knowledgeReview.whatLacks}
-        description={owner === '' ? t.knowledgeReview.reachesNobody : t.knowledgeReview.reaches({ owner })}
+        label={helped ? t.knowledgeReview.whatHelped : t.knowledgeReview.whatIsMissing}
+        description={owner === '' ? t.knowledgeReview.feedbackWithoutOwner : t.knowledgeReview.feedbackRecipient({ owner })}
         value={text}
         autosize
         autoFocus
@@ -108,7 +108,7 @@ function CommentForm({
         {t.knowledgeReview.send}
       </Button>{' '}
       <Button size="compact-sm" variant="subtle" color="gray" onClick={done}>
-        {t.knowledgeReview.noWord}
+        {t.knowledgeReview.skipFeedback}
       </Button>
     </div>
   );
@@ -138,7 +138,7 @@ function FeedbackComments({ comments, edits }: { comments: readonly ArticleFeedb
               {remark.answered ? (
                 <p className="muted">
                   {remark.answerer?.title}:{' '}
-                  {remark.answer === undefined || remark.answer === '' ? t.knowledgeReview.settled : remark.answer}
+                  {remark.answer === undefined || remark.answer === '' ? t.knowledgeReview.done : remark.answer}
                 </p>
               ) : (
                 canEdit && <ReplyToComment comment={remark} edits={edits} />
@@ -174,7 +174,7 @@ function ReplyToComment({ comment, edits }: { comment: ArticleFeedback; edits: R
         }}
       />
       <Button type="submit" size="compact-sm" variant="default">
-        {t.knowledgeReview.settled}
+        {t.knowledgeReview.done}
       </Button>
     </form>
   );

@@ -29,7 +29,7 @@ export function ReviewDue({ article }: { article: ArticleView }) {
     <div role="status" className={classes.due}>
       <span>{t.knowledgeReview.reviewDue}</span>
       <span className={classes.dueWays}>
-        {t.knowledgeReview.stillRight}
+        {t.knowledgeReview.confirmAccurate}
         {intervalMonths.map((months) => (
           <Button
             key={months}

@@ -128,7 +128,7 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
   const title = isDraft(stashed.value) ? stashed.value.values['title'] : '';
   return (
     <span className={classes.restored}>
-      {typeof title === 'string' && title !== '' ? t.newTicket.aside({ title }) : t.newTicket.asideUntitled}{' '}
+      {typeof title === 'string' && title !== '' ? t.newTicket.draftSaved({ title }) : t.newTicket.untitledDraftSaved}{' '}
       <Button
         variant="subtle"
         size="compact-xs"
@@ -136,7 +136,7 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
           onResume(stashed.key);
         }}
       >
-        {t.newTicket.takeUp}
+        {t.newTicket.resumeDraft}
       </Button>
     </span>
   );

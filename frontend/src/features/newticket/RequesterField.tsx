@@ -57,7 +57,7 @@ export function RequesterField({ spec, values, display, newcomer, error, onChang
         mayAdd
           ? { label: (name: string) => t.picker.addPerson({ name }), run: add }
           : {
-              label: (name: string) => t.picker.asWritten({ name }),
+              label: (name: string) => t.picker.asEntered({ name }),
               run: (typed) => {
                 choose({ caller_name: typed, display: typed });
               },

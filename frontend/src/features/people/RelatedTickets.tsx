@@ -36,15 +36,15 @@ export function RelatedTickets({ kind, id }: { kind: 'person' | 'team'; id: stri
   return (
     <>
       <FilteredTickets
-        title={t.people.called}
-        emptyText={t.people.calledNothing}
+        title={t.people.requested}
+        emptyText={t.people.noRequested}
         view="all"
         filter={{ caller: [id] }}
         actions={canCreate ? <NewTicketLink requester={id} /> : undefined}
       />
       <FilteredTickets
-        title={t.people.worksOn}
-        emptyText={t.people.worksOnNothing}
+        title={t.people.assigned}
+        emptyText={t.people.noAssigned}
         view="open"
         filter={{ assignee: [id] }}
       />

@@ -80,7 +80,7 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
     try {
       const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', message: t.problems.made({ title: problem.title }) });
+      toast({ tone: 'good', message: t.problems.created({ title: problem.title }) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);
@@ -95,7 +95,7 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
           <RelativeTime at={group.to} />
         </span>
         <Button size="compact-sm" loading={busy} onClick={() => void createProblem()}>
-          {t.problems.make}
+          {t.problems.create}
         </Button>
       </div>
       <ul className={classes.lines}>

@@ -67,7 +67,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
     text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: openPreview }],
   );
   if (data === undefined) return null;
-  if (count === 0) return <p className="faint">{t.problems.told({ count: data.told })}</p>;
+  if (count === 0) return <p className="faint">{t.problems.alreadySent({ count: data.told })}</p>;
   const message = typed ?? text;
   const selectedIncidents = data.to
     .filter(({ incident }) => !excluded.includes(incident.id))
@@ -108,7 +108,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
         title={t.problems.sendTitle}
         size="lg"
       >
-        <MarkdownEditor label={t.problems.words} showLabel value={message} onChange={setTyped} minRows={3} />
+        <MarkdownEditor label={t.problems.message} showLabel value={message} onChange={setTyped} minRows={3} />
         <ul className={classes.callers}>
           {data.to.map(({ incident, caller }) => (
             <li key={incident.id}>
@@ -124,7 +124,7 @@ function SendWorkaround({ problem, text }: { problem: string; text: string }) {
             </li>
           ))}
         </ul>
-        {data.told > 0 && <p className="faint">{t.problems.told({ count: data.told })}</p>}
+        {data.told > 0 && <p className="faint">{t.problems.alreadySent({ count: data.told })}</p>}
         <Group justify="flex-end" mt="md">
           <Button
             data-autofocus

@@ -97,7 +97,7 @@ function FilePolicyForm({ policy }: { policy: Policy }) {
         </>
       )}
       <p className="muted num">
-        {t.attachments.figures({ downloaded: here, total: files, size: formatFileSize(bytes, language) })}
+        {t.attachments.usage({ downloaded: here, total: files, size: formatFileSize(bytes, language) })}
       </p>
     </div>
   );

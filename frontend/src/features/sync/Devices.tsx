@@ -102,7 +102,7 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                           )}
                         </td>
                         <td className="num">
-                          {device.version ?? <span className="muted">{t.help.versionUntold}</span>}
+                          {device.version ?? <span className="muted">{t.help.versionUnknown}</span>}
                         </td>
                         <td>
                           <RelativeTime at={device.enrolled} />

@@ -23,7 +23,7 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
           setOpen(true);
         }}
       >
-        {t.ticket.dueChoose}
+        {t.ticket.dueOverride}
       </Button>
       {isOverridden && (
         <Button
@@ -32,12 +32,12 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
           size="compact-xs"
           onClick={() => void edits.save('due', [{ op: 'set', field: due.name, value: '', seen: due.seen }])}
         >
-          {t.ticket.dueGiveUp}
+          {t.ticket.dueReset}
         </Button>
       )}
       {open && (
         <OverrideForm
-          title={t.ticket.dueChoose}
+          title={t.ticket.dueOverride}
           action="due"
           record={ticket}
           edits={edits}

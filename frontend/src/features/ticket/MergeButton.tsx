@@ -97,8 +97,8 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
         </Alert>
       )}
       {(merged ?? []).length > 0 && (
-        <section aria-label={t.ticketMerge.here}>
-          <h2 className={classes.groupTitle}>{t.ticketMerge.here}</h2>
+        <section aria-label={t.ticketMerge.mergedTickets}>
+          <h2 className={classes.groupTitle}>{t.ticketMerge.mergedTickets}</h2>
           <ul className={classes.mergedList}>
             {(merged ?? []).map((source) => {
               const peopleWaiting = [source.caller, ...(source.watchers ?? [])].filter(
@@ -110,7 +110,7 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
                     <RecordLink record={source}>{`${numberOf(source)} ${source.title}`.trim()}</RecordLink>{' '}
                     {peopleWaiting.length > 0 && (
                       <span className="muted">
-                        {t.ticketMerge.waits({
+                        {t.ticketMerge.otherRequesters({
                           names: [...new Set(peopleWaiting)].join(', '),
                           count: new Set(peopleWaiting).size,
                         })}

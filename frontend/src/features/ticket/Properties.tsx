@@ -127,7 +127,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         edits={edits}
       />
       <div className={classes.group}>
-        <div className={classes.groupTitle}>{t.ticket.clocks}</div>
+        <div className={classes.groupTitle}>{t.ticket.slas}</div>
         <SlaTimers timers={ticket.clocks ?? []} start={ticket.createdAt} />
         {mayEdit && ticket.status.phase === 'open' && (ticket.clocks ?? []).length > 0 && (
           <DueTime ticket={ticket} edits={edits} />
@@ -260,10 +260,10 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
   const takeOnce = () => {
     steps.run(take);
   };
-  useShortcuts(canTake ? [{ keys: 't', label: t.ticket.take, group: 'ticket', run: takeOnce }] : []);
+  useShortcuts(canTake ? [{ keys: 't', label: t.ticket.assignToMe, group: 'ticket', run: takeOnce }] : []);
   if (!canTake) return null;
   return (
-    <Tooltip label={t.ticket.takeHint}>
+    <Tooltip label={t.ticket.assignToMeHint}>
       <Button
         variant="light"
         size="compact-xs"
@@ -272,7 +272,7 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
           if (!isRepeatedClick(click)) takeOnce();
         }}
       >
-        {t.ticket.take}
+        {t.ticket.assignToMe}
       </Button>
     </Tooltip>
   );

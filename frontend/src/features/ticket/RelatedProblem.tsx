@@ -59,7 +59,7 @@ function ProblemSuggestions({ ticket, insertReply }: RelatedProblemProps) {
   const groups = useQuery({ ...queries.problemCandidates(), enabled: canCreate }).data ?? [];
   const similarGroup = groups.find((group) => group.incidents.some((incident) => incident.id === ticket.id));
   const createProblem = useCreateProblem(similarGroup?.incidents.map((incident) => incident.id) ?? [ticket.id]);
-  const label = similarGroup === undefined ? t.problems.makeOfOne : t.problems.make;
+  const label = similarGroup === undefined ? t.problems.createFromIncident : t.problems.create;
   useShortcuts(canCreate ? [{ keys: '', label, group: 'ticket', run: () => void createProblem() }] : []);
   const service = ticket.fields.find((field) => field.name === 'service')?.value;
   const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
@@ -101,7 +101,7 @@ function useCreateProblem(incidents: string[]) {
     try {
       const problem = await api.createProblem(incidents);
       updateCachedRecord(client, problem);
-      toast({ tone: 'good', message: t.problems.made({ title: problem.title }) });
+      toast({ tone: 'good', message: t.problems.created({ title: problem.title }) });
       await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);
@@ -119,8 +119,8 @@ function SimilarIncidents({ group, id }: { group: ProblemCandidate; id: string }
     <section aria-label={t.problems.candidates} className={classes.articles}>
       <span className="muted">
         {group.words.join(' ') === ''
-          ? t.problems.alike({ count: others.length })
-          : t.problems.alikeWithKeywords({ count: others.length, keywords: group.words.join(' ') })}
+          ? t.problems.similar({ count: others.length })
+          : t.problems.similarWithKeywords({ count: others.length, keywords: group.words.join(' ') })}
       </span>
       <ul>
         {others.slice(0, maxShown).map((incident) => (

@@ -35,7 +35,7 @@ export function elapsedFraction(start: string, due: string | null, now: Date): n
 /** Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. */
 export function SlaTimers({ timers, start }: { timers: readonly SlaClock[]; start: string }) {
   const t = useText();
-  if (timers.length === 0) return <span className="faint">{t.ticket.noClocks}</span>;
+  if (timers.length === 0) return <span className="faint">{t.ticket.noSla}</span>;
   return (
     <>
       {[...new Set(timers.map((clock) => clock.name))].map((name) => (
@@ -57,7 +57,7 @@ function SlaTarget({ timers, start }: { timers: readonly SlaClock[]; start: stri
       <SlaTimer timer={current} start={start} />
       {earlier.length > 0 && (
         <details className={classes.earlier}>
-          <summary>{t.ticket.earlierClocks({ count: earlier.length, breached: breachedCount })}</summary>
+          <summary>{t.ticket.earlierSlas({ count: earlier.length, breached: breachedCount })}</summary>
           {earlier.map((clock, i) => (
             <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} timer={clock} start={start} />
           ))}

@@ -55,7 +55,7 @@ export function SuggestedArticles({ ticket, searchText, replyText, insertReply }
             <RecordLink record={suggestion.article} className="ellipsis" />
             {suggestion.helped > 0 && <span className="faint">{t.ticket.helped({ count: suggestion.helped })}</span>}
             <Button size="compact-xs" variant="default" onClick={() => void insertArticle(suggestion)}>
-              {t.ticket.answerWith}
+              {t.ticket.insertIntoReply}
             </Button>
           </li>
         ))}

@@ -172,7 +172,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
             <RecentChanges id={ticket.id} />
             {isUnsyncedFormRequest && ticket.approval === undefined && (
               <Alert role="note" variant="light">
-                {t.requests.unshared}
+                {t.requests.notSynced}
               </Alert>
             )}
             {(ticket.parked ?? []).map((parked) => (

@@ -23,8 +23,8 @@ function ApprovalList({ approvals }: { approvals: readonly PendingApproval[] }) 
   // The focus does not advance by itself, so that a second y cannot approve something unread.
   const [focused, setFocused] = useState(approvals[0]?.record.id);
   return (
-    <Section title={t.requests.waits} hint={approvals.length}>
-      <ul className={classes.lines} aria-label={t.requests.waits}>
+    <Section title={t.requests.awaitingYourApproval} hint={approvals.length}>
+      <ul className={classes.lines} aria-label={t.requests.awaitingYourApproval}>
         {approvals.map(({ record, approval, change }) => (
           // The handler only tracks which row contains the focus.
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions

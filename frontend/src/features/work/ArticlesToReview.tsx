@@ -17,8 +17,8 @@ export function ArticlesToReview() {
   const waiting = useQuery(queries.articlesToReview()).data ?? [];
   if (waiting.length === 0) return null;
   return (
-    <Section title={t.knowledgeReview.waits} hint={t.knowledgeReview.waitsHint}>
-      <ul className={classes.lines} aria-label={t.knowledgeReview.waits}>
+    <Section title={t.knowledgeReview.yourArticles} hint={t.knowledgeReview.yourArticlesHint}>
+      <ul className={classes.lines} aria-label={t.knowledgeReview.yourArticles}>
         {waiting.map(({ article, reviewOn, remarks }) => (
           <li key={article.id} className={classes.article}>
             <IconBook2 size={16} stroke={1.5} aria-hidden />

@@ -61,7 +61,7 @@ function NoteForm({ close }: { close: () => void }) {
       const fields = { title, description: text, ...(team === '' ? {} : { team }) };
       updateCachedRecord(client, await api.create('handover', { id: id.current, fields }));
       close();
-      toast({ tone: 'good', message: t.shiftHandover.left });
+      toast({ tone: 'good', message: t.shiftHandover.saved });
     } catch (error) {
       toastError(error);
     }
@@ -97,7 +97,7 @@ function NoteForm({ close }: { close: () => void }) {
       />
       <Group gap={8}>
         <Button type="submit" loading={busy} disabled={text.trim() === ''}>
-          {t.shiftHandover.act}
+          {t.shiftHandover.save}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -14,8 +14,8 @@ export function SlaAtRisk() {
   const notices = useQuery(queries.slaNotifications()).data ?? [];
   if (notices.length === 0) return null;
   return (
-    <Section title={t.sla.runningOut} hint={t.sla.runningOutHint}>
-      <ul className={classes.lines} aria-label={t.sla.runningOut}>
+    <Section title={t.sla.atRisk} hint={t.sla.atRiskHint}>
+      <ul className={classes.lines} aria-label={t.sla.atRisk}>
         {notices.slice(0, maxShown).map(({ id, record, summary, due }) => (
           <li key={id} className={classes.approval}>
             <span className="num muted">{record.number ?? ''}</span>

@@ -157,7 +157,7 @@ function SyncConflicts() {
       key: `${item.record.id}/${item.field}`,
       icon: IconGitMerge,
       record: item.record,
-      words: t.tickets.work.twoValues({ field: fieldLabel(t, item.label) }),
+      words: t.tickets.work.conflict({ field: fieldLabel(t, item.label) }),
     })),
     ...parked.map((item) => ({
       key: item.edit,

@@ -81,7 +81,7 @@ export interface Messages {
     days: string;
     megabytes: string;
     fixed: string;
-    figures: (values: { downloaded: number; size: string; total: number }) => string;
+    usage: (values: { downloaded: number; size: string; total: number }) => string;
   };
   automation: {
     name: string;
@@ -301,7 +301,7 @@ export interface Messages {
     refused: (values: { count: number }) => string;
     send: string;
     done: (values: { count: number }) => string;
-    takenBack: string;
+    withdrawn: string;
   };
   clusterHealth: {
     needs: string;
@@ -386,7 +386,7 @@ export interface Messages {
     task: string;
     pending: string;
     pendingHint: string;
-    draftKept: string;
+    draftSaved: string;
     discardDraft: string;
     required: string;
     optional: string;
@@ -430,7 +430,7 @@ export interface Messages {
     minutes: string;
     download: string;
     choose: string;
-    retireAsk: string;
+    retireConfirm: string;
     of: string;
     quoted: (values: { text: string }) => string;
     controlKey: string;
@@ -1162,8 +1162,8 @@ export interface Messages {
     product: string;
     navigation: string;
     skip: string;
-    fold: string;
-    unfold: string;
+    collapse: string;
+    expand: string;
     searchOrCommand: string;
     newTicket: string;
     new: string;
@@ -1181,17 +1181,17 @@ export interface Messages {
       paused: string;
       pausedSince: (values: { time: string }) => string;
       cut_off: string;
-      cutOffSince: (values: { time: string }) => string;
+      offlineSince: (values: { time: string }) => string;
       waiting: (values: { count: number }) => string;
       decisions: (values: { count: number }) => string;
       unknown: string;
       label: (values: { state: string }) => string;
-      arriving: (values: { percent: number }) => string;
-      historyArriving: string;
+      initialSync: (values: { percent: number }) => string;
+      downloadingHistory: string;
       unreachable: string;
-      shutOut: string;
+      revoked: string;
       inactive: string;
-      leftBehind: string;
+      removedFromCluster: string;
       numberingStopped: string;
     };
     outage: {
@@ -1348,7 +1348,7 @@ export interface Messages {
     endTour: string;
     notHere: (values: { number: string }) => string;
     notHereHint: string;
-    versionUntold: string;
+    versionUnknown: string;
     diagnostics: string;
     diagnosticsHint: string;
     showDiagnostics: string;
@@ -2050,25 +2050,25 @@ export interface Messages {
     thanks: string;
   };
   knowledgeReview: {
-    waits: string;
-    waitsHint: string;
+    yourArticles: string;
+    yourArticlesHint: string;
     due: string;
     said: (values: { others: number; text: string }) => string;
     reviewDue: string;
-    stillRight: string;
+    confirmAccurate: string;
     months: (values: { count: number }) => string;
     reviewed: string;
     helpedTickets: (values: { count: number }) => string;
     whatHelped: string;
-    whatLacks: string;
-    reaches: (values: { owner: string }) => string;
-    reachesNobody: string;
+    whatIsMissing: string;
+    feedbackRecipient: (values: { owner: string }) => string;
+    feedbackWithoutOwner: string;
     send: string;
-    noWord: string;
+    skipFeedback: string;
     remarks: string;
     answer: string;
     answerTo: (values: { text: string }) => string;
-    settled: string;
+    done: string;
     compare: (values: { count: number }) => string;
     versionsOf: (values: { label: string }) => string;
     older: string;
@@ -2119,16 +2119,16 @@ export interface Messages {
     open: string;
     many: string;
     hint: string;
-    tells: string;
-    notes: string;
-    did: (values: { macro: string }) => string;
+    repliesToRequester: string;
+    addsNote: string;
+    applied: (values: { macro: string }) => string;
     refused: (values: { macro: string; reason: string }) => string;
-    same: (values: { macro: string }) => string;
-    go: string;
+    noEffect: (values: { macro: string }) => string;
+    apply: string;
     name: string;
     digit: string;
     anyDigit: string;
-    does: string;
+    actions: string;
     me: string;
     placeholders: string;
   };
@@ -2257,9 +2257,9 @@ export interface Messages {
     template: string;
     noTemplate: string;
     restored: string;
-    aside: (values: { title: string }) => string;
-    asideUntitled: string;
-    takeUp: string;
+    draftSaved: (values: { title: string }) => string;
+    untitledDraftSaved: string;
+    resumeDraft: string;
     startOver: string;
     similar: string;
     similarHint: string;
@@ -2479,10 +2479,10 @@ export interface Messages {
     noTickets: string;
     inactive: string;
     offeredInactive: (values: { name: string }) => string;
-    called: string;
-    calledNothing: string;
-    worksOn: string;
-    worksOnNothing: string;
+    requested: string;
+    noRequested: string;
+    assigned: string;
+    noAssigned: string;
     newSiteHint: string;
     roles: string;
     rolesHint: string;
@@ -2509,9 +2509,9 @@ export interface Messages {
     next: string;
   };
   picker: {
-    open: (values: { text: string }) => string;
+    unresolved: (values: { text: string }) => string;
     addPerson: (values: { name: string }) => string;
-    asWritten: (values: { name: string }) => string;
+    asEntered: (values: { name: string }) => string;
     newPerson: string;
     newPersonInvited: string;
     notInPeople: string;
@@ -2598,8 +2598,8 @@ export interface Messages {
   };
   presence: {
     label: string;
-    writes: (values: { count: number; names: string }) => string;
-    here: (values: { count: number; names: string }) => string;
+    typing: (values: { count: number; names: string }) => string;
+    viewing: (values: { count: number; names: string }) => string;
   };
   problems: {
     candidates: string;
@@ -2608,34 +2608,34 @@ export interface Messages {
     noCandidates: string;
     noCandidatesHint: string;
     incidentCount: (values: { count: number }) => string;
-    make: string;
-    makeOfOne: string;
-    made: (values: { title: string }) => string;
-    alike: (values: { count: number }) => string;
-    alikeWithKeywords: (values: { count: number; keywords: string }) => string;
-    behind: string;
+    create: string;
+    createFromIncident: string;
+    created: (values: { title: string }) => string;
+    similar: (values: { count: number }) => string;
+    similarWithKeywords: (values: { count: number; keywords: string }) => string;
+    bulkLink: string;
     existing: string;
     existingHint: string;
-    linkThem: string;
+    linkTickets: string;
     linked: (values: { count: number; title: string }) => string;
-    isIt: string;
+    linkToProblem: string;
     incidents: string;
     noIncidents: string;
     send: string;
     sendTitle: string;
     sendTo: (values: { count: number }) => string;
     sendHint: (values: { count: number }) => string;
-    told: (values: { count: number }) => string;
+    alreadySent: (values: { count: number }) => string;
     sent: (values: { count: number }) => string;
     noWorkaround: string;
     known: string;
     knownHint: string;
-    use: string;
-    solvedWithIt: string;
+    insertIntoReply: string;
+    alsoResolved: string;
     staysOpen: string;
     toProblem: string;
     toIncident: (values: { title: string }) => string;
-    words: string;
+    message: string;
   };
   record: {
     others: string;
@@ -2667,7 +2667,7 @@ export interface Messages {
     bulkSame: (values: { count: number }) => string;
     bulkChange: string;
     bulkReply: string;
-    bulkReplyLike: string;
+    bulkReplyPreview: string;
     bulkReplyNone: string;
     bulkSend: string;
     bulkField: string;
@@ -2677,12 +2677,12 @@ export interface Messages {
     bulkReplaced: (values: { count: number }) => string;
     bulkCleared: (values: { count: number }) => string;
     bulkKept: (values: { count: number }) => string;
-    bulkGo: string;
+    bulkApply: string;
     bulkTooMany: (values: { maximum: number }) => string;
-    bulkUnfit: (values: { count: number }) => string;
+    bulkSkipped: (values: { count: number }) => string;
     bulkOthers: (values: { count: number }) => string;
     bulkAll: (values: { count: number }) => string;
-    shownAs: string;
+    layout: string;
     list: string;
     cards: string;
     board: string;
@@ -2691,7 +2691,7 @@ export interface Messages {
     daysBy: string;
     groupBy: string;
     noGroup: string;
-    saveTable: string;
+    export: string;
     tableFormats: {
       xlsx: string;
       csv: string;
@@ -2713,7 +2713,7 @@ export interface Messages {
       person: string;
       aTeam: string;
       aSite: string;
-      usual: string;
+      makeDefault: string;
       saved: (values: { name: string }) => string;
       changed: string;
     };
@@ -2730,7 +2730,7 @@ export interface Messages {
       since: (values: { date: string }) => string;
       until: (values: { date: string }) => string;
     };
-    noFigure: string;
+    noValue: string;
     noNumber: string;
     noneOf: (values: { kinds: string }) => string;
     calendarEmpty: (values: { date: string }) => string;
@@ -2738,7 +2738,7 @@ export interface Messages {
     boardMove: (values: { status: string }) => string;
     boardHint: string;
     boardRefused: (values: { reason: string; status: string }) => string;
-    boardNoWay: string;
+    boardNoTransition: string;
     more: (values: { count: number }) => string;
     month: string;
     week: string;
@@ -2882,9 +2882,9 @@ export interface Messages {
   };
   requests: {
     title: string;
-    waits: string;
-    agreed: (values: { approved: number; needed: number }) => string;
-    agreedOfAsked: (values: { approved: number; asked: number; needed: number }) => string;
+    awaitingYourApproval: string;
+    approvalCount: (values: { approved: number; needed: number }) => string;
+    approvalCountOfAsked: (values: { approved: number; asked: number; needed: number }) => string;
     advice: string;
     until: string;
     untilHint: string;
@@ -2900,7 +2900,7 @@ export interface Messages {
     open: string;
     inPlace: (values: { name: string }) => string;
     escalated: string;
-    youFor: (values: { name: string }) => string;
+    onBehalfOf: (values: { name: string }) => string;
     late: (values: { count: number }) => string;
     noApprover: string;
     noApproverHint: string;
@@ -2914,19 +2914,19 @@ export interface Messages {
     reassigned: string;
     approve: string;
     write: string;
-    refuse: string;
+    reject: string;
     reason: string;
     reasonMissing: string;
     approved: string;
-    refused: string;
+    rejected: string;
     ask: string;
-    caller: string;
+    requestedFor: string;
     cost: string;
     free: string;
     send: string;
-    decides: (values: { approvers: string }) => string;
+    approvers: (values: { approvers: string }) => string;
     sent: (values: { title: string }) => string;
-    unshared: string;
+    notSynced: string;
     atLeast: (values: { minimum: number }) => string;
     between: (values: { maximum: number; minimum: number }) => string;
     gone: string;
@@ -3120,11 +3120,11 @@ export interface Messages {
     held: (values: { time: string }) => string;
     hint: string;
     none: string;
-    act: string;
-    left: string;
+    save: string;
+    saved: string;
     from: (values: { person: string }) => string;
-    take: string;
-    taken: string;
+    accept: string;
+    accepted: string;
   };
   shortcuts: {
     title: string;
@@ -3190,7 +3190,7 @@ export interface Messages {
       sunday: string;
     };
     closed: string;
-    hoursBad: string;
+    hoursInvalid: string;
     special: string;
     specialHint: string;
     yearly: string;
@@ -3207,10 +3207,10 @@ export interface Messages {
     holidaysHint: string;
     allOf: (values: { days: number; group: string }) => string;
     otherHolidays: string;
-    holidaysLeft: (values: { count: number }) => string;
+    holidaysSkipped: (values: { count: number }) => string;
     holidaysPast: string;
     holidaysThrough: (values: { year: number }) => string;
-    take: (values: { count: number }) => string;
+    importDays: (values: { count: number }) => string;
     opens: string;
     kind: string;
     standard: string;
@@ -3222,16 +3222,16 @@ export interface Messages {
       'retroactive, ignoring pauses': string;
       restart: string;
     };
-    promises: string;
-    promisesHint: string;
-    targetBad: string;
+    targets: string;
+    targetsHint: string;
+    targetInvalid: string;
     priority: string;
     response: string;
     update: string;
     resolution: string;
-    likeAbove: string;
-    beyond: string;
-    manner: string;
+    asAbove: string;
+    moreOptions: string;
+    options: string;
     keepInformed: string;
     reopened: string;
     reopenedAs: {
@@ -3242,7 +3242,7 @@ export interface Messages {
     decisionHint: string;
     steps: string;
     stepsHint: string;
-    stepsBad: string;
+    stepsInvalid: string;
     clocks: {
       first_response: string;
       next_update: string;
@@ -3261,20 +3261,20 @@ export interface Messages {
     effectsNone: (values: { count: number }) => string;
     effectsSome: (values: { earlier: number; later: number }) => string;
     effectsOverdue: (values: { count: number }) => string;
-    lookAtAll: (values: { count: number }) => string;
-    effectsLeft: (values: { count: number }) => string;
-    effectsWrong: string;
+    checkAll: (values: { count: number }) => string;
+    effectsUnchecked: (values: { count: number }) => string;
+    effectsUnavailable: string;
     begin: {
       calendar: string;
       promises: string;
       manner: string;
     };
-    now: string;
-    then: string;
+    currentDue: string;
+    newDue: string;
     never: string;
-    runningOut: string;
-    runningOutHint: string;
-    ticketsRunOut: (values: { count: number }) => string;
+    atRisk: string;
+    atRiskHint: string;
+    ticketsAtRisk: (values: { count: number }) => string;
   };
   starterUpdates: {
     title: string;
@@ -3583,9 +3583,9 @@ export interface Messages {
     stillOpen: (values: { count: number }) => string;
     stillOpenHint: string;
     after: (values: { tasks: string }) => string;
-    comeWith: (values: { tasks: string }) => string;
-    compulsory: string;
-    compulsoryHint: string;
+    included: (values: { tasks: string }) => string;
+    mandatory: string;
+    mandatoryHint: string;
     failed: string;
     failedMark: string;
     mine: string;
@@ -3617,10 +3617,10 @@ export interface Messages {
     articles: string;
     articlesHint: string;
     helped: (values: { count: number }) => string;
-    answerWith: string;
-    readyReplies: string;
-    readyHint: string;
-    changesAlong: (values: { edits: string }) => string;
+    insertIntoReply: string;
+    cannedResponses: string;
+    cannedResponsesHint: string;
+    alsoApplies: (values: { edits: string }) => string;
     onlyText: string;
     noteHint: string;
     replyPlaceholder: string;
@@ -3636,19 +3636,19 @@ export interface Messages {
     title: string;
     editTitle: string;
     noTitle: string;
-    take: string;
+    assignToMe: string;
     taken: string;
-    takeHint: string;
+    assignToMeHint: string;
     changeStatus: string;
     moveTo: (values: { status: string }) => string;
     notAllowed: string;
     through: (values: { states: string }) => string;
     people: string;
     classification: string;
-    clocks: string;
-    noClocks: string;
+    slas: string;
+    noSla: string;
     why: string;
-    earlierClocks: (values: { breached: number; count: number }) => string;
+    earlierSlas: (values: { breached: number; count: number }) => string;
     clockState: {
       running: string;
       paused: string;
@@ -3678,8 +3678,8 @@ export interface Messages {
     conflictTitle: (values: { field: string }) => string;
     keep: (values: { value: string }) => string;
     use: (values: { value: string }) => string;
-    shownNow: string;
-    other: string;
+    currentValue: string;
+    conflictingValue: string;
     by: (values: { person: string }) => string;
     on: (values: { device: string }) => string;
     emptyValue: string;
@@ -3713,10 +3713,10 @@ export interface Messages {
     template: string;
     priorityWhy: string;
     priorityChosen: string;
-    priorityChoose: string;
-    priorityGiveUp: string;
-    dueChoose: string;
-    dueGiveUp: string;
+    priorityOverride: string;
+    priorityReset: string;
+    dueOverride: string;
+    dueReset: string;
     more: string;
     fewer: string;
     saved: string;
@@ -3744,8 +3744,8 @@ export interface Messages {
     mergedHint: string;
     undo: string;
     undone: (values: { number: string }) => string;
-    here: string;
-    waits: (values: { count: number; names: string }) => string;
+    mergedTickets: string;
+    otherRequesters: (values: { count: number; names: string }) => string;
     on: (values: { number: string }) => string;
   };
   tickets: {
@@ -3789,7 +3789,7 @@ export interface Messages {
     unassignedCell: string;
     resultCount: (values: { count: number }) => string;
     reloading: string;
-    bulkTake: string;
+    bulkAssignToMe: string;
     bulkAssign: string;
     bulkTag: string;
     bulkDone: (values: { count: number }) => string;
@@ -3819,7 +3819,7 @@ export interface Messages {
       recent: string;
       nothing: string;
       nothingHint: string;
-      twoValues: (values: { field: string }) => string;
+      conflict: (values: { field: string }) => string;
       seeAll: (values: { count: number }) => string;
       queueEmpty: string;
       noRecent: string;
@@ -3844,8 +3844,8 @@ export interface Messages {
     manyUndone: (values: { count: number }) => string;
     manyRedone: (values: { count: number }) => string;
     changedSince: (values: { field: string; person: string; record: string }) => string;
-    manyKept: (values: { count: number }) => string;
-    lasting: (values: { action: string; record: string }) => string;
+    manySkipped: (values: { count: number }) => string;
+    irreversible: (values: { action: string; record: string }) => string;
   };
   unlock: {
     title: string;
@@ -3880,15 +3880,15 @@ export interface Messages {
     arrived_at: string;
     left_at: string;
     again: string;
-    thereAlready: string;
+    alreadyOnSite: string;
     step: string;
     call: (values: { name: string }) => string;
     map: (values: { address: string }) => string;
     contact: string;
-    noPlace: string;
+    noLocation: string;
     device: string;
     lastTime: string;
-    neverBefore: string;
+    noPreviousTickets: string;
     times: string;
     noTimes: string;
     travel: string;

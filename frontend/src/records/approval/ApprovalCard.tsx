@@ -51,8 +51,8 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           <div className="muted">
             {t.term(group.label)} ·{' '}
             {group.needed === group.people.length
-              ? t.requests.agreed({ approved: group.yes, needed: group.needed })
-              : t.requests.agreedOfAsked({ approved: group.yes, needed: group.needed, asked: group.people.length })}
+              ? t.requests.approvalCount({ approved: group.yes, needed: group.needed })
+              : t.requests.approvalCountOfAsked({ approved: group.yes, needed: group.needed, asked: group.people.length })}
             {group.advisory === true && ` · ${t.requests.advice}`}
           </div>
           <ul className={classes.people}>
@@ -68,7 +68,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       ))}
       {approval.may && (
         <>
-          {approval.for !== undefined && <span>{t.requests.youFor({ name: approval.for.title })}</span>}
+          {approval.for !== undefined && <span>{t.requests.onBehalfOf({ name: approval.for.title })}</span>}
           {approval.escalated === true && <span>{t.requests.escalated}</span>}
           <Vote id={id} approval={approval} keyboard />
         </>

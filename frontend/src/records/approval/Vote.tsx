@@ -35,7 +35,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
     try {
       const ballot = { approve, reason: approve ? '' : reason, round: approval.round };
       updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
-      toast({ tone: 'good', message: approve ? t.requests.approved : t.requests.refused });
+      toast({ tone: 'good', message: approve ? t.requests.approved : t.requests.rejected });
     } catch (error) {
       toastError(error);
     }
@@ -48,7 +48,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
     keyboard
       ? [
           { keys: 'y', label: t.requests.approve, group: 'ticket', run: () => void vote(true) },
-          { keys: 'd', label: t.requests.refuse, group: 'ticket', run: refuse },
+          { keys: 'd', label: t.requests.reject, group: 'ticket', run: refuse },
         ]
       : [],
   );
@@ -82,7 +82,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
           error={tried && reason.trim() === '' ? t.requests.reasonMissing : undefined}
         />
         <Button type="submit" size="compact-sm" color="red" loading={busy}>
-          {t.requests.refuse}
+          {t.requests.reject}
         </Button>
         <Button
           size="compact-sm"
@@ -111,11 +111,11 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
         size="compact-sm"
         variant="default"
         disabled={busy}
-        aria-label={accessibleName(t.requests.refuse)}
+        aria-label={accessibleName(t.requests.reject)}
         rightSection={hint('D')}
         onClick={refuse}
       >
-        {t.requests.refuse}
+        {t.requests.reject}
       </Button>
     </span>
   );

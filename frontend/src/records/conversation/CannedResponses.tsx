@@ -25,7 +25,7 @@ export function useCannedResponses(
     .slice(0, maxSuggestions);
   return useSuggestions(
     text,
-    t.ticket.readyReplies,
+    t.ticket.cannedResponses,
     match === null
       ? []
       : matches.map((reply) => ({

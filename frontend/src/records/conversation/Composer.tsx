@@ -173,7 +173,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
           <span className={classes.composerHint}>
-            {t.ticket.changesAlong({ edits: draft.along.says.map(t.term).join(' · ') })}
+            {t.ticket.alsoApplies({ edits: draft.along.says.map(t.term).join(' · ') })}
           </span>
           <Button
             variant="subtle"
@@ -193,9 +193,9 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
         </Button>
         <Kbd>{t.ticket.sendKey}</Kbd>
         <span className={classes.composerHint}>
-          {t.common.markdownHint} · {t.ticket.readyHint} · {t.mentions.hint}
+          {t.common.markdownHint} · {t.ticket.cannedResponsesHint} · {t.mentions.hint}
         </span>
-        {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftKept}</span>}
+        {draft.text !== '' && <span className={classes.composerHint}>{t.common.draftSaved}</span>}
       </div>
       <div ref={keepInView} className={classes.help}>
         {renderSuggestions?.(draft.text, add)}

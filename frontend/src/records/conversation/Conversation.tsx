@@ -104,7 +104,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
       {isErased(entry.text) ? (
         <span className="faint">{t.erasure.removed}</span>
       ) : entry.takenBack === true ? (
-        <span className="faint">{t.childTickets.takenBack}</span>
+        <span className="faint">{t.childTickets.withdrawn}</span>
       ) : entry.html === '' ? (
         <div className="prose" style={{ whiteSpace: 'pre-wrap' }}>
           {entry.text}

@@ -71,8 +71,8 @@ export function Presence({ id, text }: { id: string; text: string }) {
         <>
           <StatusIcon size={14} stroke={1.5} aria-hidden />
           {writing.length > 0
-            ? t.presence.writes({ names, count: writing.length })
-            : t.presence.here({ names, count: others.length })}
+            ? t.presence.typing({ names, count: writing.length })
+            : t.presence.viewing({ names, count: others.length })}
         </>
       )}
     </div>

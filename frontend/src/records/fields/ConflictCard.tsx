@@ -68,7 +68,7 @@ export function ConflictCard({ label, current, others, resolve, edit, text = fal
           const words = short[i] ?? '';
           return (
             <div key={side.key} className={classes.held}>
-              <div className={classes.heldMeta}>{i === 0 ? t.ticket.shownNow : t.ticket.other}</div>
+              <div className={classes.heldMeta}>{i === 0 ? t.ticket.currentValue : t.ticket.conflictingValue}</div>
               <div className={classes.heldValue} dir="auto">
                 {values[i]}
               </div>

@@ -65,7 +65,7 @@ export function LongText({
       <div className={classes.head}>
         {!noHeading && <h2 className={classes.heading}>{label}</h2>}
         {field.pending && <PendingDot />}
-        {edit.hasDraft && edit.editing === null && <span className={classes.draft}>{t.common.draftKept}</span>}
+        {edit.hasDraft && edit.editing === null && <span className={classes.draft}>{t.common.draftSaved}</span>}
         {edit.editing === null && !readOnly && text !== '' && (
           <Button
             variant="subtle"

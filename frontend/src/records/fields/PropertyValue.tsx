@@ -21,7 +21,7 @@ export function PropertyValue({
   return (
     <button type="button" className={classes.value} onClick={edit} aria-label={`${t.common.edit}: ${label}`}>
       {children}
-      {hasDraft && <span className={classes.draft}>{t.common.draftKept}</span>}
+      {hasDraft && <span className={classes.draft}>{t.common.draftSaved}</span>}
     </button>
   );
 }

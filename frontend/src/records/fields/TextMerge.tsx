@@ -99,7 +99,7 @@ function Version({
   return (
     <div className={classes.column}>
       <div className={classes.head}>
-        <b>{current ? t.ticket.shownNow : t.ticket.other}</b> {t.ticket.by({ person: side.by })} ·{' '}
+        <b>{current ? t.ticket.currentValue : t.ticket.conflictingValue}</b> {t.ticket.by({ person: side.by })} ·{' '}
         <RelativeTime at={side.at} />
         {side.device === '' ? '' : ` · ${t.ticket.on({ device: side.device })}`}
       </div>

@@ -67,7 +67,7 @@ export function TitleField({
           />
         )}
         {field.pending && <PendingDot />}
-        {edit.hasDraft && edit.editing === null && <span className={classes.draft}>{t.common.draftKept}</span>}
+        {edit.hasDraft && edit.editing === null && <span className={classes.draft}>{t.common.draftSaved}</span>}
       </div>
       <FieldConflict
         field={field}

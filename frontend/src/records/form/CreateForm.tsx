@@ -192,7 +192,7 @@ export function CreateForm({
         />
       )}
       {tasks.length > 0 && (
-        <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.comeWith({ tasks: tasks.join('; ') })}</p>
+        <p className={`muted ${classes.wide ?? ''}`}>{t.tasks.included({ tasks: tasks.join('; ') })}</p>
       )}
       {specs.map((spec, i) => {
         const value = { ...initial, ...draft.values }[spec.name] ?? (spec.rule === 'set' ? [] : null);

@@ -119,7 +119,7 @@ export function BulkBar(props: BulkProps) {
                 assign(me.id);
               }}
             >
-              {t.tickets.bulkTake}
+              {t.tickets.bulkAssignToMe}
             </Button>
           )}
           {assigneeField !== undefined && dialogButton('assign', t.tickets.bulkAssign)}
@@ -129,7 +129,7 @@ export function BulkBar(props: BulkProps) {
           {macros.length > 0 && dialogButton('macro', t.macros.many)}
           {More !== undefined && <More target={target} count={size} />}
           {mergeable && dialogButton('merge', t.ticketMerge.many)}
-          {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.behind)}
+          {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.bulkLink)}
           <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
             {t.common.clear}
           </Button>
@@ -204,7 +204,7 @@ export function BulkBar(props: BulkProps) {
       <Dialog
         opened={dialog === 'problem'}
         onClose={closeDialog}
-        title={labels.bulkPreview({ count: size, action: t.problems.behind })}
+        title={labels.bulkPreview({ count: size, action: t.problems.bulkLink })}
       >
         <ProblemForm ids={ids} close={closeDialog} />
       </Dialog>

@@ -134,7 +134,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
       {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
         <Button type="submit" disabled={changes.length === 0 || plan.data?.changed === 0} loading={plan.isFetching}>
-          {t.records.bulkGo}
+          {t.records.bulkApply}
         </Button>
       </Group>
     </form>
@@ -197,7 +197,7 @@ export function BulkPreview({ plan, labels }: { plan: BulkEditResult; labels: Li
       {plan.same > 0 && <div className="muted">{labels.bulkSame({ count: plan.same })}</div>}
       {plan.reasons.map((reason) => (
         <div key={reason.sentence} className="muted">
-          {t.records.bulkUnfit({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
+          {t.records.bulkSkipped({ count: reason.count })}: {errorMessage(t, reason.code, reason.sentence)}
           <ul style={{ margin: 0 }}>
             {reason.records.slice(0, maxListedRecords).map((record) => (
               <li key={record.id}>

@@ -51,7 +51,7 @@ export function BulkMacro({ macros, target, labels, submit }: BulkMacroProps) {
             submit(chosen);
           }}
         >
-          {t.macros.go}
+          {t.macros.apply}
         </Button>
       </Group>
     </div>

@@ -37,7 +37,7 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
       <Select
-        label={t.ticket.readyReplies}
+        label={t.ticket.cannedResponses}
         data={replies.map((one) => ({ value: one.key, label: t.term(one.label) }))}
         value={key}
         onChange={setKey}
@@ -46,7 +46,7 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
       />
       {reply !== undefined && (
         <div>
-          <p className="muted">{t.records.bulkReplyLike}</p>
+          <p className="muted">{t.records.bulkReplyPreview}</p>
           <blockquote style={{ whiteSpace: 'pre-wrap', margin: 0 }}>{reply.text}</blockquote>
           {reply.says.length > 0 && <p>{reply.says.map(t.term).join(' · ')}</p>}
         </div>

@@ -41,7 +41,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
       headings: written.map((column) => column.label),
     });
     const name = `${title}.${format}`;
-    saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
+    saveDownloads({ title: t.records.export, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address,
     ])
       .then((path) => {
@@ -53,7 +53,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
     <Menu position="bottom-end">
       <Menu.Target>
         <Button variant="subtle" color="gray" leftSection={<IconTableExport size={16} stroke={1.5} aria-hidden />}>
-          {t.records.saveTable}
+          {t.records.export}
         </Button>
       </Menu.Target>
       <Menu.Dropdown>

@@ -58,7 +58,7 @@ export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps)
           variant="subtle"
           color="gray"
           leftSection={<LayoutIcon size={16} stroke={1.5} aria-hidden />}
-          aria-label={`${t.records.shownAs}: ${t.records[current]}`}
+          aria-label={`${t.records.layout}: ${t.records[current]}`}
         >
           {t.records[current]}
         </Button>

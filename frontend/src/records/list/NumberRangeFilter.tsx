@@ -10,7 +10,7 @@ const noValue = '-';
 
 /** Formats a number range for display. */
 export function formatNumberRange(t: Catalogue, language: string, span: string): string {
-  if (span === noValue) return t.records.noFigure;
+  if (span === noValue) return t.records.noValue;
   const format = (bound: string) => Number(bound).toLocaleString(formatLocale(language));
   const [from = '', to = from] = span.split('..');
   if (from === to) return format(from);
@@ -109,7 +109,7 @@ function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>)
           onChange(noValue);
         }}
       >
-        {t.records.noFigure}
+        {t.records.noValue}
       </Button>
       {span !== '' && (
         <Button

@@ -265,7 +265,7 @@ function ViewForm({
           />
         )}
         <Checkbox
-          label={t.records.view.usual}
+          label={t.records.view.makeDefault}
           checked={isDefault}
           onChange={(e) => {
             setIsDefault(e.currentTarget.checked);

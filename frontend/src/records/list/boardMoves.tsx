@@ -17,10 +17,10 @@ const emptyColumnKey = '-';
 /** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
 export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
   const state = record.fields.find((candidate) => candidate.name === field);
-  if (state === undefined) return { allowed: false, reason: t.records.boardNoWay };
+  if (state === undefined) return { allowed: false, reason: t.records.boardNoTransition };
   if (state.rule === 'state') {
     const step = record.next.find((transition) => transition.to === key);
-    if (step === undefined) return { allowed: false, reason: t.records.boardNoWay };
+    if (step === undefined) return { allowed: false, reason: t.records.boardNoTransition };
     return step.allowed ? { allowed: true, step } : { allowed: false, reason: step.reason ?? '' };
   }
   return state.readOnly === true ? { allowed: false, reason: t.records.calendarFixed } : { allowed: true };

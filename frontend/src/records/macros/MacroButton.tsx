@@ -33,8 +33,8 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
           tone: 'bad',
           message: t.macros.refused({ macro: label, reason: errorMessage(t, refused.code, refused.sentence) }),
         });
-      else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.same({ macro: label }) });
-      else toastWithUndo(t, t.macros.did({ macro: label }), undo);
+      else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.noEffect({ macro: label }) });
+      else toastWithUndo(t, t.macros.applied({ macro: label }), undo);
     } catch (error) {
       toastError(error);
     }

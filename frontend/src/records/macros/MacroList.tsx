@@ -54,8 +54,8 @@ export function MacroList({ macros, chosen, busy, choose }: MacroListProps) {
               <div className={classes.does}>
                 {[
                   ...macro.says.map(t.term),
-                  ...(macro.reply === undefined ? [] : [t.macros.tells]),
-                  ...(macro.note === undefined ? [] : [t.macros.notes]),
+                  ...(macro.reply === undefined ? [] : [t.macros.repliesToRequester]),
+                  ...(macro.note === undefined ? [] : [t.macros.addsNote]),
                 ].join(' · ')}
               </div>
             </span>

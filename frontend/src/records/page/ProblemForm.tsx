@@ -29,7 +29,7 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
       if (existing === null) {
         const created = await api.createProblem([...ids]);
         updateCachedRecord(client, created);
-        toast({ tone: 'good', message: t.problems.made({ title: created.title }) });
+        toast({ tone: 'good', message: t.problems.created({ title: created.title }) });
         close();
         await navigate({ to: pathOf(created) });
         return;
@@ -57,7 +57,7 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
       />
       <Group gap={8}>
         <Button type="submit" loading={busy}>
-          {existing === null ? t.problems.make : t.problems.linkThem}
+          {existing === null ? t.problems.create : t.problems.linkTickets}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -132,8 +132,8 @@ function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
         {item.pending && <PendingDot />}
         {item.status === failed && <span className={classes.late}>{t.tasks.failedMark}</span>}
         {item.compulsory && !finished && (
-          <span className={classes.compulsory} title={t.tasks.compulsoryHint}>
-            {t.tasks.compulsory}
+          <span className={classes.compulsory} title={t.tasks.mandatoryHint}>
+            {t.tasks.mandatory}
           </span>
         )}
         {!finished && item.after.length > 0 && (

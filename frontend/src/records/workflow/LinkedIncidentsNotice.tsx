@@ -16,7 +16,7 @@ export function LinkedIncidentsNotice({ effect, values }: { effect: ProblemFixEf
     <div className={classes.freed}>
       {effect.solved.length > 0 && (
         <section>
-          <p className="muted">{t.problems.solvedWithIt}</p>
+          <p className="muted">{t.problems.alsoResolved}</p>
           <ul>
             {effect.solved.map(({ incident, caller }) => (
               <li key={incident.id}>

@@ -34,7 +34,7 @@ export function Priority({
       ? [
           {
             keys: '',
-            label: t.ticket.priorityChoose,
+            label: t.ticket.priorityOverride,
             group: 'ticket',
             run: () => {
               setOpen(true);
@@ -71,18 +71,18 @@ export function Priority({
               setOpen(true);
             }}
           >
-            {t.ticket.priorityChoose}
+            {t.ticket.priorityOverride}
           </Button>
           {priority.overridden && (
             <Button variant="subtle" color="gray" size="compact-xs" onClick={removeOverride}>
-              {t.ticket.priorityGiveUp}
+              {t.ticket.priorityReset}
             </Button>
           )}
         </Group>
       )}
       {open && priorityField !== undefined && reason !== undefined && (
         <OverrideForm
-          title={t.ticket.priorityChoose}
+          title={t.ticket.priorityOverride}
           action="override"
           record={record}
           edits={edits}

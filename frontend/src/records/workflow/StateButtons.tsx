@@ -52,7 +52,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               key={step.to}
               size="compact-sm"
               label={label(step.to, step.label)}
-              message={t.common.retireAsk}
+              message={t.common.retireConfirm}
               disabled={transitions.busy}
               onConfirm={() => {
                 move(step);

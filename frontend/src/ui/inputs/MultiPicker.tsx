@@ -91,7 +91,7 @@ export function MultiPicker({
       filter={({ options: all }) => all}
       nothingFoundMessage={t.common.nothingFound}
       placeholder={value.length === 0 ? t.common.typeToSearch : ''}
-      error={error ?? (blurred && settled && words !== '' ? t.picker.open({ text: words }) : undefined)}
+      error={error ?? (blurred && settled && words !== '' ? t.picker.unresolved({ text: words }) : undefined)}
       autoFocus={autoFocus}
       aria-required={required}
       hidePickedOptions

@@ -210,7 +210,7 @@ export function Picker(props: SearchedPickerProps) {
           autoFocus={autoFocus || open}
           placeholder={placeholder ?? t.common.typeToSearch}
           value={typed ?? valueLabel}
-          error={leftOpen || (error !== undefined && query !== '') ? t.picker.open({ text: query }) : error}
+          error={leftOpen || (error !== undefined && query !== '') ? t.picker.unresolved({ text: query }) : error}
           rightSection={
             clearable && (value ?? '') !== '' ? (
               <Combobox.ClearButton aria-label={t.common.clear} onClear={clear} />
