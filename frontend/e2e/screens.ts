@@ -44,7 +44,7 @@ journey('pictures of every screen', async ({ world }) => {
   ).rows.map((row) => row.id);
   if (ticket === undefined || conflict === undefined) throw new Error('there are no sample tickets');
   await createConflict(a.device, b.device, conflict);
-  await expect(a.frame.chip).toHaveText(/needs? your decision/);
+  await expect(a.frame.chip).toHaveText(/\d+ sync conflicts?/);
   await breakDraft(a.device);
   const ids = {
     ticket,
@@ -63,7 +63,7 @@ journey('pictures of being cut off', async ({ world }) => {
   await expect(b.frame.chip).toHaveText('Up to date');
   await a.page.close();
   await a.device.kill();
-  await expect(b.frame.chip).toHaveText(/^Cut off/);
+  await expect(b.frame.chip).toHaveText(/^Offline/);
   await new Gallery(b.page, world.folder).take([
     { name: 'cut-off', show: showPath('/my-work') },
     { name: 'cut-off-sync', show: showPath('/sync') },

@@ -79,7 +79,7 @@ async function troubled(a: Desktop, b: Desktop): Promise<Screenshot[]> {
   ).rows.map((row) => row.id);
   if (ticket === undefined || conflict === undefined) throw new Error('there are no sample tickets');
   await createConflict(a.device, b.device, conflict);
-  await expect(a.frame.chip).toHaveText(/need your decision/);
+  await expect(a.frame.chip).toHaveText(/\d+ sync conflicts/);
   await breakDraft(a.device);
   const places = mainScreenshots({
     ticket,
@@ -101,7 +101,7 @@ journey('everybody can use every place: nothing violates WCAG 2 A and AA, in lig
   found.push(...(await inspect(a.page, await troubled(a, b))));
   await a.page.close();
   await a.device.kill();
-  await expect(b.page.getByRole('region', { name: 'What changes while you are cut off' })).toBeVisible();
+  await expect(b.page.getByRole('region', { name: 'Offline notice' })).toBeVisible();
   found.push(
     ...(await inspect(b.page, [
       { name: 'cut off', show: showPath('/my-work') },

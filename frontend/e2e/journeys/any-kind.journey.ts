@@ -75,13 +75,13 @@ journey('a kind that is only defined is listed, written, found, linked, imported
 
   // On a board, which the list opens with once it is saved so.
   await frame.goTo('Loans');
-  await page.getByRole('button', { name: 'Shown as: List' }).click();
+  await page.getByRole('button', { name: 'Layout: List' }).click();
   await page.getByRole('menuitemradio', { name: 'Status' }).first().click();
   const out = page.getByRole('region', { name: /^Loans: On loan/ });
   await expect(out.getByRole('link', { name: /Tripod/ })).toBeVisible();
   await page.getByRole('button', { name: 'Save view…' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Out and back');
-  await page.getByRole('checkbox', { name: 'The list opens with it' }).check();
+  await page.getByRole('checkbox', { name: 'Set as default view' }).check();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByRole('button', { name: 'View: Out and back' })).toBeVisible();
   await frame.goTo('My work');

@@ -54,7 +54,7 @@ journey(
     await asking.getByRole('button', { name: 'Request approval' }).click();
     await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not answered', soon);
 
-    const waiting = a.page.getByRole('list', { name: 'Waits for your approval' });
+    const waiting = a.page.getByRole('list', { name: 'Awaiting your approval' });
     await a.page.goto(new URL('/my-work', a.page.url()).href);
     await expect(waiting).toContainText('New firmware', soon);
     await a.frame.workOffline(true);
@@ -74,7 +74,7 @@ journey(
     await clashes.getByRole('button', { name: 'Move to free slot' }).click();
     await expect(clashes).toHaveCount(0);
     await expect(b.page.getByRole('button', { name: /Approval/ })).toBeVisible(soon); // other dates are approved anew
-    await expect(b.page.getByRole('note')).toContainText(/Changed since somebody decided on it.*Start/);
+    await expect(b.page.getByRole('note')).toContainText(/Edited since the approval decision.*Start/);
 
     await open(a.page, `/changes/schedule?span=day&by=assets&at=${new Date(nextWeek(21)).toLocaleDateString('sv')}`);
     const bar = part(a.page, 'Core switch').getByRole('link', { name: 'New cables' });

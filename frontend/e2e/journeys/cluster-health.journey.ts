@@ -75,7 +75,7 @@ journey(
     });
     await a.frame.goTo('Sync');
     await a.page.getByRole('tab', { name: /^Decisions/ }).click();
-    const card = a.page.getByRole('group', { name: 'Two people changed “Description” without seeing each other' });
+    const card = a.page.getByRole('group', { name: 'Sync conflict: two people edited “Description”' });
     await expect(card.getByText('It prints blank pages since this morning. Toner is full.')).toBeVisible();
     await expect(card.locator('ins').filter({ hasText: 'full and new.' })).toBeVisible();
     const together = card.getByRole('textbox', { name: 'Description: both together' });
@@ -98,7 +98,7 @@ journey('a step that came too late is tried again, and put aside with its text o
   await a.frame.goTo('Sync');
   await expect(a.page.getByText('Everything is synced. 1 sync conflict needs your decision.')).toBeVisible();
   await expect(a.page.getByText('Up to date.')).toHaveCount(0);
-  await a.page.getByRole('button', { name: 'Decide now' }).press('Enter');
+  await a.page.getByRole('button', { name: 'Resolve conflicts' }).press('Enter');
   const card = a.page.getByRole('group', { name: /could not be applied$/ });
   await expect(card).toContainText(/says (Ada|Blaise)/);
   await expect(card).toContainText('stands on the ticket as a note already');
@@ -107,7 +107,7 @@ journey('a step that came too late is tried again, and put aside with its text o
   await expect(alert).toContainText('The status is already “Cancelled”.');
   await alert.getByRole('button', { name: 'All right' }).click();
   await expect(alert).toHaveCount(0);
-  await card.getByRole('button', { name: 'I have seen this' }).click();
+  await card.getByRole('button', { name: 'Dismiss' }).click();
   await expect(card).toHaveCount(0);
   await expect(a.frame.chip).toHaveText('Up to date');
   expect(world.takeComplaints(), 'what was refused again').toEqual([expect.stringContaining('409')]);

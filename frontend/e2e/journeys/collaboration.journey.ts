@@ -34,15 +34,15 @@ journey(
     for (const page of [here, there]) await expect(page.pending).toHaveCount(0);
 
     // Both have it open: one sees that the other writes, and nobody is locked out.
-    const company = a.page.getByRole('status', { name: 'Who else is here' });
+    const company = a.page.getByRole('status', { name: 'Other viewers' });
     await b.page.keyboard.press('r');
     await b.page.keyboard.type('Do you');
-    await expect(company).toHaveText('Blaise Pascal is writing…', soon);
+    await expect(company).toHaveText('Blaise Pascal is typing…', soon);
     await expect(company).toBeInViewport();
     await b.page.keyboard.press('Control+a');
     await b.page.keyboard.press('Delete');
     await b.page.keyboard.press('Escape');
-    await expect(company).toHaveText('Blaise Pascal has this open too', { timeout: 15_000 });
+    await expect(company).toHaveText('Blaise Pascal is also viewing', { timeout: 15_000 });
 
     await b.page.getByRole('button', { name: 'Watch', exact: true }).click();
     await b.page.getByRole('button', { name: 'Stop watching' }).waitFor();
@@ -55,10 +55,10 @@ journey(
     await a.page.keyboard.press('Enter');
     await a.page.keyboard.type('until noon');
     await a.page.keyboard.press('Control+Enter');
-    const mentions = b.page.getByRole('list', { name: 'Mentioned' });
+    const mentions = b.page.getByRole('list', { name: 'Mentions' });
     await expect(mentions).toContainText('The key is with @Blaise Pascal until noon', soon);
     await expect(b.page.getByRole('link', { name: /^My work/ })).toContainText('1');
-    const watched = b.page.getByRole('list', { name: 'You watch' });
+    const watched = b.page.getByRole('list', { name: 'Watching' });
     await expect(watched).toContainText('out of toner');
     await mentions.getByRole('link').click();
     await expect(there.conversation).toContainText('until noon');
@@ -70,12 +70,12 @@ journey(
 
     // What one shift leaves for the next stays on top until that one has taken over.
     await b.page.getByRole('button', { name: 'Hand over to the next shift' }).click();
-    await b.page.getByRole('textbox', { name: 'What they have to know' }).fill('Look at INC-LYO-00001 before noon');
-    await b.page.getByRole('button', { name: 'Leave the note' }).click();
+    await b.page.getByRole('textbox', { name: 'Handover note' }).fill('Look at INC-LYO-00001 before noon');
+    await b.page.getByRole('button', { name: 'Save note' }).click();
     await a.page.goto(new URL('/my-work', a.page.url()).href);
-    const notes = [a, b].map(({ page }) => page.getByRole('region', { name: 'Hand-over by Blaise Pascal' }));
+    const notes = [a, b].map(({ page }) => page.getByRole('region', { name: 'Handover from Blaise Pascal' }));
     for (const note of notes) await expect(note.getByRole('link', { name: 'INC-LYO-00001' })).toBeVisible();
-    await notes[0]?.getByRole('button', { name: 'I take over' }).click();
+    await notes[0]?.getByRole('button', { name: 'Accept handover' }).click();
     for (const note of notes) await expect(note).toHaveCount(0);
   },
 );

@@ -36,7 +36,7 @@ journey(
     await step(page, 'Submit for review', 'Under review');
     await step(page, 'Approve', 'Approved');
     await open(page, '/my-work');
-    await expect(page.getByRole('heading', { name: 'What changed lately' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Recently updated' })).toBeVisible();
     await expect(reminders).toHaveCount(0);
 
     // Three seats, four installations: who has none is named, and one program less settles it.
@@ -65,7 +65,7 @@ journey(
     await open(page, '/assets/values');
     await expect(page.getByRole('row', { name: /^Total 6 €11,778\.00/ })).toBeVisible();
     expect(await accessibilityViolations(page, true)).toEqual([]);
-    await page.getByRole('button', { name: 'Save as table' }).click();
+    await page.getByRole('button', { name: 'Export' }).click();
     const saving = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: /CSV/ }).click();
     const lines = (await readFile(await (await saving).path(), 'utf8')).trim().split('\n');

@@ -10,7 +10,7 @@ journey('what was typed survives a reload, in a new ticket and on a ticket', asy
   await form.titled().fill('The badge reader at the north door');
   await page.getByRole('textbox', { name: 'Description' }).fill('It blinks red');
   await page.reload();
-  await expect(page.getByText('Your draft is back.')).toBeVisible();
+  await expect(page.getByText('Draft restored.')).toBeVisible();
   await expect(form.titled()).toHaveValue('The badge reader at the north door');
   await expect(page.getByRole('textbox', { name: 'Description' })).toHaveValue('It blinks red');
 
@@ -19,7 +19,7 @@ journey('what was typed survives a reload, in a new ticket and on a ticket', asy
   const ticket = new TicketPage(page);
   await ticket.title.waitFor();
   await page.keyboard.press('n');
-  const note = page.getByRole('textbox', { name: 'Write for your colleagues…' });
+  const note = page.getByRole('textbox', { name: 'Write an internal note…' });
   await note.fill('Half a thought');
   await page.reload();
   await ticket.title.waitFor();

@@ -34,7 +34,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await a.page.getByRole('textbox', { name: 'Path of the new file' }).press('End');
   await a.page.keyboard.type('Thank you');
   await a.page.keyboard.press('Enter');
-  await enter('What people look for', 'Thank you');
+  await enter('Macro name', 'Thank you');
   const text = form.getByRole('textbox', { name: 'Text' });
   await text.fill('Hello ');
   await form.getByRole('button', { name: "the caller's name" }).click();
@@ -42,7 +42,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   const reply = configuration.text('replies/thank-you.yaml');
   await expect(reply).toHaveValue(/^label: Thank you\ntext: "?Hello \{caller\}"?\n$/);
   await reply.fill((await reply.inputValue()).replace('label: Thank you', 'label: Thanks # short'));
-  await expect(form.getByRole('textbox', { name: 'What people look for' })).toHaveValue('Thanks');
+  await expect(form.getByRole('textbox', { name: 'Macro name' })).toHaveValue('Thanks');
   await configuration.save();
 
   await configuration.openFile('workflows/incident.yaml');

@@ -11,7 +11,7 @@ const photo = Buffer.from(
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function usePart(page: Page, amount: string, part: string): Promise<void> {
-  await page.getByLabel('Amount').fill(amount);
+  await page.getByLabel('Quantity').fill(amount);
   await page.getByRole('combobox', { name: 'Part', exact: true }).fill(part);
   await button(page, 'Add').click();
   await expect(page.getByRole('list', { name: 'Parts used' })).toContainText(part);
@@ -62,22 +62,22 @@ journey(
       .first()
       .setInputFiles({ name: 'drum.png', mimeType: 'image/png', buffer: photo });
     await expect(phone.getByRole('img', { name: 'drum.png' })).toBeVisible();
-    await button(phone, 'Done, and have it signed').tap();
+    await button(phone, 'Finish and get signature').tap();
     const pad = await phone.getByRole('img', { name: /^Sign here/ }).boundingBox();
     if (pad === null) throw new Error('nowhere to sign');
     await phone.mouse.move(pad.x + 20, pad.y + 60);
     await phone.mouse.down();
     await phone.mouse.move(pad.x + 160, pad.y + 100, { steps: 8 });
     await phone.mouse.up();
-    await expect(phone.getByLabel('Name of who signs')).toHaveValue('Maria Keller');
+    await expect(phone.getByLabel('Name of signatory')).toHaveValue('Maria Keller');
     await button(phone, 'Sign').tap();
     await expect(phone.getByRole('img', { name: 'Signed by Maria Keller' })).toBeVisible();
 
     // Meanwhile Blaise is there too, with a network.
     await b.page.goto(`${new URL(b.page.url()).origin}/jobs/${job.id}`);
-    await button(b.page, 'I am there already').click();
+    await button(b.page, 'Already on site').click();
     await usePart(b.page, '1', 'toner 26X');
-    await button(b.page, 'Done').first().click();
+    await button(b.page, 'Finish work').first().click();
     await expect(b.page.getByRole('list', { name: 'Times' }).getByRole('listitem')).toHaveCount(1);
 
     await call('POST', '/sync/resume');

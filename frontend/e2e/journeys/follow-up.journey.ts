@@ -9,7 +9,7 @@ journey('a closed ticket is followed up by one click', async ({ world }) => {
   await expect(ticket.title).toHaveText('Screen flickers');
   const old = page.url();
   await ticket.step('Cancel', { text: 'Cancellation reason', words: 'Stopped by itself' });
-  await page.getByRole('button', { name: 'Follow up' }).click();
+  await page.getByRole('button', { name: 'Create follow-up' }).click();
   await expect(page).not.toHaveURL(old);
   await expect(ticket.title).toHaveText('Screen flickers');
   await expect(ticket.status).toHaveText('New');

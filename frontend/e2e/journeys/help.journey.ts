@@ -11,7 +11,7 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
 
   await journey.step('Enter leads through the tour', async () => {
     const tour = page.getByRole('region', { name: 'Tour' });
-    for (const place of ['My work', 'Tickets', 'Problems', 'Changes', 'Assets', 'Continuity', 'Figures', 'Sync']) {
+    for (const place of ['My work', 'Tickets', 'Problems', 'Changes', 'Assets', 'Continuity', 'Reports', 'Sync']) {
       await expect(frame.sidebar.locator('[aria-current="page"]').last()).toContainText(place);
       await tour
         .getByRole('button', { name: /^(Next|End the tour)$/ })

@@ -26,7 +26,7 @@ journey(
     // Blaise found it wanting, and says so. Ada has it under My work.
     await b.page.goto(new URL(article, b.page.url()).href);
     await b.page.getByRole('button', { name: 'Not helpful', exact: true }).click(soon);
-    await b.page.getByRole('textbox', { name: 'What is missing, or wrong?' }).fill('The cable is missing');
+    await b.page.getByRole('textbox', { name: 'What is missing or incorrect?' }).fill('The cable is missing');
     await b.page.getByRole('button', { name: 'Send' }).click();
     await a.device.call('POST', `/records/${id}/changes`, {
       changes: [
@@ -66,10 +66,10 @@ journey(
     await a.page.keyboard.press('Escape');
 
     // Ada answers, and says that the article is right again: nothing waits for her any more.
-    await a.page.getByRole('textbox', { name: 'Answer to “The cable is missing”' }).fill('Added');
-    await a.page.getByRole('button', { name: 'Dealt with' }).click();
+    await a.page.getByRole('textbox', { name: 'Reply to “The cable is missing”' }).fill('Added');
+    await a.page.getByRole('button', { name: 'Done', exact: true }).click();
     await a.page.getByRole('button', { name: '6 months' }).click();
-    await expect(b.page.getByRole('region', { name: 'From readers' })).toContainText('Ada Lovelace: Added', soon);
+    await expect(b.page.getByRole('region', { name: 'Reader feedback' })).toContainText('Ada Lovelace: Added', soon);
     await a.page.getByRole('link', { name: 'My work' }).click();
     await expect(a.page.getByRole('heading', { name: 'Your tickets' })).toBeVisible();
     await expect(waiting).toHaveCount(0);

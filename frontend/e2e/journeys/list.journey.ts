@@ -76,7 +76,7 @@ journey('the sheet of keys says what can be pressed on the screen below it', asy
   const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();
   await page.keyboard.press('?');
-  await expect(sheet.getByRole('region', { name: 'Go to' })).toContainText('Knowledge');
+  await expect(sheet.getByRole('region', { name: 'Go to' })).toContainText('Knowledge base');
   await expect(sheet.getByRole('region', { name: 'On a record' })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
@@ -85,7 +85,7 @@ journey('the sheet of keys says what can be pressed on the screen below it', asy
   await page.goto(new URL(`/tickets/${id}`, page.url()).href);
   await new TicketPage(page).title.waitFor();
   await page.keyboard.press('?');
-  await expect(sheet.getByRole('region', { name: 'On a record' })).toContainText('Write a note');
+  await expect(sheet.getByRole('region', { name: 'On a record' })).toContainText('Add an internal note');
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
 });

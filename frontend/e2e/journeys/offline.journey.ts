@@ -51,7 +51,7 @@ journey(
     await there.say('note', 'Blaise called the vendor');
     await there.step('Cancel', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
     await expect(here.pending).not.toHaveCount(0);
-    await expect(a.frame.chip).toHaveText(/ · \d changes waiting$/);
+    await expect(a.frame.chip).toHaveText(/ · \d edits not synced$/);
 
     await a.frame.workOffline(false);
     await expect(here.pending).toHaveCount(0);
@@ -80,11 +80,11 @@ journey(
     }
     await expect(there.parked).toContainText('The caller gave up, says Blaise');
     await expect(there.parked).toContainText('by Blaise Pascal');
-    await expect(b.frame.chip).toHaveText(/needs? your decision/);
+    await expect(b.frame.chip).toHaveText(/\d+ sync conflicts?/);
 
     await here.conflict('Title').getByRole('button', { name: 'Use “Blank pages, says Ada”' }).click();
     await here.conflict('Description').getByRole('button', { name: 'Keep the text by Blaise Pascal' }).click();
-    await there.parked.getByRole('button', { name: 'I have seen this' }).click();
+    await there.parked.getByRole('button', { name: 'Dismiss' }).click();
     for (const ticket of [here, there]) {
       await expect(ticket.conflict('Title')).toHaveCount(0);
       await expect(ticket.conflict('Description')).toHaveCount(0);
@@ -108,7 +108,7 @@ journey(
     await expect(a.frame.chip).toHaveText('Up to date');
 
     await node.kill();
-    await expect(a.frame.chip).toHaveText(/^Cut off since \d\d:\d\d$/);
+    await expect(a.frame.chip).toHaveText(/^Offline since \d\d:\d\d$/);
     await ticket.rename('Wi-Fi is slow in the canteen');
     await ticket.say('note', 'Written while nobody could be reached');
     await expect(ticket.title).toHaveText('Wi-Fi is slow in the canteen');

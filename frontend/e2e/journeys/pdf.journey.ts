@@ -25,22 +25,22 @@ journey(
 
     await page.getByRole('link', { name: 'Tickets', exact: true }).click();
     const table = async (format: string | RegExp) => {
-      await page.getByRole('button', { name: 'Als Tabelle sichern' }).click();
+      await page.getByRole('button', { name: 'Exportieren' }).click();
       return saved(page, item(format));
     };
-    const csv = (await table('Text mit Kommas (CSV)')).content.toString();
+    const csv = (await table('CSV')).content.toString();
     const [heading = ''] = csv.split('\n');
     expect(heading).toContain('Nummer,Titel,Status,Priorität');
     expect(csv).toContain(`"'=HYPERLINK(""x"") in a title",Neu,`);
     expect((await table(/Excel|XLSX/)).name).toBe('Tickets.xlsx');
-    isPaper(await table('Papier (PDF)'), /\.pdf$/);
+    isPaper(await table('PDF'), /\.pdf$/);
 
     await page.getByRole('link', { name: /HYPERLINK/ }).click();
     const paper = page.getByRole('button', { name: 'Drucken oder als PDF speichern' });
     await paper.click();
     isPaper(await saved(page, item('Als PDF speichern')), /^INC-LYO-\d+ =HYPERLINK/);
 
-    await page.getByRole('link', { name: 'Wissen', exact: true }).click();
+    await page.getByRole('link', { name: 'Wissensdatenbank', exact: true }).click();
     await page.locator('main [data-row-link]').first().click();
     await paper.click();
     isPaper(await saved(page, item('Als PDF speichern')), /\.pdf$/);

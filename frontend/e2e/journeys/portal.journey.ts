@@ -58,7 +58,7 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await device.call('POST', `/records/${service.id}/changes`, {
       changes: [{ op: 'transition', field: 'stage', to: 'live' }],
     });
-    await frame.goTo('Connections');
+    await frame.goTo('Integrations');
     await page.getByRole('link', { name: 'Northlake IT' }).click();
     await page.getByLabel('Client secret').fill('shared with the provider');
     await page.keyboard.press('Enter');

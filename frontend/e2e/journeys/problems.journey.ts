@@ -19,7 +19,7 @@ journey(
 
     await open(a.page, '/problems');
     await a.page.getByRole('link', { name: '1 group of similar incidents' }).click();
-    await a.page.getByRole('button', { name: 'Make a problem of them' }).click();
+    await a.page.getByRole('button', { name: 'Create problem' }).click();
     await expect(a.page.getByRole('heading', { level: 1, name: 'VPN drops every hour' })).toBeVisible();
     const id = new URL(a.page.url()).pathname.split('/').at(-1) ?? '';
     await expect(a.page.getByRole('list', { name: 'causes' }).getByRole('listitem')).toHaveCount(2);
@@ -36,11 +36,11 @@ journey(
       { op: 'set', field: 'owner', value: me.person.id },
     ]);
     for (const to of ['assess', 'analysis', 'fixing']) await change(a, id, [{ op: 'transition', to }]);
-    await a.page.getByRole('button', { name: 'Send the workaround' }).click();
-    await expect(a.page.getByRole('textbox', { name: 'What they read' })).toHaveValue('Dial in again');
-    await a.page.getByRole('button', { name: 'Send to 2 callers' }).click();
-    await expect(a.page.getByRole('status').filter({ hasText: '2 callers were told' })).toBeVisible();
-    await expect(a.page.getByText('2 callers who still wait have been told the workaround')).toBeVisible();
+    await a.page.getByRole('button', { name: 'Send workaround' }).click();
+    await expect(a.page.getByRole('textbox', { name: 'Message to requesters' })).toHaveValue('Dial in again');
+    await a.page.getByRole('button', { name: 'Send to 2 requesters' }).click();
+    await expect(a.page.getByRole('status').filter({ hasText: 'Workaround sent to 2 requesters' })).toBeVisible();
+    await expect(a.page.getByText('2 requesters with open incidents have received the workaround')).toBeVisible();
 
     await a.frame.workOffline(true);
     await change(a, id, [{ op: 'transition', to: 'resolved', with: { resolution_code: 'fix_applied' } }]);

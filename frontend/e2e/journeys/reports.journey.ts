@@ -4,7 +4,7 @@ import { expect, journey } from '../support/world';
 journey('a dashboard is arranged, and leads by keyboard to the tickets behind a bar', async ({ world }) => {
   const { page, frame, device } = await world.site('A');
   await device.incident({ title: 'Scanner jams' });
-  await frame.goTo('Figures');
+  await frame.goTo('Reports');
   await page.getByRole('combobox', { name: 'Dashboard' }).selectOption('team-lead');
   await page.getByRole('button', { name: 'Edit dashboard' }).click();
   const tiles = page.getByRole('main').getByRole('heading', { level: 2 });

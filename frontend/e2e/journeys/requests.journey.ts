@@ -30,7 +30,10 @@ async function computers(a: Desktop, b: Desktop): Promise<string> {
 async function ask(a: Desktop, service: string, model: string): Promise<string> {
   const { page } = a;
   await page.goto(new URL(`/catalogue/${service}`, page.url()).href);
-  await page.getByRole('region', { name: 'Request this' }).getByRole('link', { name: 'Request a laptop' }).click();
+  await page
+    .getByRole('region', { name: 'Request this service' })
+    .getByRole('link', { name: 'Request a laptop' })
+    .click();
   await page.getByRole('radio', { name: 'First laptop' }).check();
   await expect(page.getByLabel('Asset tag or name of the old laptop')).toHaveCount(0);
   await page.getByRole('radio', { name: model }).check();
@@ -46,30 +49,30 @@ journey(
     await ask(a, service, 'Standard laptop');
     await expect(a.page.getByText('once 1260.00 EUR')).toBeVisible();
     await a.page.getByLabel('Additional monitors').fill('99');
-    await expect(a.page.getByText(/^Write a number from 0 to \d\.$/)).toBeVisible();
+    await expect(a.page.getByText(/^Enter a number from 0 to \d\.$/)).toBeVisible();
     await a.page.getByLabel('Additional monitors').fill('2');
     await a.frame.workOffline(true);
-    await a.page.getByRole('button', { name: 'Send the request' }).click();
-    await expect(a.page.getByText('This request is not shared yet.')).toBeVisible();
+    await a.page.getByRole('button', { name: 'Submit request' }).click();
+    await expect(a.page.getByText('This request is not synced yet.')).toBeVisible();
     await a.frame.workOffline(false);
 
     const card = a.page.getByRole('region', { name: 'Approval' });
-    await expect(card).toContainText('Blaise Pascal has not answered yet', soon);
+    await expect(card).toContainText('Blaise Pascal has not responded yet', soon);
     await expect(a.page.getByText('Additional monitors: 2 (once 360.00 EUR)')).toBeVisible();
     await expect(card.getByRole('button', { name: 'Approve' })).toHaveCount(0);
 
-    const waiting = b.page.getByRole('list', { name: 'Waits for your approval' });
+    const waiting = b.page.getByRole('list', { name: 'Awaiting your approval' });
     await b.page.goto(new URL('/my-work', b.page.url()).href);
     await expect(waiting).toContainText('Standard laptop', soon);
     await b.frame.workOffline(true);
     await waiting.getByRole('link', { name: 'Standard laptop' }).click();
     const his = b.page.getByRole('region', { name: 'Approval' });
-    await expect(his).toContainText('has not answered yet');
+    await expect(his).toContainText('has not responded yet');
     await b.page.keyboard.press('y');
-    await expect(his).toContainText('Blaise Pascal agrees');
-    await expect(card).toContainText('has not answered yet');
+    await expect(his).toContainText('Blaise Pascal approved');
+    await expect(card).toContainText('has not responded yet');
     await b.frame.workOffline(false);
-    await expect(card).toContainText('Blaise Pascal agrees', soon);
+    await expect(card).toContainText('Blaise Pascal approved', soon);
     await expect(a.page.getByRole('button', { name: /Approved/ }).first()).toBeVisible(soon);
 
     const tasks = a.page.getByRole('list', { name: 'Tasks' });
@@ -87,15 +90,15 @@ journey(
     await expect(a.page.getByText('The laptop has been handed over.').first()).toBeVisible();
 
     await ask(a, service, 'High-performance laptop');
-    await a.page.getByRole('button', { name: 'Send the request' }).click();
-    await expect(a.page.getByText('This needs an answer.')).toBeVisible();
+    await a.page.getByRole('button', { name: 'Submit request' }).click();
+    await expect(a.page.getByText('This field is required.')).toBeVisible();
     await a.page.getByLabel('Intended use').fill('Cut films');
-    await a.page.getByRole('button', { name: 'Send the request' }).click();
+    await a.page.getByRole('button', { name: 'Submit request' }).click();
     await b.page.goto(new URL('/my-work', b.page.url()).href);
     await expect(waiting).toContainText('High-performance laptop', soon);
     await waiting.getByRole('link', { name: /^High-performance laptop/ }).focus();
     await b.page.keyboard.press('d');
-    await b.page.getByLabel('Why you refuse').fill('The one in room 12 is free');
+    await b.page.getByLabel('Reason for rejection').fill('The one in room 12 is free');
     await b.page.keyboard.press('Enter');
     await expect(waiting).toHaveCount(0);
     await expect(card).toContainText('The one in room 12 is free', soon);
@@ -109,9 +112,9 @@ journey(
       changes: [{ op: 'set', field: 'owner', value: owner.id }],
     });
     await ask(a, service, 'Standard laptop');
-    await a.page.getByRole('button', { name: 'Send the request' }).click();
+    await a.page.getByRole('button', { name: 'Submit request' }).click();
     await waiting.getByRole('link', { name: 'Standard laptop' }).click();
-    await expect(his).toContainText('You decide in the place of Nora Okafor.');
+    await expect(his).toContainText('You are deciding on behalf of Nora Okafor.');
     await his.getByRole('button', { name: 'Approve' }).click();
     await expect(card).toContainText('by Blaise Pascal', soon);
   },

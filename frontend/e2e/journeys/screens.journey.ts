@@ -5,8 +5,8 @@ const places = [
   'My work',
   'Tickets',
   'Requests',
-  'Catalogue',
-  'Knowledge',
+  'Service catalogue',
+  'Knowledge base',
   'People',
   'Sync',
   'Configuration',
@@ -63,7 +63,7 @@ function showsFocus(): string {
 
 journey('an article is written with its preview beside it, and read', async ({ world }) => {
   const { page, frame } = await world.site('A', { starter: true });
-  await frame.goTo('Knowledge');
+  await frame.goTo('Knowledge base');
   await page.getByRole('button', { name: 'New article' }).click();
   await page.getByRole('textbox', { name: 'Title' }).fill('When the badge reader blinks');
   await page
@@ -80,14 +80,14 @@ journey('an article is written with its preview beside it, and read', async ({ w
 
 journey('a service of the catalogue is opened and changed in place', async ({ world }) => {
   const { page, frame } = await world.site('A', { starter: true });
-  await frame.goTo('Catalogue');
+  await frame.goTo('Service catalogue');
   await page.getByRole('main').getByRole('link').first().click();
   const title = page.getByRole('heading', { level: 1 });
   await title.getByRole('button').click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Everything with a screen');
   await page.keyboard.press('Enter');
   await expect(title).toHaveText('Everything with a screen');
-  await frame.goTo('Catalogue');
+  await frame.goTo('Service catalogue');
   await expect(page.getByRole('link', { name: /Everything with a screen/ })).toBeVisible();
 });
 

@@ -69,12 +69,12 @@ journey('a screenshot pasted into a reply is sent with it, and a file of a note 
   await page.keyboard.press('n');
   await add('Add files to note', 'passwords.txt');
   await expect(page.getByRole('list', { name: /^Internal, never sent/ })).toContainText('passwords.txt');
-  await page.getByRole('textbox', { name: 'Write for your colleagues…' }).fill('For us');
+  await page.getByRole('textbox', { name: 'Write an internal note…' }).fill('For us');
   await page.getByRole('button', { name: 'Add note' }).click();
   await expect(ticket.conversation.locator('[data-entry=note]')).toContainText('passwords.txt');
 
   await page.getByRole('radiogroup').getByText('Reply', { exact: true }).click();
-  const box = page.getByRole('textbox', { name: 'Write to the caller…' });
+  const box = page.getByRole('textbox', { name: 'Write to the requester…' });
   await box.fill('Press this button:');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.bringToFront();

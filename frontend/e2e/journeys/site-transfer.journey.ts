@@ -53,7 +53,7 @@ journey('a ticket is moved to another site, where it is whole, and a pointer sta
   await pointer.getByRole('link', { name: 'INC-BER-00001' }).click();
   const arrived = new TicketPage(a.page);
   await expect(arrived.number).toHaveText('INC-BER-00001');
-  await expect(a.page.getByText('Came from')).toBeVisible();
+  await expect(a.page.getByText('Moved from')).toBeVisible();
   await expect(arrived.conversation.getByText('Somebody comes today')).toBeVisible();
   await expect(arrived.conversation.getByText('The caller rang again')).toBeVisible();
   expect(node.name).toBe('Node');

@@ -40,21 +40,21 @@ journey('whoever sets service levels needs no YAML, and sees what changes before
   await configuration.openFile(calendar);
   const form = a.page.getByRole('group', { name: 'Form' });
   const text = configuration.text(calendar);
-  await expect(form.getByRole('region', { name: 'Open next' }).getByRole('listitem')).toHaveCount(10);
+  await expect(form.getByRole('region', { name: 'Upcoming business hours' }).getByRole('listitem')).toHaveCount(10);
 
   await form.getByRole('textbox', { name: 'Saturday' }).fill('9-12');
   await form.getByRole('textbox', { name: 'Saturday' }).press('Enter');
   await expect(text).toHaveValue(/saturday: \[09:00-12:00\]/);
   await form.getByRole('textbox', { name: 'Sunday' }).fill('in the morning');
   await form.getByRole('textbox', { name: 'Sunday' }).press('Enter');
-  await expect(form.getByText('Write hours such as 08:00-18:00.')).toBeVisible();
+  await expect(form.getByText('Enter hours such as 08:00-18:00.')).toBeVisible();
   await form.getByRole('textbox', { name: 'Sunday' }).fill('');
 
   const chosen = a.page.waitForEvent('filechooser');
-  await form.getByRole('button', { name: 'Holidays from a file…' }).click();
+  await form.getByRole('button', { name: 'Import holidays…' }).click();
   await (await chosen).setFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(holidays) });
   await expect(a.page.getByRole('checkbox', { name: 'FR · 2 days' })).toBeChecked();
-  await a.page.getByRole('button', { name: 'Take 2 days' }).click();
+  await a.page.getByRole('button', { name: 'Import 2 days' }).click();
   await expect(text).toHaveValue(/date: 2027-05-17\n +name: Lundi de Pentecôte/);
   await expect(text).toHaveValue(/from: 08-15\n +to: 08-15\n +name: Assomption/);
   await expect(text).toHaveValue(new RegExp(comment));
@@ -65,15 +65,15 @@ journey('whoever sets service levels needs no YAML, and sees what changes before
   await resolution.fill('90 min');
   await resolution.press('Enter');
   await expect(configuration.text(level)).toHaveValue(/resolution: 90 minutes/);
-  await expect(form.getByRole('region', { name: 'What changes for open tickets' }).getByRole('status')).toBeVisible();
+  await expect(form.getByRole('region', { name: 'Effect on open tickets' }).getByRole('status')).toBeVisible();
   await configuration.save();
-  await form.getByRole('button', { name: 'Approvals, steps, teams and suppliers' }).click();
-  await form.getByRole('region', { name: 'Agreed with teams and suppliers' }).getByRole('combobox').click();
+  await form.getByRole('button', { name: 'Approvals, escalations, teams and suppliers' }).click();
+  await form.getByRole('region', { name: 'Team and supplier agreements (OLAs)' }).getByRole('combobox').click();
   await a.page.getByRole('option').first().click();
   await expect(configuration.text(level.replace('sla/', 'levels/'))).toHaveValue(/agreements:[^]*within:/);
   await configuration.save();
   await configuration.review();
-  await expect(a.page.getByRole('region', { name: 'What changes for open tickets' }).getByRole('status')).toBeVisible();
+  await expect(a.page.getByRole('region', { name: 'Effect on open tickets' }).getByRole('status')).toBeVisible();
   await configuration.publish('Open on Saturdays');
   await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
 });

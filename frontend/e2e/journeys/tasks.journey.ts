@@ -20,7 +20,7 @@ journey(
     await expect(tasks(a.page)).toContainText(['Order the desk', 'Carry it up', 'Lay the cables']);
 
     const carry = tasks(a.page).filter({ hasText: 'Carry it up' });
-    await carry.getByRole('button', { name: 'Who and until when: Carry it up' }).click();
+    await carry.getByRole('button', { name: 'Assignee and due date: Carry it up' }).click();
     await carry.getByRole('button', { name: 'Edit: Assignee' }).click();
     await a.page.keyboard.type('Blaise');
     await a.page.getByRole('option', { name: /Blaise Pascal/ }).click();
@@ -43,6 +43,6 @@ journey(
     const ticket = new TicketPage(a.page);
     await ticket.status.click();
     await a.page.getByRole('menuitem', { name: /^Cancel/ }).click();
-    await expect(a.page.getByRole('dialog')).toContainText('One task is still to be done.');
+    await expect(a.page.getByRole('dialog')).toContainText('1 task is still open.');
   },
 );

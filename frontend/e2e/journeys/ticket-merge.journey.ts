@@ -20,9 +20,9 @@ journey(
 
     await a.page.getByRole('button', { name: 'Merge into another ticket' }).click();
     const dialog = a.page.getByRole('dialog');
-    await dialog.getByRole('combobox', { name: 'Ticket that goes on' }).fill('floor 3');
+    await dialog.getByRole('combobox', { name: 'Merge into' }).fill('floor 3');
     await a.page.getByRole('option', { name: /No network on floor 3/ }).click();
-    await expect(dialog.getByRole('status')).toContainText('1 ticket is closed and goes on in INC-LYO-00001');
+    await expect(dialog.getByRole('status')).toContainText('1 ticket will be closed and merged into INC-LYO-00001');
     await dialog.getByRole('button', { name: 'Merge', exact: true }).click();
     await expect(a.page.getByRole('main')).toContainText('Merged into INC-LYO-00001');
 
@@ -37,8 +37,8 @@ journey(
     await expect(here.conversation).toContainText('on INC-LYO-00002');
     const tasks = a.page.getByRole('list', { name: 'Tasks' });
     await expect(tasks).toContainText('Label the cable');
-    const same = a.page.getByRole('region', { name: 'The same matter' });
-    await expect(same).toContainText('Also waiting for the outcome: Blaise Pascal');
+    const same = a.page.getByRole('region', { name: 'Merged tickets' });
+    await expect(same).toContainText('Additional requester: Blaise Pascal');
     await mine.open();
     await expect(mine.row('No network on floor 3')).toBeVisible();
     await expect(mine.row('Cannot reach the shared drive')).toHaveCount(0);
@@ -54,16 +54,16 @@ journey(
     // They are no one matter, but the second is a part of the first: both are resolved in one step.
     const [whole, part] = [a.page, b.page].map((page) => page.url().split('/').at(-1) ?? '');
     await a.device.call('POST', `/records/${part ?? ''}/links`, { as: 'part_of', to: whole });
-    const parts = a.page.getByRole('region', { name: 'Parts of this ticket' });
+    const parts = a.page.getByRole('region', { name: 'Child tickets' });
     await expect(parts).toContainText('Blaise Pascal');
-    await parts.getByRole('button', { name: 'Answer all open parts' }).click();
-    await dialog.getByRole('textbox', { name: 'What the callers are told' }).fill('The switch was replaced');
-    await dialog.getByRole('checkbox', { name: 'This ticket too' }).check();
-    await expect(dialog.getByRole('status')).toContainText('2 callers hear this');
+    await parts.getByRole('button', { name: 'Reply to open child tickets' }).click();
+    await dialog.getByRole('textbox', { name: 'Message to requesters' }).fill('The switch was replaced');
+    await dialog.getByRole('checkbox', { name: 'Include this ticket' }).check();
+    await expect(dialog.getByRole('status')).toContainText('2 requesters will receive this reply');
     await dialog.getByRole('button', { name: 'Send to all' }).click();
     await expect(there.conversation).toContainText('The switch was replaced');
     await expect(here.conversation).toContainText('The switch was replaced');
     await a.page.keyboard.press('Control+z');
-    for (const ticket of [here, there]) await expect(ticket.conversation).toContainText('Taken back by its author');
+    for (const ticket of [here, there]) await expect(ticket.conversation).toContainText('Withdrawn by the author');
   },
 );

@@ -21,7 +21,7 @@ export class TicketPage {
 
   /** The markers of edits that are not committed yet. */
   get pending(): Locator {
-    return this.page.getByRole('main').getByRole('img', { name: 'Waiting to be shared' });
+    return this.page.getByRole('main').getByRole('img', { name: 'Not synced yet' });
   }
 
   async rename(title: string): Promise<void> {
@@ -45,7 +45,7 @@ export class TicketPage {
   async say(kind: 'reply' | 'note', text: string): Promise<void> {
     await this.page.keyboard.press(kind === 'reply' ? 'r' : 'n');
     const box = this.page.getByRole('textbox', {
-      name: kind === 'reply' ? 'Write to the caller…' : 'Write for your colleagues…',
+      name: kind === 'reply' ? 'Write to the requester…' : 'Write an internal note…',
     });
     await box.fill(text);
     await box.press('Control+Enter');
@@ -73,7 +73,7 @@ export class TicketPage {
 
   /** The conflict card of a field. */
   conflict(field: string): Locator {
-    return this.page.getByRole('group', { name: `Two people changed “${field}” without seeing each other` });
+    return this.page.getByRole('group', { name: `Sync conflict: two people edited “${field}”` });
   }
 
   /** The card of a parked edit. */

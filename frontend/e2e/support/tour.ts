@@ -80,7 +80,7 @@ export function mainScreenshots(ids: {
       name: 'ticket-conflict',
       show: showPath(`/tickets/${ids.conflict}`, (page) =>
         page
-          .getByRole('group', { name: /^Two people changed/ })
+          .getByRole('group', { name: /^Sync conflict: two people edited/ })
           .first()
           .waitFor(),
       ),

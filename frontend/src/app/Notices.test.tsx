@@ -16,7 +16,7 @@ it("shows a notice about this device's data until it is dismissed", async () => 
     },
   });
   await renderWithProviders(<Notices />, { language: 'de' });
-  const notice = await screen.findByRole('region', { name: 'Was mit den Daten dieses Geräts geschah' });
+  const notice = await screen.findByRole('region', { name: 'Hinweis zu den Daten dieses Geräts' });
   expect(notice).toHaveTextContent('Dateien der Konfiguration waren beschädigt');
   await userEvent.click(screen.getByRole('button', { name: 'Diesen Hinweis ausblenden' }));
   expect(notice).not.toBeInTheDocument();

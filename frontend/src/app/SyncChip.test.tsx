@@ -21,46 +21,49 @@ const status = (part: Partial<SyncStatus>): SyncStatus => ({
 describe('the sync chip', () => {
   it.each<[Partial<SyncStatus>, string, string]>([
     [{}, 'quiet', 'Up to date'],
-    [{ state: 'sharing' }, 'quiet', 'Sharing…'],
+    [{ state: 'sharing' }, 'quiet', 'Syncing…'],
     [
       { state: 'sharing', arriving: { records: 1000, of: 1000, perSecond: 0, secondsLeft: 0 } },
       'quiet',
-      'History is arriving',
+      'Downloading history',
     ],
     [
       { state: 'sharing', arriving: { records: 639, of: 1000, perSecond: 0, secondsLeft: 0 } },
       'quiet',
-      'Arriving: 63 %',
+      'Downloading: 63%',
     ],
     [
       { state: 'sharing', decisions: 1, arriving: { records: 639, of: 1000, perSecond: 0, secondsLeft: 0 } },
       'quiet',
-      'Arriving: 63 %',
+      'Downloading: 63%',
     ],
     [{ state: 'sharing', waiting: 900, peers: [] }, 'quiet', 'Processing…'],
-    [{ state: 'waiting', waiting: 3 }, 'quiet', '3 changes waiting'],
-    [{ state: 'cut_off', waiting: 3 }, 'risk', 'Cut off since 14:02'],
-    [{ decisions: 2 }, 'risk', '2 need your decision'],
-    [{ decisions: 1, state: 'cut_off' }, 'risk', '1 needs your decision'],
-    [{ leftBehind: true }, 'risk', 'Begun anew without this node'],
+    [{ state: 'waiting', waiting: 3 }, 'quiet', '3 edits not synced'],
+    [{ state: 'cut_off', waiting: 3 }, 'risk', 'Offline since 14:02'],
+    [{ decisions: 2 }, 'risk', '2 sync conflicts'],
+    [{ decisions: 1, state: 'cut_off' }, 'risk', '1 sync conflict'],
+    [{ leftBehind: true }, 'risk', 'Cluster recovered without this node'],
     [
       { state: 'sharing', notices: [{ name: 'restored_stopped', ok: false, sentence: '' }] },
       'risk',
       'Numbering stopped',
     ],
     [{ inactive: true, state: 'cut_off', waiting: 2 }, 'bad', 'Account inactive'],
-    [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Shut out'],
+    [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Device revoked'],
   ])('with %j is %s and says "%s"', (part, tone, label) => {
     expect(chipAppearance(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, label });
   });
 
   it('reports that the server is not responding', () => {
-    expect(chipAppearance(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', label: 'Not answering' });
+    expect(chipAppearance(textsIn('en'), status({}), false, '')).toMatchObject({
+      tone: 'bad',
+      label: 'Not responding',
+    });
   });
 
   it('is translated into German', () => {
     expect(chipAppearance(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').label).toBe(
-      '1 Änderung wartet',
+      '1 Änderung ausstehend',
     );
   });
 });

@@ -42,7 +42,8 @@ export function chipAppearance(
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, label: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.revoked };
   if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.inactive };
-  if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.removedFromCluster };
+  if (status.leftBehind === true)
+    return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.removedFromCluster };
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.numberingStopped };
   if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, label: initialSyncLabel(t, status.arriving) };

@@ -22,10 +22,10 @@ it('has a narrow layout where a browser would have one', () => {
 });
 
 it('leaves zooming to browsers, and has their keys in the window, where it stays as it was left', () => {
-  const labels = { in: 'Larger', out: 'Smaller', reset: 'Usual size' };
+  const labels = { in: 'Zoom in', out: 'Zoom out', reset: 'Reset zoom' };
   expect(zoomShortcuts(labels)).toEqual([]);
   Object.assign(window, { runtime: {}, go: { desktop: { Window: {} } } });
-  const larger = zoomShortcuts(labels).filter(({ label }) => label === 'Larger');
+  const larger = zoomShortcuts(labels).filter(({ label }) => label === 'Zoom in');
   expect(larger.map(({ keys }) => keys)).toEqual(['mod+=', 'mod++']);
   larger[0]?.run();
   expect(document.documentElement.style.zoom).toBe('1.1');

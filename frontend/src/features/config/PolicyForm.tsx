@@ -145,11 +145,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
                       aria-label={`${t.sla.calendar}, ${priorityLabel}`}
                       allowDeselect={false}
                       value={getString(priorityTargets, 'calendar')}
-                      data={[
-                        { value: '', label: t.sla.asAbove },
-                        { value: 'none', label: t.sla.always },
-                        ...calendars,
-                      ]}
+                      data={[{ value: '', label: t.sla.asAbove }, { value: 'none', label: t.sla.always }, ...calendars]}
                       onChange={(next) => {
                         setTarget(key, 'calendar', next ?? '');
                       }}

@@ -91,7 +91,9 @@ function CommentForm({
     <div className={classes.word}>
       <Textarea
         label={helped ? t.knowledgeReview.whatHelped : t.knowledgeReview.whatIsMissing}
-        description={owner === '' ? t.knowledgeReview.feedbackWithoutOwner : t.knowledgeReview.feedbackRecipient({ owner })}
+        description={
+          owner === '' ? t.knowledgeReview.feedbackWithoutOwner : t.knowledgeReview.feedbackRecipient({ owner })
+        }
         value={text}
         autosize
         autoFocus

@@ -91,7 +91,7 @@ describe('a new ticket', () => {
     firstVisit.unmount();
     await renderWithProviders(newTicketScreen());
     expect(await screen.findByRole('textbox', { name: /What happened\?/ })).toHaveValue('half');
-    expect(screen.getByText('Your draft is back.')).toBeVisible();
+    expect(screen.getByText('Draft restored.')).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'Start over' }));
     expect(screen.getByRole('textbox', { name: /What happened\?/ })).toHaveValue('');
   });
@@ -105,10 +105,10 @@ describe('a new ticket', () => {
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     await userEvent.keyboard('VPN drops');
     expect(title).toHaveValue('VPN drops');
-    expect(screen.getByText('“Printer jams” is kept.')).toBeVisible();
-    await userEvent.click(screen.getByRole('button', { name: 'Go on with it' }));
+    expect(screen.getByText('Draft “Printer jams” saved.')).toBeVisible();
+    await userEvent.click(screen.getByRole('button', { name: 'Resume draft' }));
     expect(await screen.findByRole('textbox', { name: /What happened\?/ })).toHaveValue('Printer jams');
-    expect(screen.getByText('“VPN drops” is kept.')).toBeVisible();
+    expect(screen.getByText('Draft “VPN drops” saved.')).toBeVisible();
   });
 
   it('suggests similar tickets', async () => {
@@ -157,12 +157,12 @@ describe('a new ticket', () => {
   });
 
   const formWithRequester = {
-    fields: [form.fields[0], { name: 'caller', label: 'Caller', type: 'ref', required: true }],
+    fields: [form.fields[0], { name: 'caller', label: 'Requester', type: 'ref', required: true }],
     templates: [],
   };
   const fillForm = async () => {
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'No tone');
-    await userEvent.type(screen.getByRole('combobox', { name: /Caller/ }), 'Nora New');
+    await userEvent.type(screen.getByRole('combobox', { name: /Requester/ }), 'Nora New');
   };
 
   it("creates a new requester's person record before the ticket", async () => {
@@ -202,9 +202,9 @@ describe('a new ticket', () => {
     );
     const { address } = await renderWithProviders(newTicketScreen());
     await fillForm();
-    await screen.findByRole('option', { name: 'Keep “Nora New” as written' });
+    await screen.findByRole('option', { name: 'Use “Nora New” as entered' });
     await userEvent.tab();
-    expect(screen.getByRole('combobox', { name: /Caller/ })).toHaveValue('Nora New');
+    expect(screen.getByRole('combobox', { name: /Requester/ })).toHaveValue('Nora New');
     await userEvent.click(screen.getByRole('button', { name: 'Create ticket' }));
     await waitFor(() => {
       expect(address()).toBe('/tickets/made');

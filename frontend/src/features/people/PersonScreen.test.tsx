@@ -79,5 +79,5 @@ it('shows a role that is no longer configured, so that it can be revoked', () =>
 it('tells users without permission who can change roles', () => {
   renderRoles(false);
   expect(screen.getByRole('checkbox', { name: 'Administrator' })).toBeDisabled();
-  expect(screen.getByText('Changing this needs an administrator.')).toBeVisible();
+  expect(screen.getByText('Only an administrator can change this.')).toBeVisible();
 });

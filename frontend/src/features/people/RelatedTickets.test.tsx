@@ -39,9 +39,11 @@ it("lists a person's requested and assigned tickets separately", async () => {
     );
   });
   await renderWithProviders(<RelatedTickets kind="person" id="p" />);
-  const requested = within(await screen.findByRole('region', { name: 'Called about' }));
+  const requested = within(await screen.findByRole('region', { name: 'Requested tickets' }));
   expect(requested.getByRole('link', { name: 'New ticket' })).toHaveAttribute('href', '/tickets/new?caller=p');
   expect(await requested.findByText('VPN drops')).toBeVisible();
   expect(requested.queryByText('Printer jams')).toBeNull();
-  expect(await within(screen.getByRole('region', { name: 'Works on' })).findByText('Printer jams')).toBeVisible();
+  expect(
+    await within(screen.getByRole('region', { name: 'Assigned tickets' })).findByText('Printer jams'),
+  ).toBeVisible();
 });

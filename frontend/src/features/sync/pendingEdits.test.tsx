@@ -111,7 +111,7 @@ describe('a parked edit', () => {
       },
     });
     await renderWithProviders(<Conflicts />, { language: 'de' });
-    const card = await screen.findByRole('group', { name: /ließ sich nicht anwenden/ });
+    const card = await screen.findByRole('group', { name: /wurde nicht übernommen/ });
     expect(card.querySelector('del')).toHaveTextContent('900');
     expect(card.querySelector('ins')).toHaveTextContent('9,000');
     expect(within(card).getAllByRole('button')[0]).toHaveTextContent('Erneut versuchen');
@@ -135,22 +135,14 @@ describe('a parked edit', () => {
     ];
     mockApi({ 'GET /conflicts': { conflicts: [], parked: [{ ...parked, texts: [], proposed }], total: 1 } });
     await renderWithProviders(<Conflicts />, { language });
-    const card = await screen.findByRole('group', { name: /could not be applied|ließ sich nicht anwenden/ });
+    const card = await screen.findByRole('group', { name: /could not be applied|wurde nicht übernommen/ });
     for (const line of lines) expect(card).toHaveTextContent(line);
   });
 
   it.each([
-    [
-      'transition_refused',
-      'Change and send',
-      ['Change and send', 'Try again', 'I have seen this', 'Keep as a note', 'Copy'],
-    ],
-    [
-      'device_revoked',
-      'Take it over',
-      ['Take it over', 'Change and send', 'I have seen this', 'Keep as a note', 'Copy'],
-    ],
-    ['poison', 'I have seen this', ['I have seen this', 'Change and send', 'Keep as a note', 'Copy']],
+    ['transition_refused', 'Change and send', ['Change and send', 'Try again', 'Dismiss', 'Keep as a note', 'Copy']],
+    ['device_revoked', 'Take it over', ['Take it over', 'Change and send', 'Dismiss', 'Keep as a note', 'Copy']],
+    ['poison', 'Dismiss', ['Dismiss', 'Change and send', 'Keep as a note', 'Copy']],
   ])('rejected with %s has the primary action %s', async (code, first, all) => {
     mockApi({
       'GET /conflicts': {
@@ -174,7 +166,7 @@ describe('a parked edit', () => {
       'POST /sync/give-up': {},
     });
     await renderWithProviders(<Conflicts />);
-    await userEvent.click(await screen.findByRole('button', { name: 'I have seen this' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'Dismiss' }));
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/sync/give-up')?.body).toEqual({ edits: ['p1'] });
     });

@@ -206,7 +206,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               <Tabs.List mb="sm">
                 <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
                 <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
-                {hasMail && <Tabs.Tab value="mail">Mail</Tabs.Tab>}
+                {hasMail && <Tabs.Tab value="mail">{t.ticket.emails}</Tabs.Tab>}
               </Tabs.List>
               <Tabs.Panel value="conversation">
                 <Conversation id={ticket.id} entries={ticket.conversation ?? []} hasRequester />

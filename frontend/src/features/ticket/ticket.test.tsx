@@ -98,7 +98,7 @@ describe('the ticket page', () => {
       },
     );
     expect(await screen.findByText('Dial in again')).toBeVisible();
-    await userEvent.click(screen.getByRole('button', { name: 'Answer with it' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Insert into reply' }));
     expect(await screen.findByDisplayValue('Dial in again')).toBeVisible();
     await waitFor(() => {
       expect(
@@ -127,9 +127,9 @@ describe('the ticket page', () => {
         candidates: [{ incidents, service: null, words: ['vpn', 'drops'], from: '', to: '', reason: '' }],
       },
     });
-    expect(await screen.findByText('1 other incident within a day says the same: “vpn drops”')).toBeVisible();
+    expect(await screen.findByText('1 similar incident within a day: “vpn drops”')).toBeVisible();
     expect(screen.getByText('VPN drops every hour')).toBeVisible();
-    await userEvent.click(screen.getByRole('button', { name: 'Make a problem of them' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Create problem' }));
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/problems/behind')?.body).toEqual({
         incidents: ['r1', 'r2'],
@@ -155,7 +155,7 @@ describe('the ticket page', () => {
     );
     const list = screen.getByRole('list', { name: 'Conversation' });
     expect(within(list).getByText('Hello')).toBeVisible();
-    expect(within(list).getByRole('img', { name: 'Waiting to be shared' })).toBeVisible();
+    expect(within(list).getByRole('img', { name: 'Not synced yet' })).toBeVisible();
     await userEvent.click(await within(list).findByRole('button', { name: '1 event' }));
     expect(within(list).getByText('Mia Schneider')).toBeVisible();
   });
@@ -165,7 +165,7 @@ describe('the ticket page', () => {
       'POST /tickets/r1/note': () => errorResponse(507, 'disk_full', 'The disk is full.'),
     });
     await userEvent.keyboard('n');
-    const box = screen.getByRole('textbox', { name: 'Write for your colleagues…' });
+    const box = screen.getByRole('textbox', { name: 'Write an internal note…' });
     await waitFor(() => {
       expect(box).toHaveFocus();
     });
@@ -209,7 +209,7 @@ describe('the ticket page', () => {
     await userEvent.click(screen.getByText('2 earlier, 1 missed'));
     for (const timer of collapsed) expect(timer).toBeVisible();
     const times = (state: string) => screen.getByText(state).parentElement?.querySelectorAll('time').length;
-    expect([times('Running'), times('Missed'), times('Met')]).toEqual([1, 1, 0]);
+    expect([times('Running'), times('Breached'), times('Met')]).toEqual([1, 1, 0]);
   });
 
   it('requires a reason to override the priority, and can remove the override', async () => {
@@ -235,16 +235,16 @@ describe('the ticket page', () => {
       ),
       me,
     );
-    expect(screen.getByText('Set by hand: Impact high, urgency medium.')).toBeVisible();
-    await userEvent.click(await screen.findByRole('button', { name: 'Set the priority by hand' }));
+    expect(screen.getByText('Set manually: Impact high, urgency medium.')).toBeVisible();
+    await userEvent.click(await screen.findByRole('button', { name: 'Override priority' }));
     const form = within(await screen.findByRole('dialog'));
-    await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
+    await userEvent.click(form.getByRole('button', { name: 'Override priority' }));
     expect(await form.findByText('Priority override reason is required.')).toBeVisible();
     const changes = () =>
       requests.filter((request) => request.path === '/records/r1/changes').map((request) => request.body);
     expect(changes()).toEqual([]);
     await userEvent.type(form.getByRole('textbox', { name: /Priority override reason/ }), 'The board meets');
-    await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
+    await userEvent.click(form.getByRole('button', { name: 'Override priority' }));
     await waitFor(() => {
       expect(changes()).toEqual([
         {
@@ -256,7 +256,7 @@ describe('the ticket page', () => {
         },
       ]);
     });
-    await userEvent.click(await screen.findByRole('button', { name: 'Follow impact and urgency again' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'Use calculated priority' }));
     await waitFor(() => {
       expect(changes()[1]).toEqual({
         action: 'override',
@@ -270,7 +270,7 @@ describe('the ticket page', () => {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': false } },
     });
     await waitFor(() => {
-      expect(screen.queryByRole('button', { name: 'Set the priority by hand' })).not.toBeInTheDocument();
+      expect(screen.queryByRole('button', { name: 'Override priority' })).not.toBeInTheDocument();
     });
   });
 
@@ -292,7 +292,7 @@ describe('the ticket page', () => {
     await userEvent.keyboard('s');
     expect(await screen.findByRole('menuitem', { name: /Closed/ })).toHaveAttribute('data-disabled');
     await userEvent.click(screen.getByRole('menuitem', { name: 'Resolved' }));
-    const form = await screen.findByRole('dialog', { name: 'Resolved: what is needed' });
+    const form = await screen.findByRole('dialog', { name: 'Resolved: required information' });
     await userEvent.click(within(form).getByRole('button', { name: 'Resolved' }));
     expect(await within(form).findByText('Resolution is required.')).toBeVisible();
     await userEvent.type(within(form).getByRole('textbox', { name: /Resolution/ }), 'Done');
@@ -309,7 +309,7 @@ describe('the ticket page', () => {
 
   it('takes the ticket only once on a double click, sending the assignee that was shown', async () => {
     const requests = await openTicket(makeTicket(), { 'POST /tickets/r1/take': makeTicket() });
-    await userEvent.dblClick(await screen.findByRole('button', { name: 'Take' }));
+    await userEvent.dblClick(await screen.findByRole('button', { name: 'Assign to me' }));
     await waitFor(() => {
       const taken = requests.filter((request) => request.path === '/tickets/r1/take');
       expect(taken.map((request) => request.body)).toEqual([{ expectedAssignee: null }]);

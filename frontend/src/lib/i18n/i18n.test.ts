@@ -47,9 +47,9 @@ describe.each(languages)('the messages in $name', ({ tag }) => {
 
 describe('the catalogue', () => {
   it('pluralises counts in both languages', () => {
-    expect(textsIn('en').frame.chip.waiting({ count: 1 })).toBe('1 change waiting');
-    expect(textsIn('en').frame.chip.waiting({ count: 1200 })).toBe('1,200 changes waiting');
-    expect(textsIn('de').frame.chip.waiting({ count: 3 })).toBe('3 Änderungen warten');
+    expect(textsIn('en').frame.chip.waiting({ count: 1 })).toBe('1 edit not synced');
+    expect(textsIn('en').frame.chip.waiting({ count: 1200 })).toBe('1,200 edits not synced');
+    expect(textsIn('de').frame.chip.waiting({ count: 3 })).toBe('3 Änderungen ausstehend');
   });
 
   it('falls back to English for a message that is not translated', () => {

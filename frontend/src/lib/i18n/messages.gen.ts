@@ -3608,6 +3608,7 @@ export interface Messages {
     properties: string;
     conversation: string;
     history: string;
+    emails: string;
     description: string;
     noDescription: string;
     followUp: string;

@@ -52,7 +52,11 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
             {t.term(group.label)} ·{' '}
             {group.needed === group.people.length
               ? t.requests.approvalCount({ approved: group.yes, needed: group.needed })
-              : t.requests.approvalCountOfAsked({ approved: group.yes, needed: group.needed, asked: group.people.length })}
+              : t.requests.approvalCountOfAsked({
+                  approved: group.yes,
+                  needed: group.needed,
+                  asked: group.people.length,
+                })}
             {group.advisory === true && ` · ${t.requests.advice}`}
           </div>
           <ul className={classes.people}>

@@ -113,7 +113,7 @@ describe('the attachments of a record', () => {
     expect(rows[1]).toHaveTextContent("2.1 of 8 MB, waiting for Ana's laptop");
     expect(within(rows[1] as HTMLElement).getByRole('progressbar')).toHaveAttribute('aria-valuenow', '26.25');
     expect(within(rows[1] as HTMLElement).queryByRole('button')).toBeNull();
-    expect(rows[2]).toHaveTextContent(/not kept on this device/);
+    expect(rows[2]).toHaveTextContent(/not stored on this device/);
     expect(within(rows[2] as HTMLElement).queryByRole('progressbar')).toBeNull();
     expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Fetch old.zip now' })).toBeVisible();
   });
@@ -141,7 +141,7 @@ describe('the attachments of a record', () => {
     });
     await renderWithProviders(<Attachments id="r1" />);
     await userEvent.click(await screen.findByRole('button', { name: 'Fetch photo.png now' }));
-    expect(await screen.findByText(/on its way/)).toBeVisible();
+    expect(await screen.findByText(/downloading/)).toBeVisible();
     expect(requests.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
   });
 
@@ -155,7 +155,7 @@ describe('the attachments of a record', () => {
     expect([...chunkSizes]).toEqual([262_144, 262_144, 75_712]);
     // The SHA-256 of 600,000 zero bytes: the server must receive exactly what was pasted.
     expect(chunkSizes.sums).toEqual(['1358f4ce65f0d1ed482d572e4eac6ea90d465c0ab878f477297474f8f23226c3']);
-    expect(screen.queryByRole('list', { name: 'Being attached' })).toBeNull();
+    expect(screen.queryByRole('list', { name: 'Uploads in progress' })).toBeNull();
   });
 
   it('lets a permitted user erase a file permanently after giving a reason', async () => {

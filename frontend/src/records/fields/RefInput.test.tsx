@@ -61,7 +61,7 @@ it('keeps ambiguous text on Tab and shows an error', async () => {
   ]);
   await userEvent.type(field(), 'a');
   await userEvent.tab();
-  expect(await screen.findByText('Choose what “a” means, or empty the field.')).toBeVisible();
+  expect(await screen.findByText('Select a match for “a” or clear the field.')).toBeVisible();
   expect(field()).toHaveValue('a');
   expect(chosen).not.toHaveBeenCalled();
 });

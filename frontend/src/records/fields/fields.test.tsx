@@ -53,7 +53,7 @@ describe('a property', () => {
     await renderWithProviders(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Escape}');
-    expect(screen.getByText('Draft kept on this device')).toBeVisible();
+    expect(screen.getByText('Draft saved on this device')).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     expect(screen.getByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2 east');
   });
@@ -102,7 +102,7 @@ describe('a property', () => {
   it('marks an unsynced value and shows a read-only one without an editor', async () => {
     mockApi(responses());
     await renderWithProviders(<Location with={{ ...location, pending: true, readOnly: true }} />);
-    expect(screen.getByRole('img', { name: 'Waiting to be shared' })).toBeVisible();
+    expect(screen.getByRole('img', { name: 'Not synced yet' })).toBeVisible();
     expect(screen.queryByRole('button')).toBeNull();
   });
 
@@ -115,7 +115,7 @@ describe('a property', () => {
     };
     const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
     await renderWithProviders(<Location with={conflicted} />);
-    const card = screen.getByRole('group', { name: /Two people changed “Location”/ });
+    const card = screen.getByRole('group', { name: /Sync conflict: two people edited “Location”/ });
     expect(within(card).getByText(/by Mia Schneider/)).toHaveTextContent('on mia-tablet');
     expect(within(card).getByRole('button', { name: 'Keep “Floor 2”' })).toBeVisible();
     await userEvent.click(within(card).getByRole('button', { name: 'Use “Roof”' }));
@@ -219,7 +219,7 @@ describe('a long text that two people changed', () => {
   it('shows the base and both diffs, and saves the edited merge', async () => {
     const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
     await renderWithProviders(<ConflictingText />);
-    const card = screen.getByRole('group', { name: /Two people changed “Description”/ });
+    const card = screen.getByRole('group', { name: /Sync conflict: two people edited “Description”/ });
     expect(within(card).getByText(base)).toBeVisible();
     expect(
       within(card)
@@ -281,7 +281,7 @@ describe('a parked edit', () => {
     expect(card).toHaveTextContent('What was typed stands on the ticket as a note already.');
     expect(within(card).queryByRole('button', { name: 'Keep as a note' })).toBeNull();
     await userEvent.click(within(card).getByRole('button', { name: 'Copy text to a note' }));
-    await userEvent.click(within(card).getByRole('button', { name: 'I have seen this' }));
+    await userEvent.click(within(card).getByRole('button', { name: 'Dismiss' }));
     expect(take).toHaveBeenCalledWith('Replaced the token.');
     expect(dismiss).toHaveBeenCalledOnce();
   });

@@ -124,9 +124,9 @@ it('shows records as cards and filters them by state and number range', async ()
   );
   const cards = await screen.findByRole('list', { name: 'Licences' });
   expect(within(cards).getByRole('link', { name: 'Drawing program' })).toHaveAttribute('href', '/licences/l1');
-  expect(screen.getByRole('button', { name: 'Save as table' })).toBeVisible();
+  expect(screen.getByRole('button', { name: 'Export' })).toBeVisible();
 
-  await userEvent.click(screen.getByRole('button', { name: 'Shown as: Cards' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Layout: Cards' }));
   await userEvent.click(await screen.findByRole('menuitemradio', { name: 'List' }));
   expect(emittedQueries.at(-1)).toEqual({ view: 'all', sort: 'title', q: '', filters: {} });
 
@@ -143,7 +143,7 @@ it('formats number ranges and rejects invalid bounds', () => {
   const t = textsIn('de');
   expect(
     ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => formatNumberRange(t, 'de', span.replace(',', '.'))),
-  ).toEqual(['12', 'ab 1.500', 'bis 2,5', '1 – 2', 'Ohne Zahl']);
+  ).toEqual(['12', 'ab 1.500', 'bis 2,5', '1 – 2', 'Ohne Wert']);
   const typed = ['12,50', ' -3 ', '', 'ten', '1.5.2', '1.800'];
   expect(typed.map((one) => parseRangeBound(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
 });

@@ -55,7 +55,9 @@ it('confirms retiring and never makes it the primary button', async () => {
   expect(retire).toHaveAttribute('data-variant', 'default');
   await userEvent.click(retire);
   expect(transitionCount()).toBe(0);
-  expect(screen.getByRole('group', { name: 'This takes it out of use for everyone.' })).toBeVisible();
+  expect(
+    screen.getByRole('group', { name: 'The record will no longer be available for anyone to use.' }),
+  ).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Retire' }));
   await waitFor(() => {
     expect(transitionCount()).toBe(1);

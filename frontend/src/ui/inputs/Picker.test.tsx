@@ -98,7 +98,7 @@ describe('Picker', () => {
     await userEvent.tab();
     expect(field()).toHaveValue('P');
     expect(open).toHaveBeenCalledExactlyOnceWith('P');
-    expect(screen.getByText('Choose what “P” means, or empty the field.')).toBeVisible();
+    expect(screen.getByText('Select a match for “P” or clear the field.')).toBeVisible();
     await userEvent.type(field(), 'ho');
     await userEvent.tab();
     expect(chosen).toHaveBeenCalledExactlyOnceWith('phone');
