@@ -85,7 +85,7 @@ type ConfigCommit struct {
 	Hash      string    `json:"hash"`
 	Author    string    `json:"author"`
 	At        time.Time `json:"at"`
-	Message   string    `json:"message"`
+	Message   i18n.Text `json:"message"`
 	Published bool      `json:"published"`
 }
 

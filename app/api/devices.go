@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
 )
 
 // Device is an enrolled device.
@@ -17,7 +19,7 @@ type Device struct {
 	Sites       []string   `json:"sites" doc:"further sites whose data it receives"`
 	Enrolled    time.Time  `json:"enrolled"`
 	LastSeen    *time.Time `json:"lastSeen"`
-	Revoked     string     `json:"revoked,omitempty" doc:"the reason why it was revoked"`
+	Revoked     i18n.Text  `json:"revoked,omitzero" doc:"the reason why it was revoked"`
 	RevokedAs   string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
 	Wipe        bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
 	ClockOffset int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`

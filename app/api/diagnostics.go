@@ -100,7 +100,7 @@ func (s *Status) describeConnection(device *Device) string {
 	switch {
 	case device.ID == s.Device.ID:
 		return "this device"
-	case device.Revoked != "":
+	case !device.Revoked.IsZero():
 		return "revoked"
 	case at >= 0 && s.Peers[at].Connected:
 		return "connected"

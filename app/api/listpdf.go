@@ -68,6 +68,9 @@ func exportListPDF(
 			fault.Invalid, "api.listPaper", i18n.T("api.pdfTooLong", "The list has {{.records}} records, but a PDF can hold at most {{.max}}. Filter the list, or export it as an Excel workbook.", "records", len(ids), "max", maxPDFRows),
 		))
 	}
+	for i := range columns {
+		columns[i].heading = localizer.Locale.Text(columns[i].label)
+	}
 	collected := &pdfTableWriter{localizer: localizer}
 	if err := writeTable(ctx, v, collected, columns, ids, localizer); err != nil {
 		return nil, ProblemFrom(err)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -23,7 +24,7 @@ type Module struct {
 	Fields map[string]FieldOptions
 
 	// DescribeEntry returns the display text of a structured value. It returns false for a value that the area does not know.
-	DescribeEntry func(v *Services, field string, value record.Value) (string, bool)
+	DescribeEntry func(v *Services, field string, value record.Value) (i18n.Text, bool)
 
 	// Importable reports whether the module can import a table as records of a kind.
 	Importable func(kind *record.Kind) bool
@@ -106,7 +107,7 @@ func (e *Extensions) fieldHas(name string, option FieldOptions) bool {
 }
 
 // describeEntry returns the display text of a structured value from the first module that recognises it, and whether any did.
-func (e *Extensions) describeEntry(v *Services, field string, value record.Value) (string, bool) {
+func (e *Extensions) describeEntry(v *Services, field string, value record.Value) (i18n.Text, bool) {
 	for i := range e.modules {
 		if describe := e.modules[i].DescribeEntry; describe != nil {
 			if text, known := describe(v, field, value); known {
@@ -114,7 +115,7 @@ func (e *Extensions) describeEntry(v *Services, field string, value record.Value
 			}
 		}
 	}
-	return "", false
+	return i18n.Text{}, false
 }
 
 // isImportable reports whether any module can import a table as records of a kind.

@@ -29,19 +29,26 @@ type exportRecordsInput struct {
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
 	Columns  []string `query:"columns,explode" doc:"the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields"`
-	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to the field labels"`
+	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to fixed English ones in CSV and XLSX"`
 }
 
 // tableColumn is a column of an exported table.
-type tableColumn struct{ name, heading string }
+type tableColumn struct {
+	name    string
+	heading string    // in CSV and XLSX files; scripts read it, so it keeps its released wording
+	label   i18n.Text // the heading in a PDF
+}
+
+// kindColumn holds the record type.
+var kindColumn = tableColumn{query.FacetKind, "Kind", i18n.T("api.columnKind", "Record type")}
 
 // builtInColumns are the export columns that are not fields.
 var builtInColumns = []tableColumn{
-	{query.OrderCreated, "Created"},
-	{query.OrderChanged, "Changed"},
-	{"due", "Due"},
-	{query.FacetKind, "Kind"},
-	{query.FacetSite, "Site"},
+	{query.OrderCreated, "Created", i18n.T("api.columnCreated", "Created")},
+	{query.OrderChanged, "Changed", i18n.T("api.columnUpdated", "Updated")},
+	{"due", "Due", i18n.T("api.columnDue", "Due")},
+	kindColumn,
+	{query.FacetSite, "Site", i18n.T("api.columnSite", "Site")},
 }
 
 // exportRecords responds with all pages of a record list as a CSV, XLSX or PDF download, in the requested columns, order and time zone.
@@ -119,18 +126,18 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 	var known []tableColumn
 	for _, field := range kind.Fields {
 		if field.Rule != record.RuleList && field.Type != record.TypeEntry {
-			known = append(known, tableColumn{field.Name, field.Label})
+			known = append(known, tableColumn{field.Name, kind.ReleasedLabel(field), i18n.Term(field.Label)})
 		}
 	}
 	fields := len(known)
 	known = append(known, builtInColumns...)
 	for _, counted := range kind.Counted {
-		known = append(known, tableColumn{counted.Name, counted.Label})
+		known = append(known, tableColumn{counted.Name, counted.Label, i18n.Term(counted.Label)})
 	}
 	if len(wanted) == 0 {
 		columns := known[:fields+2] // including the created and changed times
 		if kind.Prefix == "" {      // without record numbers, an import needs the kind
-			columns = append(slices.Clone(columns), tableColumn{query.FacetKind, "Kind"})
+			columns = append(slices.Clone(columns), kindColumn)
 		}
 		return columns, nil
 	}
@@ -146,7 +153,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 		}
 		column := known[at]
 		if i < len(headings) {
-			column.heading = headings[i]
+			column.heading, column.label = headings[i], i18n.Verbatim(headings[i])
 		}
 		columns = append(columns, column)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -284,23 +285,31 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry:
-		if text, known := se.Extensions.describeEntry(se, definition.Name, value); known {
-			return text
-		}
-		return describeEntry(value)
+		return se.displayText(kind, definition, value).String()
 	case record.TypeLink:
 		return se.describeLink(value)
 	}
 	return se.Label(kind, definition.Name, value.AsText())
 }
 
+// displayText is like display, but keeps the description of a structured value translatable.
+func (se *Services) displayText(kind string, definition record.Definition, value record.Value) i18n.Text {
+	if len(value) == 0 || definition.Type != record.TypeEntry {
+		return i18n.Verbatim(se.display(kind, definition, value))
+	}
+	if text, known := se.Extensions.describeEntry(se, definition.Name, value); known {
+		return text
+	}
+	return describeEntry(value)
+}
+
 // describeEntry returns the display text of an automation run, an attachment or a site move.
-func describeEntry(value record.Value) string {
+func describeEntry(value record.Value) i18n.Text {
 	if run := automation.DecodeRun(record.ID{}, value); run.Completes != (record.ID{}) || run.Failure != "" {
-		return strings.TrimSpace(run.Label + ". " + run.Failure)
+		return i18n.Join(" ", i18n.Verbatim(run.Label+"."), run.FailureText())
 	}
 	file, _ := attachment.Read(value)
-	return cmp.Or(file.Name, sitemove.SiteIn(value))
+	return i18n.Verbatim(cmp.Or(file.Name, sitemove.SiteIn(value)))
 }
 
 // MoneyScale is the number of minor units, such as cents, in one unit of currency.

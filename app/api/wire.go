@@ -75,8 +75,8 @@ type HistoryEntry struct {
 	Label       string    `json:"label,omitempty"`
 	From        any       `json:"from"`
 	To          any       `json:"to"`
-	FromDisplay string    `json:"fromDisplay,omitempty"`
-	ToDisplay   string    `json:"toDisplay,omitempty"`
+	FromDisplay i18n.Text `json:"fromDisplay,omitzero"`
+	ToDisplay   i18n.Text `json:"toDisplay,omitzero"`
 	Day         bool      `json:"day,omitempty" doc:"the values are dates without a time"`
 	Result      *string   `json:"result" enum:"applied,merged,conflict,parked,poison"`
 }

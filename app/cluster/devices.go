@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/app/api"
@@ -31,7 +32,7 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 		device := api.Device{
 			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
-			Revoked:   state.Shown(identity.FieldRevoked).AsText(),
+			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
 			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
 			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
 			LastSeen: a.lastSeen(record.DeviceID(row.ID)), LeftBehind: behind[record.DeviceID(row.ID)],
@@ -127,4 +128,20 @@ func (a Admin) checkMayRevoke(op string) error {
 		)
 	}
 	return err
+}
+
+// reasonRemoved is the stored reason for revoking a node that was removed from the cluster.
+const reasonRemoved = "Removed from the cluster"
+
+// revocationText makes the reasons that this or an earlier release generates translatable. One that a person typed stays as it is.
+func revocationText(reason string) i18n.Text {
+	if reason == reasonRemoved || reason == "Taken out of the group of nodes" {
+		return i18n.T("cluster.revokedAsRemoved", "Removed from the cluster")
+	}
+	for _, prefix := range []string{"Rejoined as ", "It joined again as "} {
+		if device, found := strings.CutPrefix(reason, prefix); found && !strings.Contains(device, " ") {
+			return i18n.T("cluster.revokedAsRejoined", "Rejoined as {{.device}}", "device", device)
+		}
+	}
+	return i18n.Verbatim(reason)
 }

@@ -27,7 +27,7 @@ func TestDivergedPeersAreDistinguishedFromLaggingOnes(t *testing.T) {
 			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(6, 3), at(7, 2), "", false},
 			{2 * divergedAfter, at(7, 2), at(7, 2), "", false},
 		},
-		"people go on working": {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(8, 3), "", false}},
+		"people keep working": {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(8, 3), "", false}},
 		"the other one is ahead and nothing comes": {
 			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter / 2, at(5, 1), at(7, 2), "", false},
 			{divergedAfter, at(5, 1), at(7, 2), "", true},

@@ -288,7 +288,7 @@ func (a Admin) Remove(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	revokedVoters := desk.Revocation{Why: "Removed from the cluster", As: identity.Left}
+	revokedVoters := desk.Revocation{Why: reasonRemoved, As: identity.Left}
 	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, revokedVoters); err != nil {
 		return err
 	}

@@ -264,7 +264,7 @@ func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 	var err error
 	s.node, err = node.New(ctx, config)
 	if fault.Is(err, fault.Corrupt) && !s.place.Embedded && s.replica.hasOtherNodes() {
-		s.log.Error("This node cannot go on with its part of the group's log.", "error", err)
+		s.log.Error("This node cannot continue with its part of the cluster's log.", "error", err)
 		s.node = nil
 		s.running.Go(func() { s.leaveAndRebuild(serviceCtx) })
 		return nil

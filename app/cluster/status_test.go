@@ -22,7 +22,7 @@ func TestADeviceReportsThatItWasRevoked(t *testing.T) {
 		{"others still share with it", syncer.UpToDate, []syncer.PeerStatus{{Connected: true}, refused}, false},
 	} {
 		if got := isRefusedAsRevoked(&syncer.Status{State: c.state, Peers: c.peers}); got != c.want {
-			t.Errorf("%s: shut out is %v, want %v", c.name, got, c.want)
+			t.Errorf("%s: revoked is %v, want %v", c.name, got, c.want)
 		}
 	}
 }

@@ -67,9 +67,9 @@ func (e *environment) restoreCommand() *cobra.Command {
 			})
 		},
 	}
-	e.addEncryptFlag(c, &encrypt)
-	e.addDeviceNameFlag(c, &device)
-	e.addAnywayFlag(c, &anyway)
+	addEncryptFlag(e.locale(), c, &encrypt)
+	addDeviceNameFlag(e.locale(), c, &device)
+	addAnywayFlag(e.locale(), c, &anyway)
 	c.Flags().StringVar(
 		&key, "recovery-key", "", e.text(i18n.T("command.restoreKeyFlag", "recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})", "variable", recoveryKeyVariable)),
 	)

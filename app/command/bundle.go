@@ -110,14 +110,14 @@ type exportResult struct {
 // exportBundle runs an export job and saves its parts at path, or under a generated name if path is a folder. It never overwrites a
 // file.
 func (e *environment) exportBundle(ctx context.Context, conn *client, path string, flags bundleFlags) error {
-	if err := e.resolveDevice(ctx, conn, &flags); err != nil {
+	if err := resolveDevice(ctx, conn, &flags); err != nil {
 		return err
 	}
 	var j api.BundleJob
 	if err := conn.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
 		return err
 	}
-	defer e.cancelBundleJob(conn, j.ID)
+	defer cancelBundleJob(conn, j.ID)
 	j, err := e.waitForBundleJob(ctx, conn, j.ID)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 }
 
 // resolveDevice puts the id of the device that --for names into the request.
-func (e *environment) resolveDevice(ctx context.Context, conn *client, flags *bundleFlags) error {
+func resolveDevice(ctx context.Context, conn *client, flags *bundleFlags) error {
 	if flags.device == "" {
 		return nil
 	}
@@ -151,7 +151,7 @@ func (e *environment) resolveDevice(ctx context.Context, conn *client, flags *bu
 }
 
 // cancelBundleJob cancels a job, so that Holdfast deletes its copy of the parts. If the request fails, Holdfast deletes them later.
-func (e *environment) cancelBundleJob(conn *client, id string) {
+func cancelBundleJob(conn *client, id string) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	_ = conn.call(ctx, http.MethodPost, "/bundles/jobs/"+id+"/cancel", nil, nil)
@@ -178,7 +178,7 @@ func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id str
 		}
 		select {
 		case <-ctx.Done():
-			e.cancelBundleJob(conn, id)
+			cancelBundleJob(conn, id)
 			return j, ctx.Err()
 		case <-ticker.C:
 		}

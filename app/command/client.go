@@ -46,7 +46,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 		return conn, nil
 	}
 	if !allowNew && !hasSite(e.data) {
-		return nil, e.noSiteError()
+		return nil, noSiteError(e.data)
 	}
 	p, err := e.open(ctx, openOptions{})
 	if err != nil {
@@ -60,11 +60,11 @@ func (e *environment) newClient(transport http.RoundTripper, closeFunc func() er
 }
 
 // noSiteError returns the error for a data folder that holds no site, with advice on what to do.
-func (e *environment) noSiteError() error {
+func noSiteError(dataFolder string) error {
 	return fault.New(
 		api.CodeNotSetUp,
 		"command.connect",
-		i18n.T("command.noSite", "The data folder {{.folder}} contains no site. If your data is in another folder, specify it with --data. On a new device, first create a site or join one with an invitation.", "folder", e.data),
+		i18n.T("command.noSite", "The data folder {{.folder}} contains no site. If your data is in another folder, specify it with --data. On a new device, first create a site or join one with an invitation.", "folder", dataFolder),
 	)
 }
 

@@ -116,7 +116,7 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 		if d.Person != nil {
 			person = d.Person.Title
 		}
-		out := d.Revoked
+		out := w.text(d.Revoked)
 		switch {
 		case out != "" && d.RevokedAs != "":
 			out = d.RevokedAs + ": " + out
@@ -175,7 +175,7 @@ func (c *client) deviceID(ctx context.Context, nameOrID string, revoked bool) (s
 			if identity.SimilarNames(device.Name, nameOrID) {
 				hint = i18n.T("command.didYouMean", "Did you mean {{.suggestion}}?", "suggestion", device.Name)
 			}
-		case revoked == (device.Revoked != ""):
+		case revoked != device.Revoked.IsZero():
 			preferred = append(preferred, device.ID)
 		default:
 			others = append(others, device.ID)

@@ -18,7 +18,7 @@ func (e *environment) diagnosticsCommand() *cobra.Command {
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
-				return e.noSiteError()
+				return noSiteError(e.data)
 			}
 			var found api.Diagnostics
 			err := e.withClient(c.Context(), func(conn *client) error {

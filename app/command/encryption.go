@@ -36,9 +36,9 @@ func (e *environment) keys() datafolder.Keys {
 }
 
 // addEncryptFlag defines --encrypt, which encrypts a new data folder.
-func (e *environment) addEncryptFlag(c *cobra.Command, encrypt *bool) {
+func addEncryptFlag(locale i18n.Locale, c *cobra.Command, encrypt *bool) {
 	c.Flags().BoolVar(
-		encrypt, "encrypt", false, e.text(i18n.T("command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable", passphraseVariable)),
+		encrypt, "encrypt", false, locale.Text(i18n.T("command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable", passphraseVariable)),
 	)
 }
 

@@ -36,15 +36,15 @@ var gatewayEndpoints = []struct {
 }
 
 // addGatewayFlags defines --gateway, --gateway-certificate and --inventories on a command.
-func (e *environment) addGatewayFlags(c *cobra.Command, g *gatewayFlags) {
+func addGatewayFlags(locale i18n.Locale, c *cobra.Command, g *gatewayFlags) {
 	c.Flags().StringVar(
 		&g.address, "gateway", "",
-		e.text(i18n.T("command.gatewayFlag", "host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup")),
+		locale.Text(i18n.T("command.gatewayFlag", "host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup")),
 	)
 	c.Flags().StringVar(
-		&g.certificate, "gateway-certificate", "", e.text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
+		&g.certificate, "gateway-certificate", "", locale.Text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
 	)
-	c.Flags().StringVar(&g.inventories, "inventories", "", e.text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")))
+	c.Flags().StringVar(&g.inventories, "inventories", "", locale.Text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")))
 }
 
 // serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts and the portal.

@@ -41,8 +41,8 @@ func languageTags() []string {
 func languageChoices() i18n.Text { return i18n.Or(i18n.Each(i18n.Verbatim, languageTags())...) }
 
 // defaultSiteLanguage returns the language of a site that is created without --language.
-func (e *environment) defaultSiteLanguage() string {
-	if tag := e.Language.Tag(); slices.Contains(languageTags(), tag) {
+func defaultSiteLanguage(locale i18n.Locale) string {
+	if tag := locale.Tag(); slices.Contains(languageTags(), tag) {
 		return tag
 	}
 	return defaultLanguage

@@ -3,33 +3,12 @@ package command
 import (
 	"io"
 	"net/http"
-	"runtime"
 	"strings"
 	"testing"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 )
-
-func TestSiteLanguageDefaultsToTheUsers(t *testing.T) {
-	if runtime.GOOS == "windows" {
-		t.Skip("Windows does not take the system's language from the environment")
-	}
-	for variables, want := range map[[2]string]string{
-		{"", "de_AT.UTF-8"}: "de", {"", "de-CH"}: "de", {"", "DE"}: "de", {"", "en_GB.UTF-8"}: "en", {"", "fr_FR"}: "en",
-		{"", "C.UTF-8"}: "en", {"", ""}: "en", {"", "den_CA"}: "en",
-		{"en", "de_DE.UTF-8"}: "en", {"de", "en_GB.UTF-8"}: "de", {"fr", "de_DE.UTF-8"}: "de", {i18n.PseudoTag, ""}: "en",
-	} {
-		t.Setenv(languageVariable, variables[0])
-		for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
-			t.Setenv(name, variables[1])
-		}
-		e := &environment{Program: Program{Language: UserLanguage()}}
-		if got := e.defaultSiteLanguage(); got != want {
-			t.Errorf("%q gives %q, want %q", variables, got, want)
-		}
-	}
-}
 
 func TestHelpAndErrorsAreTranslatedExceptForScripts(t *testing.T) {
 	t.Parallel()

@@ -34,7 +34,7 @@ func (e *environment) recoverCommand() *cobra.Command {
 		Long: e.text(i18n.T("command.recoverLong", "Recover the cluster on this device after permanently losing a majority of its nodes.\n\nThis device becomes the first node of a new generation, with all its data. Former nodes that come back are no longer members.\nNewer data on them and on other devices is added when they sync. Quit Holdfast on this data folder first.")),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
-				return e.noSiteError()
+				return noSiteError(e.data)
 			}
 			text, err := readRecoveryKey(key)
 			if err != nil {
@@ -55,13 +55,13 @@ func (e *environment) recoverCommand() *cobra.Command {
 	c.Flags().BoolVar(
 		&incomplete, "incomplete", false, e.text(i18n.T("command.incompleteFlag", "continue even if this folder's database was damaged and may lack data that other devices have")),
 	)
-	e.addAnywayFlag(c, &anyway)
+	addAnywayFlag(e.locale(), c, &anyway)
 	return c
 }
 
 // addAnywayFlag defines --anyway, which lets a recovery continue although other nodes answer.
-func (e *environment) addAnywayFlag(c *cobra.Command, anyway *bool) {
-	c.Flags().BoolVar(anyway, "anyway", false, e.text(i18n.T("command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one")))
+func addAnywayFlag(locale i18n.Locale, c *cobra.Command, anyway *bool) {
+	c.Flags().BoolVar(anyway, "anyway", false, locale.Text(i18n.T("command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one")))
 }
 
 // rejoinCommand builds "holdfast rejoin", with which a damaged or left-behind node hands over its edits, sets its data aside and joins
@@ -75,7 +75,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 		Long: e.text(i18n.T("command.rejoinLong", "Rejoin a node that was left out of a recovery or whose data is damaged.\n\nThe command waits until a node of the cluster has all data that only this node had. Until then, Ctrl+C cancels without changing anything.\nThe old data is then moved to a subfolder of the data folder, and the node joins as a new device.\nQuit Holdfast on this data folder first. If the command is interrupted, run it again, with a new invitation if the first one was used.")),
 		RunE: func(c *cobra.Command, args []string) error {
 			if !hasSite(e.data) {
-				return e.noSiteError()
+				return noSiteError(e.data)
 			}
 			config := program.Config{
 				Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger(),
@@ -92,7 +92,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.rejoinListenFlag", "address on which to listen for other devices; if omitted, the node keeps its previous address")))
-	e.addAdvertiseFlag(c, &advertise)
+	addAdvertiseFlag(e.locale(), c, &advertise)
 	return c
 }
 
@@ -153,13 +153,13 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
 		},
 	}
-	e.addRecoveryKeyFileFlag(c, &file)
+	addRecoveryKeyFileFlag(e.locale(), c, &file)
 	return c
 }
 
 // addRecoveryKeyFileFlag defines --recovery-key as the file to which a new recovery key is written instead of being printed.
-func (e *environment) addRecoveryKeyFileFlag(c *cobra.Command, file *string) {
-	c.Flags().StringVar(file, "recovery-key", "", e.text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")))
+func addRecoveryKeyFileFlag(locale i18n.Locale, c *cobra.Command, file *string) {
+	c.Flags().StringVar(file, "recovery-key", "", locale.Text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")))
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.

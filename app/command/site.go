@@ -128,9 +128,9 @@ func (e *environment) initCommand() *cobra.Command {
 	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers")))
 	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.initNameFlag", "site name")))
 	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.initPersonFlag", "your name")))
-	e.addDeviceNameFlag(c, &device)
-	e.addLanguageFlag(c, &language, i18n.T("command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages", languageChoices()))
-	e.addZoneFlags(c, &zone, &berlin)
+	addDeviceNameFlag(e.locale(), c, &device)
+	addLanguageFlag(e.locale(), c, &language, i18n.T("command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages", languageChoices()))
+	addZoneFlags(e.locale(), c, &zone, &berlin)
 	c.Flags().BoolVar(&starter, "starter", false, e.text(i18n.T("command.starterFlag", "add the starter pack of services, teams and articles")))
 	c.Flags().
 		BoolVar(
@@ -142,8 +142,8 @@ func (e *environment) initCommand() *cobra.Command {
 		e.text(i18n.T("command.ticketsFlag", "add sample data with three sites, 120 people and this many tickets over three years, up to 1000000")),
 	)
 	c.Flags().Uint32Var(&seed, "seed", 0, e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")))
-	e.addEncryptFlag(c, &encrypt)
-	e.addRecoveryKeyFileFlag(c, &keyFile)
+	addEncryptFlag(e.locale(), c, &encrypt)
+	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
 	return c
 }
 
@@ -193,19 +193,19 @@ func (e *environment) joinCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.joinPersonFlag", "your name, if the invitation does not include it")))
 	c.Flags().BoolVar(&someoneNew, "new-person", false, e.text(i18n.T("command.newPersonFlag", "join as a new person, even if somebody with a similar name exists")))
-	e.addDeviceNameFlag(c, &device)
-	e.addEncryptFlag(c, &encrypt)
+	addDeviceNameFlag(e.locale(), c, &device)
+	addEncryptFlag(e.locale(), c, &encrypt)
 	return c
 }
 
 // addLanguageFlag adds --language to a command that creates a site. The default is the user's language.
-func (e *environment) addLanguageFlag(c *cobra.Command, language *string, usage i18n.Text) {
-	c.Flags().StringVar(language, "language", e.defaultSiteLanguage(), e.text(usage))
+func addLanguageFlag(locale i18n.Locale, c *cobra.Command, language *string, usage i18n.Text) {
+	c.Flags().StringVar(language, "language", defaultSiteLanguage(locale), locale.Text(usage))
 }
 
 // addDeviceNameFlag defines --device, the name under which others see this device.
-func (e *environment) addDeviceNameFlag(c *cobra.Command, name *string) {
-	c.Flags().StringVar(name, "device", "", e.text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")))
+func addDeviceNameFlag(locale i18n.Locale, c *cobra.Command, name *string) {
+	c.Flags().StringVar(name, "device", "", locale.Text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")))
 }
 
 // readyInfo is what serve and node write into the --ready file.
@@ -236,8 +236,8 @@ func (e *environment) serveCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", e.text(i18n.T("command.serveListenFlag", "address on which to serve the interface")))
 	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
-	e.addAdvertiseFlag(c, &advertise)
-	e.addGatewayFlags(c, &gatewayOptions)
+	addAdvertiseFlag(e.locale(), c, &advertise)
+	addGatewayFlags(e.locale(), c, &gatewayOptions)
 	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid")))
 	return c
 }
@@ -369,26 +369,26 @@ func (e *environment) nodeCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
-	e.addAdvertiseFlag(c, &advertise)
-	e.addGatewayFlags(c, &gatewayOptions)
+	addAdvertiseFlag(e.locale(), c, &advertise)
+	addGatewayFlags(e.locale(), c, &gatewayOptions)
 	c.Flags().StringVar(&console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")))
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
 	c.Flags().StringVar(&clusterName, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
 	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
-	e.addLanguageFlag(c, &language, i18n.T("command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages", languageChoices()))
-	e.addZoneFlags(c, &zone, &berlin)
+	addLanguageFlag(e.locale(), c, &language, i18n.T("command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages", languageChoices()))
+	addZoneFlags(e.locale(), c, &zone, &berlin)
 	c.Flags().StringVar(&invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
-	e.addDeviceNameFlag(c, &device)
-	e.addEncryptFlag(c, &encrypt)
-	e.addRecoveryKeyFileFlag(c, &keyFile)
+	addDeviceNameFlag(e.locale(), c, &device)
+	addEncryptFlag(e.locale(), c, &encrypt)
+	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
 	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address")))
 	return c
 }
 
 // addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
-func (e *environment) addAdvertiseFlag(c *cobra.Command, into *[]string) {
+func addAdvertiseFlag(locale i18n.Locale, c *cobra.Command, into *[]string) {
 	c.Flags().StringSliceVar(
-		into, "advertise", nil, e.text(i18n.T("command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address")),
+		into, "advertise", nil, locale.Text(i18n.T("command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address")),
 	)
 }
 

@@ -24,7 +24,7 @@ func (e *environment) openWindow(ctx context.Context, options WindowOptions) err
 		err = e.Window(ctx, options)
 	}
 	if !running && fault.Is(err, fault.InUse) {
-		err = e.waitForOtherWindow(ctx, options.Screen, err)
+		err = waitForOtherWindow(ctx, options.Screen, err, e.data)
 	}
 	if running && fault.Is(err, fault.InUse) { // the running Holdfast has no window, but may serve a browser
 		err = e.withRunningAddress(ctx, err)
@@ -35,7 +35,7 @@ func (e *environment) openWindow(ctx context.Context, options WindowOptions) err
 
 // waitForOtherWindow waits for the process that has the folder open to show its window. It returns inUse if none does, for example
 // because that process is another user's or is a command.
-func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inUse error) error {
+func waitForOtherWindow(ctx context.Context, screen string, inUse error, dataFolder string) error {
 	ctx, cancel := context.WithTimeout(ctx, otherWindowTimeout)
 	defer cancel()
 	ticker := time.NewTicker(otherWindowPollInterval)
@@ -46,7 +46,7 @@ func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inU
 			return inUse
 		case <-ticker.C:
 		}
-		if running, err := browser.ShowRunning(ctx, e.data, screen); running {
+		if running, err := browser.ShowRunning(ctx, dataFolder, screen); running {
 			return err
 		}
 	}

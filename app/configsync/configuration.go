@@ -95,7 +95,7 @@ func Open(ctx context.Context, env Config) (*Service, error) {
 	if !isDamage(err) {
 		return c, err
 	}
-	env.Log.Warn("the configuration's folder is damaged and is mended", "error", err)
+	env.Log.Warn("the configuration's folder is damaged and is being repaired", "error", err)
 	if err := c.repair(ctx); err != nil {
 		return nil, err
 	}

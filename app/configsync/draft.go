@@ -222,7 +222,7 @@ func (se *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, erro
 			return nil, err
 		}
 		commits = append(commits, api.ConfigCommit{
-			Hash: string(v.Hash), Author: v.Author, At: se.displayTime(v.At), Message: v.Message, Published: published,
+			Hash: string(v.Hash), Author: v.Author, At: se.displayTime(v.At), Message: commitMessageText(v.Message), Published: published,
 		})
 	}
 	return commits, nil

@@ -169,7 +169,7 @@ func TestAnOwnFileStaysUntilANodeKeepsIt(t *testing.T) {
 	tidy(0, "while nobody else keeps it")
 	b.files.HeldBy(hash, record.DeviceID{2})
 	b.revoked.Store(true)
-	tidy(0, "while its keeper is shut out")
+	tidy(0, "while the device that holds it is revoked")
 	b.revoked.Store(false)
 	b.setDaysAhead(1)
 	tidy(0, "a day after it came")

@@ -62,7 +62,7 @@ func (im *Imports) importInventory(ctx context.Context, existing *exchange.Direc
 
 const (
 	conflictNoteHeading = "The inventory reports different values. The manually edited values were kept.\n"
-	// conflictNoteSeed is hashed into the note's id. Changing it would add a second note to devices that have one.
+	// conflictNoteSeed is hashed into the note's id, followed by the released labels and the values. Changing that would add a second note to devices that have one.
 	conflictNoteSeed = "The inventory says otherwise; what was written here stays.\n"
 )
 
@@ -86,13 +86,14 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 		return item, nil
 	}
 	kind, _ := n.imports.config.Kinds().Kind(asset.Asset)
-	values := ""
+	values, hashed := "", conflictNoteSeed
 	for _, field := range kind.Fields {
 		if slices.Contains(item.Kept, strings.ToLower(field.Label)) {
 			values += strings.TrimSuffix("\n- "+field.Label+": "+row[field.Name], ": ")
+			hashed += strings.TrimSuffix("\n- "+kind.ReleasedLabel(field)+": "+row[field.Name], ": ")
 		}
 	}
-	note := uuid.NewSHA1(item.Record, []byte(conflictNoteSeed+values))
+	note := uuid.NewSHA1(item.Record, []byte(hashed))
 	existing, err := n.imports.config.Store.View(item.Record)
 	if err != nil || existing == nil ||
 		slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {

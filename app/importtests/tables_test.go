@@ -97,7 +97,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 		t.Errorf("it went out as\n%q\nwant\n%q", got, want)
 	}
 	if !strings.Contains(csv, ",'=C-12,") {
-		t.Errorf("a spreadsheet would reckon with %s", csv)
+		t.Errorf("a spreadsheet would evaluate %s", csv)
 	}
 	want[1][10] += " 00:00:00" // workbooks store dates with a time
 	if _, got := p.ExportTable(t, query+"&format=xlsx"); !apptest.EqualRows(got, want) {

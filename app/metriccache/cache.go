@@ -95,7 +95,7 @@ func (c *Cache) catchUp(ctx context.Context, rules string) error {
 	c.RulesVersion, c.Position, c.revision = rules, position, revision
 	if c.unsaved >= saveAfter {
 		if err := c.save(); err != nil {
-			c.Log.Warn("the figures are reckoned anew after the next start", "error", err)
+			c.Log.Warn("the metrics are recomputed after the next start", "error", err)
 		}
 		c.unsaved = 0
 		if !incremental {

@@ -21,7 +21,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	defer closeProgram(t, p)
 	first := filepath.Join(t.TempDir(), "first")
 	a := joinDesktop(t, p, first)
-	createTentativeTicket(t, a) // both copies go on behind it
+	createTentativeTicket(t, a) // both copies continue from here
 	waitCommitted(t, a)
 	id := a.folder.Device.ID().String()
 	closeProgram(t, a)

@@ -330,7 +330,7 @@ func TestTheVaultIsLost(t *testing.T) {
 	checkOpens(t, folder, keys, made)
 }
 
-// TestNoKeyringForANewFolder: nothing is begun that cannot be opened again, and the person may go on without encryption.
+// TestNoKeyringForANewFolder: nothing is created that cannot be opened again, and the person may continue without encryption.
 func TestNoKeyringForANewFolder(t *testing.T) {
 	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{Keyring: &memoryKeyring{down: errors.New("no bus")}})
 	if err != nil {

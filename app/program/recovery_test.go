@@ -451,6 +451,6 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 	if _, err := recovery.Recover(
 		t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Incomplete: true},
 	); fault.Is(err, recovery.DataIncomplete) {
-		t.Errorf("it does not go on although the person said so: %v", err)
+		t.Errorf("it does not continue despite the confirmation: %v", err)
 	}
 }

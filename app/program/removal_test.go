@@ -111,6 +111,6 @@ func TestANodeIsNotRevokedWithoutAQuorum(t *testing.T) {
 	}
 	state, err := p.site.store.View(identity.DeviceRecord(id))
 	if err != nil || state == nil || len(state.Shown(identity.FieldRevoked)) > 0 {
-		t.Errorf("it was shut out all the same: %v, %v", state.Shown(identity.FieldRevoked), err)
+		t.Errorf("it was revoked anyway: %v, %v", state.Shown(identity.FieldRevoked), err)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// TestCertificatesAreRenewed opens two devices again when a third of their certificates' time is over: both go on with new ones, at
+// TestCertificatesAreRenewed opens two devices again when a third of their certificates' time is over: both continue with new ones, at
 // once and after another start.
 func TestCertificatesAreRenewed(t *testing.T) {
 	var ahead atomic.Int64

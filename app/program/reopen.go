@@ -155,7 +155,7 @@ func (p *Program) standDown() {
 		p.config.Log.Error("a part of this node did not stop in good order", "error", err)
 	}
 	if p.site, err = p.openSite(context.Background(), membership, false); err != nil {
-		p.config.Log.Error("this node could not go on after it stood down; start it again", "error", err)
+		p.config.Log.Error("this node could not continue after it stepped down; start it again", "error", err)
 	}
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
@@ -163,6 +163,6 @@ func (p *Program) standDown() {
 // restartSite closes and reopens the site, which runs the repairs made at start-up. A failure is only logged.
 func (p *Program) restartSite() {
 	if err := p.reopenSite(context.WithoutCancel(p.ctx)); err != nil {
-		p.config.Log.Error("this node could not go on by itself; start it again", "error", err)
+		p.config.Log.Error("this node could not continue by itself; start it again", "error", err)
 	}
 }

@@ -127,7 +127,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	}
 }
 
-// TestADeviceIsForASiteAgain lets a device write in a site, leave it and come back: it sees again what it wrote there, and goes on writing.
+// TestADeviceIsForASiteAgain lets a device write in a site, leave it and come back: it sees again what it wrote there, and keeps writing.
 func TestADeviceIsForASiteAgain(t *testing.T) {
 	t.Parallel()
 	p := foundSite(t, t.TempDir())

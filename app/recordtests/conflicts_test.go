@@ -198,13 +198,13 @@ func TestArchiveConflictCanBeResolved(t *testing.T) {
 		p.WaitCommitted(t)
 		q.GoOffline(t)
 		q.Mutate(t, id, record.Mutation{Op: record.OpArchive})
-		p.Rename(t, id, "Goes on")
+		p.Rename(t, id, "Still edited")
 		q.GoOnline(t)
 		q.WaitCommitted(t)
-		q.WaitForField(t, id.String(), "title", "Goes on")
+		q.WaitForField(t, id.String(), "title", "Still edited")
 		conflict, shown := conflictsOf(t, q, id)[record.FieldArchived]
 		if !shown {
-			t.Fatal("nobody sees that it is archived and goes on")
+			t.Fatal("nobody sees that it is archived and still edited")
 		}
 		if conflict.Shown.By == nil || len(conflict.Others) != 1 || conflict.Others[0].By == nil {
 			t.Errorf("it does not say who: %+v", conflict)

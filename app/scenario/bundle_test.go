@@ -88,7 +88,7 @@ func (c *cluster) carryCommitsBack(t *testing.T, id string) {
 	last := c.a.create(t, map[string]any{"title": "Back on the network"}).ID
 	awaitConverged(t, c.allDevices()...)
 	if c.a.ticket(t, last).Number == nil {
-		t.Error("A does not go on")
+		t.Error("A does not continue")
 	}
 	checkDenseNumbers(t, c.a, siteCode)
 }

@@ -184,7 +184,7 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 		said,
 		"Laptop",
 	) {
-		t.Errorf("it does not say which device goes on with the cluster: %s", said)
+		t.Errorf("it does not say which device continues with the cluster: %s", said)
 	}
 }
 

@@ -251,14 +251,15 @@ func dropSiteSpecific(value any) {
 func TestImportCutOff(t *testing.T) {
 	t.Parallel()
 	folder := initSite(t, "LYO", "Ada Lovelace")
+	// The command prints its progress too rarely to tell when to stop it, so it hands the file to a desktop that the test can ask.
+	d := newDesktop("desktop", folder)
+	d.start(t)
 	importing := launch(t, "import", "--data", folder, "--as", "servicenow-log", incidentLog)
-	await(t, "the import is under way", startTimeout, func() bool {
-		var done, of int
-		last := observe(t, "the import's progress", importing.stderr.String())
-		_, err := fmt.Sscanf(last[strings.LastIndex(last, "\r")+1:], "%d of %d", &done, &of)
-		return importing.hasEnded() || err == nil && done > of/2
+	await(t, "the first incidents are imported", startTimeout, func() bool {
+		return observe(t, "the incidents", get[api.Status](t, d, "/status").Records["incident"]) > 0
 	})
-	importing.kill(t)
+	d.running.kill(t)
+	importing.awaitEnd(t)
 	t.Logf("%d incidents were in when the import was killed", statusOf(t, folder).Records["incident"])
 	importLog(t, folder, incidentLog)
 	if records := statusOf(t, folder).Records["incident"]; records != loggedTickets {

@@ -25,7 +25,7 @@ func TestAMislaidLaptopIsFoundAgain(t *testing.T) {
 	mislaid.resume(t)
 	await(t, "the laptop is refused", syncTimeout, func() bool { return mislaid.isRefusedWith(t, "device_revoked") })
 	if founder.hasRecord(kept) {
-		t.Fatal("a device that is shut out shares")
+		t.Fatal("a device that is revoked syncs")
 	}
 	page := &runbook{page: "found-laptop.md", vars: map[string]string{"NODE": colleague.folder, "LOST": "Desktop Mislaid"}}
 	readmit := page.commands(t)[0]

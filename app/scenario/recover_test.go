@@ -77,7 +77,7 @@ func TestTheMajorityIsLost(t *testing.T) {
 	if said := expectFailure(
 		t, "not_leader", "members", "--data", last.folder, "--remove", lost,
 	); !strings.Contains(said, "holdfast recover") {
-		t.Errorf("who takes out a node without a majority is not told how to go on: %s", said)
+		t.Errorf("removing a node without a quorum does not explain how to proceed: %s", said)
 	}
 	last.running.kill(t)
 	c.b.start(t)

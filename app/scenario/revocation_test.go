@@ -39,7 +39,7 @@ func TestDevicesAreRevoked(t *testing.T) {
 	await(t, "what the two wrote is decided", syncTimeout, func() bool { return len(founder.parkedCodes(t)) == 2 })
 	for id, code := range map[string]string{left: "device_revoked", forged: "device_compromised"} {
 		if got := founder.parkedCodes(t)[id]; got != code {
-			t.Errorf("an edit of a device that was shut out is set aside as %q, want %s", got, code)
+			t.Errorf("an edit of a device that was revoked is parked as %q, want %s", got, code)
 		}
 	}
 	awaitConverged(t, founder, colleague)
@@ -71,9 +71,9 @@ func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...st
 	args := append([]string{"devices", "--data", d.folder, "--shut-out", devices[i].ID, "--as", as, "--why", why}, more...)
 	after := mustRunJSON[api.Devices](t, args...).Devices
 	if !slices.ContainsFunc(after, func(other api.Device) bool {
-		return other.ID == devices[i].ID && other.RevokedAs == as && other.Revoked == why
+		return other.ID == devices[i].ID && other.RevokedAs == as && other.Revoked.String() == why
 	}) {
-		t.Errorf("%s is not listed as shut out: %+v", person, after)
+		t.Errorf("%s is not listed as revoked: %+v", person, after)
 	}
 	return devices[i].ID
 }

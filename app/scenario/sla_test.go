@@ -87,7 +87,7 @@ func TestADueTimeIsExplainedAsJSON(t *testing.T) {
 		t, explainArgs(calendarsFolder, "A", "2026-03-09T09:00", "4h", "--pause", "2026-03-09T10:00/")...,
 	)
 	if !open.Paused || open.Due != "" {
-		t.Errorf("a pause that goes on is due at %q", open.Due)
+		t.Errorf("an ongoing pause is due at %q", open.Due)
 	}
 	for start, due := range map[string]string{
 		"2026-03-29T02:30": "2026-03-29T04:00:00+02:00", "2026-10-25T02:30": "2026-10-25T02:30:00+01:00",

@@ -193,7 +193,7 @@ func (s *storm) processFaults(t *testing.T, d *stormDevice) []fault {
 // setSuspended suspends a device's process, like a sleeping laptop, or resumes it.
 func (s *storm) setSuspended(t *testing.T, d *stormDevice, suspended bool) {
 	if err := setSuspended(d.running.command.Process, suspended); err != nil && !errors.Is(err, errors.ErrUnsupported) {
-		t.Errorf("%s could not be stopped or go on: %v", d.name, err)
+		t.Errorf("%s could not be paused or resumed: %v", d.name, err)
 	}
 }
 

@@ -158,7 +158,7 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 	run := pending[0]
 	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
-	failure := "The rule was removed from the configuration before it ran."
+	failure := automation.FailureRuleRemoved
 	var mutations []record.Mutation
 	if at >= 0 {
 		var err error

@@ -45,7 +45,7 @@ func automationFailures(h *desktest.Harness, id record.ID) string {
 	var all []string
 	for _, item := range h.States[id].Fields[automation.Field].Items {
 		if run := automation.DecodeRun(item.ID, item.Value); run.Failure != "" {
-			all = append(all, run.Failure)
+			all = append(all, run.FailureText().String())
 		}
 	}
 	return strings.Join(all, "; ")

@@ -73,7 +73,7 @@ func (d Transitions) OfferedTransitions(state *record.State, field string, perso
 		}
 		if reason != nil {
 			step.Allowed, step.Why = false, reason.Message()
-		} else if err := machine.MayTake(last.From, last.To, roles); err != nil {
+		} else if err := machine.CheckRoles(last.From, last.To, roles, d.Rulebook().Policy.RoleLabel); err != nil {
 			step.Allowed, step.Why = false, fault.MessageOf(err)
 		}
 		d.Transitions().addObjections(state, &step)

@@ -95,7 +95,7 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 	if err != nil {
 		return record.NewReason("unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil)
 	}
-	if err := machine.MayTake(from, to, roles); err != nil {
+	if err := machine.CheckRoles(from, to, roles, d.desk.Rulebook().Policy.RoleLabel); err != nil {
 		return record.NewReason(fault.CodeOf(err), fault.MessageOf(err), nil)
 	}
 	return nil

@@ -161,7 +161,7 @@ func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.T
 	machine, _ := d.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	roles, err := RolesOf(d.Views(), person)
-	return err == nil && machine.MayTake(approve.From, approve.To, roles) == nil
+	return err == nil && machine.MayTake(approve.From, approve.To, roles)
 }
 
 // awaitsApproval reports whether a record is in a state that waits for approval.

@@ -165,7 +165,7 @@ func TestRevokedWriterProvidesOnlyEdits(t *testing.T) {
 	files, _ = n.export(bundle.ExportRequest{})
 	id, _ := a.addToInbox(files...)
 	if _, err := bundle.Read(t.Context(), a.config(), a.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
-		t.Fatal("a device that is shut out can read what was written since", err)
+		t.Fatal("a device that is revoked can read what was written since", err)
 	}
 	w.revoked[a.id()] = false
 	a.now = a.now.Add(2 * enrol.CertificateValidity)

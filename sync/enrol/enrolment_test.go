@@ -338,7 +338,7 @@ func TestRenewal(t *testing.T) {
 	}
 	shutOut = anna.Device.ID()
 	if _, err := anna.Renew(t.Context(), joined.Membership, []string{o.address}); !fault.Is(err, enrol.DeviceRevoked) {
-		t.Errorf("shut out: %v", err)
+		t.Errorf("revoked: %v", err)
 	}
 }
 

@@ -141,6 +141,6 @@ func TestOccasionalRejectionsAreNotDivergence(t *testing.T) {
 		apply(last)
 	}
 	if m.haltReason() == nil {
-		t.Errorf("%d entries in a row do not follow, and it goes on", divergenceThreshold)
+		t.Errorf("%d entries in a row do not follow, and the node continues", divergenceThreshold)
 	}
 }

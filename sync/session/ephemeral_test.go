@@ -75,7 +75,7 @@ func TestDesktopCannotRelayEphemeralMessages(t *testing.T) {
 			t.Errorf("from a node: %v; heard %d, want %d", node, len(own.delivered), want)
 		}
 		if _, err := s.Step(t.Context(), &session.Ephemeral{Space: "site/BER", Device: peer}); err == nil {
-			t.Error("a whisper of another site was taken")
+			t.Error("an ephemeral message from another site was accepted")
 		}
 	}
 }

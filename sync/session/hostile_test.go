@@ -116,7 +116,7 @@ func TestHostilePeerIsDisconnected(t *testing.T) {
 				t.Fatal("the replica took something of it")
 			}
 			if _, err := h.honest.session.Step(context.Background(), h.edits); err == nil {
-				t.Fatal("an ended session goes on")
+				t.Fatal("an ended session continues")
 			}
 		})
 	}

@@ -52,8 +52,8 @@ func TestAForkIsTriedAgainWithEachCommitOfIt(t *testing.T) {
 		held := func(record.Space, record.Incarnation) uint64 { return c.held }
 		sh.peerHeld[of], sh.sent[of] = 5, 5
 		sh.markForked(of, c.before, held)
-		mended := sh.retryForks(c.after, held)
-		if asked := len(mended) == 1 && mended[0] == of; asked == c.left {
+		repaired := sh.retryForks(c.after, held)
+		if asked := len(repaired) == 1 && repaired[0] == of; asked == c.left {
 			t.Errorf("%s: the peer is asked for its continuation: %v", c.what, asked)
 		}
 		if sh.isForked(of) != c.left {

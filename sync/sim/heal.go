@@ -13,7 +13,7 @@ const maxHealRounds = 200
 // heal repairs the network and the disks, finishes the upgrades, and syncs all devices with the final leader until nothing changes any
 // more. It readmits the revoked device halfway, and fails if the devices have not converged after maxHealRounds.
 func (w *world) heal() error {
-	w.tracef("everything is mended")
+	w.tracef("everything is repaired")
 	clear(w.partitionSide)
 	for _, d := range w.devices {
 		if d.disk.limitedSpace > 0 {

@@ -17,7 +17,7 @@ var kinds = record.Catalogue{
 		Name:   deviceKind,
 		Label:  "Device",
 		Shared: true,
-		Fields: []record.Definition{{Name: revokedField, Label: "Shut out", Rule: record.RuleRegister, Type: record.TypeText}},
+		Fields: []record.Definition{{Name: revokedField, Label: "Revoked", Rule: record.RuleRegister, Type: record.TypeText}},
 	},
 }
 

@@ -131,7 +131,7 @@ var mutants = []mutant{
 		"err := r.flush(ctx)\n\t\tr.broken[space] = true\n\t\treturn err\n",
 	},
 	{
-		"a ticket that was moved goes on changing where it was",
+		"a ticket that was moved keeps changing at its old site",
 		"backend/desk/sitemove.go",
 		"if site := sitemove.MovedTo(state); site != \"\" {",
 		"if site := sitemove.MovedTo(state); site == state.Space.Site() {",

@@ -11,7 +11,7 @@ type rareEvent struct {
 
 // rareEvents are drawn in this order from a separate generator, so a seed without any runs as if none existed.
 var rareEvents = []rareEvent{
-	{"shut out", 25, (*world).revokeDesktop},
+	{"revoked", 25, (*world).revokeDesktop},
 	{"re-form", 25, (*world).recoverOnRandomDevice},
 	{"upgrade", 25, (*world).upgradeNext},
 	{"rivals", 30, func(w *world) error { return w.raft().leadOnAllNodes() }},

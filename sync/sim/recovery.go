@@ -156,8 +156,8 @@ func (w *world) loseNode(n *device) error {
 	if err != nil || w.wouldOrphanEdits(n, exclusive) {
 		return err
 	}
-	w.tracef("%s is lost for good", n.name)
-	w.tally["lost for good"]++
+	w.tracef("%s is lost permanently", n.name)
+	w.tally["lost permanently"]++
 	for _, e := range exclusive {
 		e.possiblyLost = true
 	}

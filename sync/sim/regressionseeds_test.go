@@ -55,7 +55,7 @@ var regressionSeeds = []struct {
 		"the device that began it waited for the rest of the copy and applied nothing",
 	},
 	{
-		"a device is shut out between two edits of one record",
+		"a device is revoked between two edits of one record",
 		103407,
 		250,
 		6,
@@ -69,7 +69,7 @@ var regressionSeeds = []struct {
 		"the node told of it as if it held the whole incarnation, and nobody sent it the rest",
 	},
 	{
-		"what stands behind a gap hangs on a copy's edits", 107812, 250, 6,
+		"edits after a gap depend on a copy's edits", 107812, 250, 6,
 		"it stayed tentative when the other copy's were committed up to it",
 	},
 	{"a node that was left behind loses its database", 2037, 250, 8, "the simulation asked for the numbers that it had given"},

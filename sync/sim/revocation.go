@@ -245,7 +245,7 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 	why := parkedForRevocation(o)
 	if o.Edit.Device != ch.revocation.device.ID() {
 		if why != "" {
-			return fmt.Errorf("edit %s of %s is set aside as %s, which is not shut out", shortID(e.id), e.by.name, why)
+			return fmt.Errorf("edit %s of %s is parked as %s, which is not revoked", shortID(e.id), e.by.name, why)
 		}
 		return nil
 	}
@@ -258,7 +258,7 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 	}
 	if len(known) > 0 && !slices.ContainsFunc(known, func(at uint64) bool { return revocations[at] == why }) {
 		return fmt.Errorf(
-			"edit %s of %s is set aside as %q at %d, where the device was shut out as %q (%v)",
+			"edit %s of %s is parked as %q at %d, where the device was revoked as %q (%v)",
 			shortID(e.id),
 			e.by.name,
 			why,
@@ -296,7 +296,7 @@ func (ch checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, r
 	s, err := n.store.Committed(e.record)
 	if err == nil && s != nil && e.comment != (record.ID{}) &&
 		slices.ContainsFunc(s.Fields["notes"].Items, func(i record.Item) bool { return i.ID == e.comment }) {
-		err = fmt.Errorf("the comment of edit %s is there, and its device was shut out", shortID(e.id))
+		err = fmt.Errorf("the comment of edit %s is there, and its device was revoked", shortID(e.id))
 	}
 	return true, err
 }

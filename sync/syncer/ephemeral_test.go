@@ -16,7 +16,7 @@ func TestNodeRelaysEphemeralMessages(t *testing.T) {
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n), invited(t, cluster, "b", n)
 	heard := make(chan session.Ephemeral, 9)
-	b.whispered = func(w session.Ephemeral) { heard <- w }
+	b.onEphemeral = func(w session.Ephemeral) { heard <- w }
 	a.up()
 	b.up()
 	for _, p := range []*testDevice{a, b} {
@@ -39,7 +39,7 @@ func TestNodeRelaysEphemeralMessages(t *testing.T) {
 			t.Errorf("heard %+v, want %+v", w, said)
 		}
 	case <-time.After(30 * time.Second):
-		t.Fatal("the whisper never came")
+		t.Fatal("the ephemeral message never arrived")
 	}
 	a.syncer.Broadcast(session.Ephemeral{Space: record.Space("site/BER"), Device: said.Device, Number: 2})
 	said.Number = 3
@@ -48,6 +48,6 @@ func TestNodeRelaysEphemeralMessages(t *testing.T) {
 		t.Errorf("what is about another site was heard: %+v", w)
 	}
 	if len(heard) > 0 || n.store.Revision() != before {
-		t.Errorf("%d more whispers came, and the node's store went from %d to %d", len(heard), before, n.store.Revision())
+		t.Errorf("%d more ephemeral messages arrived, and the node's store went from %d to %d", len(heard), before, n.store.Revision())
 	}
 }

@@ -80,7 +80,7 @@ func TestRevokedDeviceIsDisconnected(t *testing.T) {
 	b.append(nodetest.Ticket(secret, "Not for a"))
 	b.untilSame(n)
 	if a.title(secret) != "" {
-		t.Error("a device that was shut out got an edit")
+		t.Error("a device that was revoked got an edit")
 	}
 }
 
@@ -102,7 +102,7 @@ func TestCancelledStartLeavesNothingRunning(t *testing.T) {
 		t.Errorf("it gives %v, %v", s, err)
 	}
 	if _, err := port.Accept(); !errors.Is(err, net.ErrClosed) {
-		t.Errorf("it goes on listening: %v", err)
+		t.Errorf("it keeps listening: %v", err)
 	}
 }
 
@@ -126,7 +126,7 @@ func TestDeviceRevokedDuringCardExchange(t *testing.T) {
 	must(t, err)
 	must(t, transport.NewFrameWriter(conn, codec).WriteFrame(card))
 	if frame, err := said.ReadFrame(); err == nil {
-		t.Errorf("a device that was shut out is told %d bytes more", len(frame))
+		t.Errorf("a device that was revoked is told %d bytes more", len(frame))
 	}
 }
 

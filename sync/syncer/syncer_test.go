@@ -80,7 +80,7 @@ type testDevice struct {
 	joining     bool // a node that is to be added to a Raft cluster
 	meters      *meters
 	wall        clock.Wall // the syncer's clock; nil for the real time
-	whispered   func(session.Ephemeral)
+	onEphemeral func(session.Ephemeral)
 }
 
 // newTestDevice creates a device with a store. up starts it.
@@ -110,7 +110,7 @@ func (d *testDevice) up() *testDevice {
 	config := syncer.Config{
 		Store: d.store, Credentials: d.credentials, Dialer: dialer, Listener: d.listener.Protocol(transport.Session),
 		Addresses: d.listener.Addresses, Devices: d.roster, Random: func() float64 { return 0 }, Wall: d.wall,
-		OnEphemeral: d.whispered,
+		OnEphemeral: d.onEphemeral,
 	}
 	if d.credentials.Identity().Role == enrol.Node {
 		d.node, err = node.New(ctx, node.Config{

@@ -76,7 +76,7 @@ func TestInviteJoinConnectAndRevoke(t *testing.T) {
 	mu.Unlock()
 	l.Drop(device.ID())
 	if !waitClosed(t, conn) {
-		t.Fatal("a device that was shut out was answered")
+		t.Fatal("a device that was revoked was answered")
 	}
 	if _, err := dialer(credentials).Dial(
 		t.Context(), invite.Addresses[0], transport.Session, record.DeviceID{},

@@ -152,8 +152,8 @@ func TestRefusals(t *testing.T) {
 		{name: "itself", listening: node, dialling: node, want: transport.OwnDevice},
 		{name: "a desktop in the log", listening: node, dialling: desktop, protocol: transport.Raft, want: fault.Forbidden},
 		{name: "a log at a desktop", listening: desktop, dialling: node, protocol: transport.Raft, want: fault.Forbidden},
-		{name: "shut out", listening: refusing, dialling: away, want: enrol.DeviceRevoked},
-		{name: "shut out, dialled", listening: away, dialling: refusing, want: enrol.DeviceRevoked},
+		{name: "revoked", listening: refusing, dialling: away, want: enrol.DeviceRevoked},
+		{name: "revoked, dialled", listening: away, dialling: refusing, want: enrol.DeviceRevoked},
 		{name: "to be wiped", listening: wiping, dialling: away, want: enrol.WipeAsked},
 		{name: "to be wiped, dialled", listening: away, dialling: wiping, want: enrol.WipeAsked},
 		{name: "to be wiped, says a desktop", listening: colleague, dialling: away, want: enrol.DeviceRevoked},
@@ -169,7 +169,7 @@ func TestRefusals(t *testing.T) {
 		},
 		{name: "clock at 1970", listening: node, dialling: desktop, wall: wallAt(time.Unix(0, 0)), want: fault.ClockSkewed},
 		{
-			name: "shut out, with a wrong clock", listening: refusing, dialling: away, wall: wallAt(time.Now().Add(tenYears)),
+			name: "revoked, with a wrong clock", listening: refusing, dialling: away, wall: wallAt(time.Now().Add(tenYears)),
 			want: fault.ClockSkewed,
 		},
 	} {

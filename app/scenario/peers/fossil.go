@@ -62,7 +62,7 @@ func (h fossilHome) checkAllTickets(ctx context.Context, repository, condition s
 // recordExtrapolated records a duration that was measured on fossilTickets tickets, scaled linearly to the benchmark's ticket count.
 func (h fossilHome) recordExtrapolated(what string, took time.Duration) {
 	h.record(measurement{
-		fossil, what, took.Seconds() * float64(h.tickets) / fossilTickets, "s", fmt.Sprintf("reckoned from %d tickets", fossilTickets),
+		fossil, what, took.Seconds() * float64(h.tickets) / fossilTickets, "s", fmt.Sprintf("extrapolated from %d tickets", fossilTickets),
 	})
 }
 

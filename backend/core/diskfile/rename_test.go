@@ -20,7 +20,7 @@ func TestRenameOfALockedFileIsRetried(t *testing.T) {
 	}{
 		{"free", []error{nil}, 1, false, 0},
 		{"a scanner reads the new file", []error{refusal(32), refusal(5), nil}, 3, false, 3 * time.Millisecond},
-		{"held for good", []error{refusal(32)}, 12, true, 2*pauseMax - time.Millisecond},
+		{"held permanently", []error{refusal(32)}, 12, true, 2*pauseMax - time.Millisecond},
 		{"nothing there", []error{refusal(2)}, 1, true, 0},
 	} {
 		tries, waited := 0, time.Duration(0)

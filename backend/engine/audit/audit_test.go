@@ -164,7 +164,7 @@ func TestHistoryWithErasedContentVerifies(t *testing.T) {
 		"what is before was altered":  edited(t, whole, 2, func(c *audit.Commit) { c.Outcome = flip(c.Outcome) }),
 		"another step lost its own":   edited(t, whole, 2, func(c *audit.Commit) { c.Payload = nil }),
 		"another step says it did":    edited(t, whole, 2, func(c *audit.Commit) { c.Payload, c.Removed = nil, true }),
-		"what goes on was altered":    edited(t, whole, 3, func(c *audit.Commit) { c.Chain = strings.Repeat("0", 64) }),
+		"the chain was altered":       edited(t, whole, 3, func(c *audit.Commit) { c.Chain = strings.Repeat("0", 64) }),
 		"the chain says nothing":      edited(t, whole, 3, func(c *audit.Commit) { c.Chain = "" }),
 		"the content was put back in": edited(t, whole, 3, func(c *audit.Commit) { c.Removed = false }),
 	} {

@@ -148,7 +148,7 @@ func BenchmarkWalk(b *testing.B) {
 	}
 	for b.Loop() {
 		if graph := impact.Walk([]record.ID{id(0)}, impact.Breaks, tables.Relations, all); len(graph.Nodes) != 10_000 {
-			b.Fatalf("%d of 10,000 assets hang on the first one", len(graph.Nodes))
+			b.Fatalf("%d of 10,000 assets depend on the first one", len(graph.Nodes))
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -121,6 +122,9 @@ func (p *Policy) effectiveAction(action string) string {
 	}
 	return p.actions[at].Like
 }
+
+// RoleLabel returns the label of a role, or its key if the role is unknown.
+func (p *Policy) RoleLabel(key string) i18n.Text { return i18n.Term(cmp.Or(p.labels[key], key)) }
 
 // denialMessage returns the sentence that names the person's roles, the action that they may not perform, and the roles that may, whose
 // labels are in others.

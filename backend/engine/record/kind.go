@@ -224,3 +224,12 @@ func (c Catalogue) Having(trait Trait) (names []string) {
 	}
 	return names
 }
+
+// ReleasedLabel returns the English label that release 0.3 gave a field, for output that programs read and for ids that are derived from
+// labels. A site's own fields and newer fields have only their current label.
+func (k *Kind) ReleasedLabel(field Definition) string {
+	if released := formerlabel.OfField(k.Name, field.Name); len(released) > 0 && !strings.HasPrefix(field.Name, CustomFieldPrefix) {
+		return released[0]
+	}
+	return field.Label
+}

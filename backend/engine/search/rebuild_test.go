@@ -90,21 +90,21 @@ func TestDamageFoundAfterOpenIsReported(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	x.Put(search.Document{ID: id(500), Kind: "incident", Title: "Mended since"})
+	x.Put(search.Document{ID: id(500), Kind: "incident", Title: "Repaired since"})
 	x.Check(t.Context())
 	select {
 	case <-x.Resets():
 	default:
 		t.Fatal("nobody was told that the index was begun anew")
 	}
-	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "" {
+	if got := searchIDs(t, x, "repaired"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "" {
 		t.Errorf("found %v, and it stands for %q", got, x.Checkpoint())
 	}
 	x.SetCheckpoint("new")
 	closeIndex(t, x)
 	x = open(t, dir, time.Millisecond)
 	defer closeIndex(t, x)
-	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "new" {
+	if got := searchIDs(t, x, "repaired"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "new" {
 		t.Errorf("after the next start: found %v, and it stands for %q", got, x.Checkpoint())
 	}
 }

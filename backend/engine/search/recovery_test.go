@@ -36,7 +36,7 @@ func fixtureDocuments(changed bool) []search.Document {
 			Text:  "It is broken: " + longWord,
 		}
 		if changed {
-			all[n].Text, all[n].Gone = "It is mended: "+longWord, n%10 == 9
+			all[n].Text, all[n].Gone = "It is repaired: "+longWord, n%10 == 9
 		}
 	}
 	return all
@@ -87,15 +87,15 @@ func assertMatchesRecords(t *testing.T, x *search.Index, when string) {
 		}
 		return found
 	}
-	mended, broken, room, number := find("mended"), find("broken"), find("room3"), find("INC-LYO-00017")
+	repaired, broken, room, number := find("repaired"), find("broken"), find("room3"), find("INC-LYO-00017")
 	for n, d := range fixtureDocuments(true) {
-		if mended[d.ID] == d.Gone || broken[d.ID] || room[d.ID] != (n%7 == 3 && !d.Gone) || number[d.ID] != (n == 17) {
+		if repaired[d.ID] == d.Gone || broken[d.ID] || room[d.ID] != (n%7 == 3 && !d.Gone) || number[d.ID] != (n == 17) {
 			t.Fatalf(
-				"%s: record %d (gone: %v) is found as mended %v, broken %v, in its room %v, by number %v",
+				"%s: record %d (gone: %v) is found as repaired %v, broken %v, in its room %v, by number %v",
 				when,
 				n,
 				d.Gone,
-				mended[d.ID],
+				repaired[d.ID],
 				broken[d.ID],
 				room[d.ID],
 				number[d.ID],

@@ -175,7 +175,7 @@ func TestTheDatabaseIsNotWrittenOnANearlyFullDisk(t *testing.T) {
 	applied, err := s.Apply(ctx, entry, RaftPosition{})
 	must(t, err)
 	if !applied || s.Health().DiskFull {
-		t.Error("it does not go on after space was freed")
+		t.Error("it does not continue after space was freed")
 	}
 }
 

@@ -279,7 +279,7 @@ func TestSameIDWithOtherContentIsQuarantined(t *testing.T) {
 	ids, err := a.Append(ctx, draftOf(newID(), true, "After"))
 	must(t, err)
 	if ids[0].Sequence != 1 {
-		t.Errorf("the device goes on with a forked incarnation: %v", ids[0])
+		t.Errorf("the device continues with a forked incarnation: %v", ids[0])
 	}
 }
 
@@ -299,7 +299,7 @@ func TestANewIncarnationStartsWhenTheOldIsUnsafe(t *testing.T) {
 		must(t, err)
 		return ids[0]
 	}
-	t.Run("goes on after a clean stop", func(t *testing.T) {
+	t.Run("continues after a clean stop", func(t *testing.T) {
 		dir, before := start(t)
 		if got := next(t, dir); got.Incarnation != before.Incarnation || got.Sequence != 2 {
 			t.Errorf("%v after %v", got, before)

@@ -50,6 +50,6 @@ func TestOwnCommitsStayUntilABackupCoversThem(t *testing.T) {
 	must(t, err)
 	commitAll(t, s)
 	if f := s.Frontier(lyon); f.Commit != 31 || f.Space != record.Space(lyon) {
-		t.Errorf("it goes on at %v", f)
+		t.Errorf("it continues at %v", f)
 	}
 }

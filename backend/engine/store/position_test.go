@@ -105,6 +105,6 @@ func TestSinceFailsAfterARedaction(t *testing.T) {
 	must(t, err)
 	evaluateAndApply(t, s)
 	if got := changedSince(t, s, then); got != nil {
-		t.Errorf("%v differ, but something was removed for good", got)
+		t.Errorf("%v differ, but something was erased permanently", got)
 	}
 }

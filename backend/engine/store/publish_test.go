@@ -124,7 +124,7 @@ func TestASaveIsRetractedWhenTheSyncFails(t *testing.T) {
 			ids, err := s.Append(t.Context(), draftOf(newID(), true, "After"))
 			must(t, err)
 			if ids[0].Incarnation == used {
-				t.Error("the incarnation goes on, although its next id may be known elsewhere")
+				t.Error("the incarnation continues, although its next id may be known elsewhere")
 			}
 			for range 2 {
 				if there := titleOf(t, s, id) == "Late"; there != then.stays {

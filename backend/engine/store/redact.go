@@ -279,7 +279,7 @@ func (s *Store) purgeLoop() {
 		case <-s.purgeSignal:
 			began := time.Now()
 			if err := s.Purge(context.Background()); err != nil && !s.isClosed() {
-				s.cfg.Log.Error("What was removed for good is still on the disk; it goes at the next start.", "error", err)
+				s.cfg.Log.Error("Permanently erased data is still on the disk; it is removed at the next start.", "error", err)
 			}
 			s.AwaitRedactionPause(s.stop, began)
 		}

@@ -87,7 +87,7 @@ func (r *rejoinFixture) assertWorks(t *testing.T) {
 	must(t, err)
 	for i, used := range r.written {
 		if used == ids[0] || i < r.left && used.Incarnation == ids[0].Incarnation {
-			t.Errorf("%s goes on with an incarnation of before", ids[0])
+			t.Errorf("%s continues with an earlier incarnation", ids[0])
 		}
 	}
 	r.written = append(r.written, ids...)

@@ -2,7 +2,6 @@ package workflow
 
 import (
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -142,7 +141,7 @@ func (m *Machine) ShortestPath(from, to string, roles []string) []Transition {
 			continue
 		}
 		for _, step := range m.Next(at) {
-			if _, seen := reachedBy[step.To]; !seen && m.MayTake(step.From, step.To, roles) == nil {
+			if _, seen := reachedBy[step.To]; !seen && m.MayTake(step.From, step.To, roles) {
 				reachedBy[step.To] = step
 				queue = append(queue, step.To)
 			}
@@ -194,18 +193,22 @@ func (m *Machine) Missing(from, to string, filled func(field string) bool) []str
 	return slices.DeleteFunc(m.Required(from, to), filled)
 }
 
-// MayTake returns nil if the transition's role restriction, if any, admits one of the roles, and otherwise a RoleMissing fault.
-func (m *Machine) MayTake(from, to string, roles []string) error {
+// MayTake reports whether the transition's role restriction, if any, admits one of the roles.
+func (m *Machine) MayTake(from, to string, roles []string) bool {
 	t, found := m.findTransition(from, to)
-	if !found || len(t.Roles) == 0 {
+	return !found || len(t.Roles) == 0 || slices.ContainsFunc(roles, func(role string) bool { return slices.Contains(t.Roles, role) })
+}
+
+// CheckRoles returns a RoleMissing fault unless the roles may take the transition. roleLabel returns the label for the key of a role.
+func (m *Machine) CheckRoles(from, to string, roles []string, roleLabel func(key string) i18n.Text) error {
+	if m.MayTake(from, to, roles) {
 		return nil
 	}
-	for _, role := range roles {
-		if slices.Contains(t.Roles, role) {
-			return nil
-		}
-	}
-	return fault.New(RoleMissing, "workflow.MayTake", i18n.T("workflow.roleRequired", "The transition “{{.transition}}” requires one of these roles: {{.roles}}.", "transition", i18n.Term(m.labelOf(t)), "roles", strings.Join(t.Roles, ", ")))
+	t, _ := m.findTransition(from, to)
+	return fault.New(RoleMissing, "workflow.CheckRoles", i18n.T(
+		"workflow.roleRequired", "The transition “{{.transition}}” requires one of these roles: {{.roles}}.",
+		"transition", i18n.Term(m.labelOf(t)), "roles", i18n.Join(", ", i18n.Each(roleLabel, t.Roles)...),
+	))
 }
 
 // IsDecision reports whether a transition approves or rejects the record's content, that is, whether it is restricted to certain roles.
@@ -261,20 +264,6 @@ func (m *Machine) IsPastApproval(key string) bool {
 		}
 	}
 	return !asked
-}
-
-// Check validates the transition, the roles and the required fields, and returns the first fault.
-func (m *Machine) Check(from, to string, roles []string, filled func(field string) bool) error {
-	if err := m.Allowed(from, to); err != nil {
-		return err
-	}
-	if err := m.MayTake(from, to, roles); err != nil {
-		return err
-	}
-	if missing := m.Missing(from, to, filled); len(missing) > 0 {
-		return fault.New(FieldMissing, "workflow.Check", i18n.T("workflow.fieldsRequired", "The status “{{.status}}” requires these fields: {{.fields}}.", "status", i18n.Term(m.Label(to)), "fields", strings.Join(missing, ", ")))
-	}
-	return nil
 }
 
 // findTransition returns the transition between two states. Any known state can be reached from an unknown one.

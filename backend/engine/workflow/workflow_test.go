@@ -1,6 +1,7 @@
 package workflow_test
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -99,7 +101,7 @@ func TestRequiredJoinsStateAndStep(t *testing.T) {
 	}
 }
 
-func TestCheckAsksStepRolesAndFields(t *testing.T) {
+func TestTransitionRolesAndFieldsAreChecked(t *testing.T) {
 	m := machine(t, definition())
 	all, none := func(string) bool { return true }, func(string) bool { return false }
 	for _, c := range []struct {
@@ -114,7 +116,10 @@ func TestCheckAsksStepRolesAndFields(t *testing.T) {
 		{"done", "closed", []string{"technician"}, all, workflow.RoleMissing},
 		{"done", "closed", []string{"technician", "owner"}, all, ""},
 	} {
-		err := m.Check(c.from, c.to, c.roles, c.filled)
+		err := cmp.Or(m.Allowed(c.from, c.to), m.CheckRoles(c.from, c.to, c.roles, i18n.Verbatim))
+		if err == nil && len(m.Missing(c.from, c.to, c.filled)) > 0 {
+			err = &fault.Fault{Code: workflow.FieldMissing}
+		}
 		if (err == nil) != (c.want == "") || (err != nil && !fault.Is(err, c.want)) {
 			t.Errorf("%s to %s as %v: %v", c.from, c.to, c.roles, err)
 		}

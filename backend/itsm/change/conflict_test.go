@@ -151,7 +151,7 @@ func TestOnlyEmergenciesOverrideABlackout(t *testing.T) {
 	emergency := planned(t, 1, "2026-12-30 10:00", "2026-12-30 11:00")
 	emergency.Emergency = true
 	if conflicts := schedule.Conflicts(&emergency); len(conflicts) != 1 || !conflicts[0].Overridable {
-		t.Errorf("an emergency cannot go on for a reason: %+v", conflicts)
+		t.Errorf("an emergency cannot proceed with a justification: %+v", conflicts)
 	}
 }
 

@@ -32,6 +32,6 @@ func TestInitialTextOfWorkflowFileIsTheBuiltInWorkflow(t *testing.T) {
 		}
 	}
 	if text := itsm.ConfigSchema().InitialText("replies/hello.yaml"); text != "" {
-		t.Errorf("a ready text begins with %q", text)
+		t.Errorf("a canned response begins with %q", text)
 	}
 }

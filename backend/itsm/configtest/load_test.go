@@ -63,7 +63,7 @@ func TestStarterWorkflows(t *testing.T) {
 		incident.Allowed("new", "resolved") == nil {
 		t.Error("the life cycle of incidents is not the agreed one")
 	}
-	if made.Workflows["request"].MayTake("awaiting_approval", "approved", []string{"technician"}) == nil {
+	if made.Workflows["request"].MayTake("awaiting_approval", "approved", []string{"technician"}) {
 		t.Error("a technician approves requests")
 	}
 }

@@ -24,16 +24,16 @@ func TestArticleNeedsItsOwnersAttention(t *testing.T) {
 		items  []record.Item
 		waits  bool
 	}{
-		"nothing is to be done":           {status: knowledge.Published},
-		"its review is due":               {status: knowledge.Published, review: now, waits: true},
-		"its review is due tomorrow":      {status: knowledge.Published, review: now.AddDate(0, 0, 1)},
-		"a draft has no review":           {status: knowledge.Draft, review: now},
-		"somebody said something":         {status: knowledge.Published, items: []record.Item{remark}, waits: true},
-		"also of a draft":                 {status: knowledge.Draft, items: []record.Item{remark}, waits: true},
-		"it was answered":                 {status: knowledge.Published, items: []record.Item{remark, answered}},
-		"the answer came first":           {status: knowledge.Published, items: []record.Item{answered, remark}},
-		"what was said is gone for good":  {status: knowledge.Published, items: []record.Item{removed}},
-		"it is retired with all its dues": {status: knowledge.Retired, review: now, items: []record.Item{remark}},
+		"nothing is to be done":               {status: knowledge.Published},
+		"its review is due":                   {status: knowledge.Published, review: now, waits: true},
+		"its review is due tomorrow":          {status: knowledge.Published, review: now.AddDate(0, 0, 1)},
+		"a draft has no review":               {status: knowledge.Draft, review: now},
+		"somebody said something":             {status: knowledge.Published, items: []record.Item{remark}, waits: true},
+		"also of a draft":                     {status: knowledge.Draft, items: []record.Item{remark}, waits: true},
+		"it was answered":                     {status: knowledge.Published, items: []record.Item{remark, answered}},
+		"the answer came first":               {status: knowledge.Published, items: []record.Item{answered, remark}},
+		"the feedback was erased permanently": {status: knowledge.Published, items: []record.Item{removed}},
+		"it is retired with all its dues":     {status: knowledge.Retired, review: now, items: []record.Item{remark}},
 	} {
 		state := &record.State{Fields: map[string]record.Field{
 			knowledge.FieldStatus:   {Values: []record.Held{{Value: record.Text(tc.status)}}},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -36,7 +37,7 @@ type Run struct {
 func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {
-		run.Failure = "The rule was stopped because its own actions would have triggered it again."
+		run.Failure = failureLoop
 	}
 	return run
 }
@@ -87,4 +88,21 @@ func PendingRuns(state *record.State) []Run {
 		}
 	}
 	return slices.DeleteFunc(open, func(run Run) bool { return ended[run.ID] })
+}
+
+// Failures that the log stores. They are keys for [Run.FailureText], and keep the wording that released versions store.
+const (
+	failureLoop        = "It was about to run again because of what it had done itself, and was stopped."
+	FailureRuleRemoved = "The rule was taken out of the configuration before it was carried out."
+)
+
+// FailureText returns why the run failed, or the empty text. The failure of one of the rule's actions is only stored in English.
+func (r *Run) FailureText() i18n.Text {
+	switch r.Failure {
+	case failureLoop:
+		return i18n.T("automation.loopStopped", "The rule was stopped because its own actions would have triggered it again.")
+	case FailureRuleRemoved:
+		return i18n.T("automation.ruleRemoved", "The rule was removed from the configuration before it ran.")
+	}
+	return i18n.Verbatim(r.Failure)
 }

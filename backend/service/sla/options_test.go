@@ -157,7 +157,7 @@ func TestStoppedClocksKeepTheirPolicyVersion(t *testing.T) {
 	if answered.Deadline.Explanation.Policy != "version 1" || len(answered.Breaches) > 0 {
 		t.Errorf("answered in time by the version of then: %+v", answered)
 	}
-	s.wantDue("what is open is reckoned anew", s.only(sla.Resolution, "2026-03-09 14:00"), "2026-03-09 17:00")
+	s.wantDue("open targets are recomputed", s.only(sla.Resolution, "2026-03-09 14:00"), "2026-03-09 17:00")
 }
 
 func TestReminderSteps(t *testing.T) {

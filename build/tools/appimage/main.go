@@ -27,7 +27,7 @@ const help = `Holdfast's AppImage unpacks itself once into the folder holdfast-a
 
 func main() {
 	if err := run(os.Args[1:]); err != nil {
-		fmt.Fprintf(os.Stderr, "Holdfast's AppImage cannot go on: %v.\n", err)
+		fmt.Fprintf(os.Stderr, "Holdfast's AppImage cannot start: %v.\n", err)
 		os.Exit(1)
 	}
 }

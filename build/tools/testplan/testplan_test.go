@@ -13,6 +13,7 @@ func TestAChangeAffectsThePackagesThatDependOnIt(t *testing.T) {
 		{ImportPath: "desk", folder: "backend/desk", Imports: []string{"record"}},
 		{ImportPath: "record", folder: "backend/record", XTestImports: []string{"fixture"}},
 		{ImportPath: "fixture", folder: "backend/fixture"},
+		{ImportPath: "locales", folder: "build/locales"},
 	}
 	for file, want := range map[string]string{
 		"backend/record/edit.go":          "desk main record",
@@ -20,7 +21,9 @@ func TestAChangeAffectsThePackagesThatDependOnIt(t *testing.T) {
 		"backend/record/edit_test.go":     "record",
 		"backend/fixture/fixture.go":      "fixture record",
 		"main.go":                         "main",
-		"go.mod":                          "desk fixture main record",
+		"go.mod":                          "desk fixture locales main record",
+		"build/locales/de/server/a.json": "locales",
+		"build/locales/de/interface/a.json": "",
 		"README.md":                       "",
 		"build/test.sh":                   "",
 		"":                                "",

@@ -191,7 +191,8 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 		{}, {Text: cmp.Or(overrides["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening),
 		api.MoneyCell(sum.Depreciation), api.MoneyCell(sum.Closing),
 	})
-	headings := []string{"Number", "Name", "Class", "Purchase date", "Price", "Opening book value", "Depreciation", "Closing book value"}
+	// Scripts read these headings, so they keep their released wording.
+	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
 	return in.Download("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
 }
 

@@ -116,7 +116,8 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 			api.MoneyCell(expiry.Cost),
 		}
 	}
-	return in.Download("ends-soon", []string{"Type", "Number", "Name", "Last day", "Notice deadline", "Owner", "Cost"}, rows), nil
+	// Scripts read these headings, so they keep their released wording.
+	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
 }
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
@@ -177,7 +178,6 @@ func escalate(d *desk.Desk, incident, state *record.State) (mutations []record.M
 // resolves an incident that nobody has edited, and otherwise adds a note that mentions its editors and assignee. It returns none while
 // the incident, or one merged into it, has further alerts.
 func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCount int) ([]record.Mutation, error) {
-	const message = "All alerts for this incident have cleared."
 	family, err := ticketservice.MergedFrom(d, incident)
 	family = append(family, incident)
 	var ids []string
@@ -190,6 +190,8 @@ func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCoun
 		return nil, err
 	}
 	people := editorsOf(family...)
+	locale := desk.LocaleOf(d.Records().Get(incident.Ref(trait.FieldAssignee)))
+	message := locale.Text(i18n.T("monitoring.allAlertsCleared", "All alerts for this incident have cleared."))
 	if step, resolves := ticketservice.ResolveChild(
 		d, incident, incident, ticketservice.ChildReply{Text: message, Resolve: "went_away"},
 	); resolves && len(people) == 0 {

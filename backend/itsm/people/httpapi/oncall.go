@@ -127,15 +127,15 @@ func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrder
 }
 
 // describeRotationOrder names the members in a value of rota.FieldOrder.
-func describeRotationOrder(v *api.Services, field string, value record.Value) (string, bool) {
+func describeRotationOrder(v *api.Services, field string, value record.Value) (i18n.Text, bool) {
 	if field != rota.FieldOrder {
-		return "", false
+		return i18n.Text{}, false
 	}
 	var names []string
 	for _, id := range rota.DecodeOrder(value) {
 		names = append(names, v.Desk.NameOf(id))
 	}
-	return strings.Join(names, ", "), true
+	return i18n.Verbatim(strings.Join(names, ", ")), true
 }
 
 // spanViews converts time spans to shifts without a person.

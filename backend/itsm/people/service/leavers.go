@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
@@ -38,7 +39,8 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 			strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle),
 		)
 		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
-		facts := describeLeaver(d, person) + leaverAccess(records, person.ID)
+		locale := desk.LocaleOf(person) // the checklist has no reader yet, and colleagues are likely to share the language
+		facts := describeLeaver(d, person, locale) + leaverAccess(records, person.ID, locale)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.CreationDraft(desk.Actor{}, c)
 		if err != nil {
@@ -60,38 +62,38 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 }
 
 // describeLeaver returns a Markdown list of a person's name, login, mail address, department and manager.
-func describeLeaver(d *desk.Desk, person *record.State) (lines string) {
+func describeLeaver(d *desk.Desk, person *record.State, locale i18n.Locale) (lines string) {
 	kind, _ := d.Kinds().Kind(identity.Person)
 	for _, name := range []string{
 		identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior,
 	} {
 		field, _ := kind.Field(name)
 		if value := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); value != "" {
-			lines += "- " + field.Label + ": " + value + "\n"
+			lines += "- " + locale.Term(field.Label) + ": " + value + "\n"
 		}
 	}
 	return lines + "\n"
 }
 
 // leaverAccess lists the enrolled devices and script tokens of a leaver, with what remains to be done about each.
-func leaverAccess(s *desk.RecordCache, person record.ID) (lines string) {
+func leaverAccess(s *desk.RecordCache, person record.ID, locale i18n.Locale) (lines string) {
+	add := func(item i18n.Text) { lines += "- " + locale.Text(item) + "\n" }
 	for _, device := range s.Find(identity.Device, nil) {
 		switch {
 		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
 		case device.Text(identity.FieldRole) == identity.RoleNode:
-			lines += "- Sync node: " + device.Text(identity.FieldTitle) + " (still serves the site and holds all its data; replace it)\n"
+			add(i18n.T("people.leaverNode", "Sync node: {{.name}} (still serves the site and holds all its data; replace it)", "name", device.Text(identity.FieldTitle)))
 		default:
-			lines += "- Device: " + device.Text(identity.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
+			add(i18n.T("people.leaverDevice", "Device: {{.name}} (no longer syncs; revoke it and erase its data)", "name", device.Text(identity.FieldTitle)))
 		}
 	}
 	for _, token := range s.Find(connection.KindToken, nil) {
 		if token.Ref(connection.FieldActsAs) == person {
-			lines += "- API token: " + token.Text(trait.FieldTitle) +
-				" (no longer works; archive it, or choose another person and renew it)\n"
+			add(i18n.T("people.leaverToken", "API token: {{.name}} (no longer works; archive it, or choose another person and renew it)", "name", token.Text(trait.FieldTitle)))
 		}
 	}
 	if lines == "" {
 		return ""
 	}
-	return "Devices and tokens in Holdfast:\n\n" + lines + "\n"
+	return locale.Text(i18n.T("people.leaverAccess", "Devices and tokens in Holdfast:")) + "\n\n" + lines + "\n"
 }

@@ -85,7 +85,8 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	)
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := localizer.NewTable(i18n.T("reporting.metric", "Metric"), i18n.T("reporting.period", "Period"), i18n.T("reporting.group", "Group"), i18n.T("reporting.value", "Value"), i18n.T("reporting.unit", "Unit"), i18n.T("reporting.count", "Count"), i18n.T("reporting.filters", "Filters"), i18n.T("reporting.notes", "Notes"), i18n.T("reporting.timeZone", "Time zone")).Headings
+		// Scripts read the English headings, so they keep their released wording.
+		headings := localizer.NewTable(i18n.T("reporting.metric", "Figure"), i18n.T("reporting.period", "Period"), i18n.T("reporting.group", "Group"), i18n.T("reporting.value", "Value"), i18n.T("reporting.unit", "Unit"), i18n.T("reporting.count", "Count"), i18n.T("reporting.filters", "Filters"), i18n.T("reporting.notes", "Notes"), i18n.T("reporting.timeZone", "Time zone")).Headings
 		rows := reportCells(r, reports, localizer)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range serviceReportSections(ctx, r, &reports[0], localizer) {

@@ -158,16 +158,30 @@ func (n *SLANotice) summary() i18n.Text {
 func sameMillisecond(a, b time.Time) bool { return a.UnixMilli() == b.UnixMilli() }
 
 // describeSLAEntry returns the display text of an SLA reminder or breach.
-func describeSLAEntry(_ *api.Services, _ string, value record.Value) (string, bool) {
+func describeSLAEntry(_ *api.Services, _ string, value record.Value) (i18n.Text, bool) {
 	if reminder, ok := ticket.ParseReminder(value); ok {
-		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric].String(), reminder.Metric) + ": " + reminder.Step, true
+		notice := SLANotice{Clock: reminder.Metric, Label: clockLabel(reminder.Metric, reminder.Party), Step: reminder.Step}
+		return notice.summary(), true
 	}
-	if breach, retracted, ok := ticket.ParseBreach(value); ok {
-		text := cmp.Or(breach.Party, ClockLabels[breach.Metric].String(), breach.Metric) + ": " + breach.Target
-		if retracted {
-			text = "✓ " + text
-		}
-		return text, true
+	breach, retracted, ok := ticket.ParseBreach(value)
+	if !ok {
+		return i18n.Text{}, false
 	}
-	return "", false
+	target := i18n.Verbatim(breach.Target)
+	if parsed, err := sla.ParseTarget(breach.Target); err == nil {
+		target = parsed.Text()
+	}
+	text := i18n.Join(": ", clockLabel(breach.Metric, breach.Party), target)
+	if retracted {
+		text = i18n.Join(" ", i18n.Verbatim("✓"), text)
+	}
+	return text, true
+}
+
+// clockLabel returns the name of the party to an OLA or underpinning contract, or else the label of an SLA timer.
+func clockLabel(metric, party string) i18n.Text {
+	if label, known := ClockLabels[metric]; known && party == "" {
+		return label
+	}
+	return i18n.Verbatim(cmp.Or(party, metric))
 }

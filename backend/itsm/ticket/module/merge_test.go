@@ -59,7 +59,7 @@ func TestMergeTargetListsAttachmentsOfMergedTicket(t *testing.T) {
 			on = file.On.ID
 		}
 		if (file.Name == "mine.txt") != (file.On == nil) {
-			t.Errorf("%s hangs on %v", file.Name, file.On)
+			t.Errorf("%s is attached to %v", file.Name, file.On)
 		}
 		if content := p.Request(t, "GET", "/records/"+on+"/attachments/"+file.Item+"/content", nil); content.Code != 200 {
 			t.Errorf("%s answered %d", file.Name, content.Code)

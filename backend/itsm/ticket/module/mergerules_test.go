@@ -57,7 +57,7 @@ func TestTicketsStayMergedUntilTheMergeIsUndone(t *testing.T) {
 	if steps, _ := h.Transitions().OfferedTransitions(h.States[third], "status", desktest.Ana); len(steps) > 0 {
 		t.Errorf("a merged ticket offers %d steps", len(steps))
 	}
-	// Ben has not heard of it, and goes on.
+	// Ben has not heard of it, and keeps working.
 	h.Force("b", desktest.Ben, second, "edit",
 		record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("in_progress")},
 		desktest.CommentMutation("notes", "The switch was off", desktest.NewID(t)))
@@ -84,7 +84,7 @@ func TestConcurrentOppositeMergesLeaveOneTicket(t *testing.T) {
 	h.Expect(record.Applied, "") // nobody has to look at it
 	expectMerged(h, second, first)
 	if h.PhaseOf(h.States[second]) != "open" {
-		t.Error("nobody would go on with the matter")
+		t.Error("nobody would keep working on the issue")
 	}
 
 	// Three people, three tickets.

@@ -41,7 +41,10 @@ export function FacetFilter({
       label: choices.find((choice) => choice.key === key)?.label ?? (translateLabels ? labelFromKey(t, key) : key),
       count: 0,
     }));
-  const all = [...facets, ...missing].map((one) => (translateLabels ? { ...one, label: t.term(one.label) } : one));
+  // The key "-" stands for no value, and has a built-in label even among names.
+  const all = [...facets, ...missing].map((one) =>
+    translateLabels || one.key === '-' ? { ...one, label: t.term(one.label) } : one,
+  );
   const shown = all.filter((facet) => facet.label.toLowerCase().includes(typed.toLowerCase()));
   const names = chosen.map((key) => all.find((facet) => facet.key === key)?.label ?? key).join(', ');
   return (
