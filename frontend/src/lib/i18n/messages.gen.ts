@@ -408,7 +408,6 @@ export interface Messages {
     nothingToUndo: string;
     records: (values: { count: number }) => string;
     selected: (values: { count: number }) => string;
-    changedBy: (values: { person: string }) => string;
     write: string;
     preview: string;
     markdownHint: string;
@@ -426,7 +425,6 @@ export interface Messages {
     actions: string;
     name: string;
     code: string;
-    invalidNumber: string;
     minutes: string;
     download: string;
     choose: string;
@@ -1122,8 +1120,6 @@ export interface Messages {
     notFound: string;
     notFoundHelp: string;
     goHome: string;
-    token: string;
-    tokenHelp: string;
   };
   fields: {
     report_by: string;
@@ -1218,13 +1214,6 @@ export interface Messages {
       peers: string;
       nobody: string;
       workOffline: string;
-    };
-    theme: {
-      title: string;
-      system: string;
-      light: string;
-      dark: string;
-      switchTo: (values: { name: string }) => string;
     };
   };
   governance: {
@@ -2255,7 +2244,6 @@ export interface Messages {
     createAnother: string;
     kind: string;
     template: string;
-    noTemplate: string;
     restored: string;
     draftSaved: (values: { title: string }) => string;
     untitledDraftSaved: string;
@@ -2264,11 +2252,9 @@ export interface Messages {
     similar: string;
     similarHint: string;
     created: (values: { number: string }) => string;
-    more: string;
     keys: string;
     titleMissing: string;
     missing: (values: { label: string }) => string;
-    firstCheck: string;
   };
   notifications: {
     title: string;
@@ -2513,7 +2499,6 @@ export interface Messages {
     addPerson: (values: { name: string }) => string;
     asEntered: (values: { name: string }) => string;
     newPerson: string;
-    newPersonInvited: string;
     notInPeople: string;
   };
   plans: {
@@ -2619,7 +2604,6 @@ export interface Messages {
     linkTickets: string;
     linked: (values: { count: number; title: string }) => string;
     linkToProblem: string;
-    incidents: string;
     noIncidents: string;
     send: string;
     sendTitle: string;
@@ -2690,7 +2674,6 @@ export interface Messages {
     columnsBy: string;
     daysBy: string;
     groupBy: string;
-    noGroup: string;
     export: string;
     tableFormats: {
       xlsx: string;
@@ -2735,7 +2718,6 @@ export interface Messages {
     noneOf: (values: { kinds: string }) => string;
     calendarEmpty: (values: { date: string }) => string;
     boardEmpty: string;
-    boardMove: (values: { status: string }) => string;
     boardHint: string;
     boardRefused: (values: { reason: string; status: string }) => string;
     boardNoTransition: string;
@@ -3192,7 +3174,6 @@ export interface Messages {
     closed: string;
     hoursInvalid: string;
     special: string;
-    specialHint: string;
     yearly: string;
     date: string;
     day: string;
@@ -3252,7 +3233,6 @@ export interface Messages {
     };
     agreements: string;
     agreementsHint: string;
-    party: string;
     within: string;
     priorities: string;
     allPriorities: string;
@@ -3657,7 +3637,6 @@ export interface Messages {
       breached: string;
       cancelled: string;
     };
-    dueAt: (values: { time: string }) => string;
     lateBy: (values: { time: string }) => string;
     provisionalHint: string;
     createdBy: (values: { person: string }) => string;
@@ -3674,8 +3653,6 @@ export interface Messages {
     createdElsewhere: string;
     duplicate: string;
     events: (values: { count: number }) => string;
-    showEvents: string;
-    hideEvents: string;
     conflictTitle: (values: { field: string }) => string;
     keep: (values: { value: string }) => string;
     use: (values: { value: string }) => string;
@@ -3688,20 +3665,13 @@ export interface Messages {
     conflictCount: (values: { count: number }) => string;
     parkedTitle: (values: { action: string }) => string;
     sinceDecided: string;
-    parkedKept: string;
     dismiss: string;
     useText: string;
-    addTag: string;
-    removeTag: (values: { tag: string }) => string;
-    addWatcher: string;
     watchers: string;
-    noTags: string;
     imported: string;
     historyEmpty: string;
     fieldCount: (values: { count: number }) => string;
     andMore: string;
-    historyFrom: string;
-    historyTo: string;
     resultLabel: {
       applied: string;
       merged: string;
@@ -3709,7 +3679,6 @@ export interface Messages {
       parked: string;
       poison: string;
     };
-    waitingResult: string;
     device: string;
     template: string;
     priorityWhy: string;
@@ -3789,7 +3758,6 @@ export interface Messages {
     emptyFiltered: string;
     unassignedCell: string;
     resultCount: (values: { count: number }) => string;
-    reloading: string;
     bulkAssignToMe: string;
     bulkAssign: string;
     bulkTag: string;
@@ -3798,16 +3766,12 @@ export interface Messages {
     bulkPreview: (values: { action: string; count: number }) => string;
     bulkFits: (values: { count: number }) => string;
     bulkSame: (values: { count: number }) => string;
-    bulkUndo: string;
     tagName: string;
     selectRow: (values: { title: string }) => string;
     selectAll: string;
     overdue: string;
-    dueNone: string;
-    rowPending: string;
     rowConflicts: (values: { count: number }) => string;
     rowParked: (values: { count: number }) => string;
-    goOpen: string;
     savedDraft: string;
     resume: string;
     work: {
