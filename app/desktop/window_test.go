@@ -217,7 +217,7 @@ func TestReadyFileIsWrittenOnceAndWhole(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "ready.json")
 	w := &Window{shell: &fakeShell{}, pid: 42, readyFile: path, failed: func(err error) { t.Error(err) }}
 	for _, title := range []string{"First", "Second"} {
-		if err := w.Rendered(title, "/", "Start a new site"); err != nil {
+		if err := w.Rendered(title, "/", "Create a site"); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -225,7 +225,7 @@ func TestReadyFileIsWrittenOnceAndWhole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.TrimSpace(string(raw)); got != `{"pid":42,"title":"First","path":"/","text":"Start a new site"}` {
+	if got := strings.TrimSpace(string(raw)); got != `{"pid":42,"title":"First","path":"/","text":"Create a site"}` {
 		t.Fatalf("got %s", got)
 	}
 }

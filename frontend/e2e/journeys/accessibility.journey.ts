@@ -42,11 +42,11 @@ const menu = (path: string, button: string | RegExp): Screenshot['show'] =>
 /** What opens above a screen. */
 const above = (ticket: string): Screenshot[] => [
   { name: 'backup', show: opened('/sync', /^Back up now/) },
-  { name: 'recovery key', show: opened('/sync', 'Make a new one') },
-  { name: 'write to a stick', show: opened('/sync', 'Write to a stick…') },
-  { name: 'read from a stick', show: opened('/sync', 'Read from a stick…') },
-  { name: 'shut out', show: opened('/sync?tab=devices', /^Shut out /) },
-  { name: 'sites', show: opened('/sync?tab=devices', /^Name and sites of /) },
+  { name: 'recovery key', show: opened('/sync', 'Replace key') },
+  { name: 'export bundle', show: opened('/sync', 'Export bundle…') },
+  { name: 'import bundle', show: opened('/sync', 'Import bundle…') },
+  { name: 'revoke', show: opened('/sync?tab=devices', /^Revoke /) },
+  { name: 'sites', show: opened('/sync?tab=devices', /^Edit name and sites of /) },
   { name: 'nodes', show: showPath('/sync?tab=members') },
   {
     name: 'chip',

@@ -183,7 +183,7 @@ journey('A ticket is made with its files, and answered with an article', async (
     await page.getByRole('option', { name: 'Automation rules' }).click();
     await page.getByRole('button', { name: 'Add: Automation rules' }).click();
     await page.keyboard.type('route\n');
-    await expect(page.getByRole('button', { name: 'Try it on past tickets' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Test on past tickets' })).toBeVisible();
   });
 });
 

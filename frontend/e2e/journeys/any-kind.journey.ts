@@ -60,7 +60,7 @@ journey('a kind that is only defined is listed, written, found, linked, imported
   await writeFile(file, table);
   await frame.goTo('Import & export');
   await exchange.check(file, 'Loans');
-  await expect(exchange.figure(exchange.plan, 'Loans would be created')).toHaveText('2');
+  await expect(exchange.figure(exchange.plan, 'Loans to create')).toHaveText('2');
   await exchange.run();
   await exchange.result.waitFor();
 
@@ -103,7 +103,7 @@ journey('rights in a kind that is only defined are those in tickets until a role
   await configuration.edit('roles.yaml', (text) => text.replace('"site.*", config', '"site.*", "loan.*", config'));
   await configuration.review();
   await configuration.publish('Leave loans to service managers');
-  await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
+  await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
 
   await expect(create).toHaveCount(0);
   await b.page.getByRole('grid', { name: 'Loans' }).getByRole('link', { name: 'Tripod' }).click();

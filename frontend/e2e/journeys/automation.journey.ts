@@ -16,22 +16,22 @@ journey('a rule is written in a form, tried on past tickets, and sorts the next 
   await frame.goTo('Configuration');
   await configuration.newFile(rule);
   const form = page.getByRole('group', { name: 'Form' });
-  await form.getByRole('textbox', { name: 'What the rule does' }).fill('Printers are tagged');
-  await form.getByRole('combobox', { name: 'When' }).click();
-  await page.getByRole('option', { name: 'it is new' }).click();
+  await form.getByRole('textbox', { name: 'Rule name' }).fill('Printers are tagged');
+  await form.getByRole('combobox', { name: 'Trigger' }).click();
+  await page.getByRole('option', { name: 'Record is created' }).click();
   await page.keyboard.press('Escape');
-  const conditions = form.getByRole('region', { name: 'If', exact: true });
+  const conditions = form.getByRole('region', { name: 'Conditions', exact: true });
   await conditions.getByRole('combobox', { name: 'Add a field…' }).click();
   await page.getByRole('option', { name: 'Title', exact: true }).click();
   await conditions.getByRole('combobox', { name: 'Title' }).fill('printer');
   await page.keyboard.press('Enter');
-  const action = form.getByRole('region', { name: 'Then' });
+  const action = form.getByRole('region', { name: 'Actions' });
   await action.getByRole('combobox', { name: 'Tags' }).fill('printer');
   await page.keyboard.press('Enter');
-  await action.getByRole('textbox', { name: 'Reply to whoever asked' }).fill('We look after “{title}”.');
+  await action.getByRole('textbox', { name: 'Reply to requester' }).fill('We look after “{title}”.');
   await page.keyboard.press('Tab');
   await expect(configuration.text(rule)).toHaveValue(/We look after/);
-  await form.getByRole('button', { name: 'Try it on past tickets' }).click();
+  await form.getByRole('button', { name: 'Test on past tickets' }).click();
   await expect(form.getByRole('link', { name: /smells of smoke/ })).toBeVisible();
   await configuration.save();
   await configuration.newFile(plan);
@@ -40,10 +40,10 @@ journey('a rule is written in a form, tried on past tickets, and sorts the next 
     () =>
       'label: Tapes\nevery: week\ndays: [monday]\nat: "08:00"\ncalendar: office\nfields: {title: Change the tapes}\n',
   );
-  await expect(form.getByRole('region', { name: 'Comes next' }).getByRole('listitem')).toHaveCount(10);
+  await expect(form.getByRole('region', { name: 'Next occurrences' }).getByRole('listitem')).toHaveCount(10);
   await configuration.review();
   await configuration.publish('Printers and tapes');
-  await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
+  await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
 
   const { id } = await report('Printer jams');
   await page.goto(new URL(`/tickets/${id}`, page.url()).href);

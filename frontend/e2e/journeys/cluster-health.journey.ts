@@ -28,13 +28,13 @@ async function apart(a: Desktop, b: Desktop, change: () => Promise<void>): Promi
 journey('a site asks for a backup until there is one, and gives a new recovery key once', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Sync');
-  const needs = page.getByRole('region', { name: 'Needs somebody' });
+  const needs = page.getByRole('region', { name: 'Needs attention' });
   await expect(needs.getByRole('listitem')).toHaveCount(1);
-  const facts = page.getByRole('region', { name: 'If the worst happens' });
-  await facts.getByRole('button', { name: 'Make a new one' }).focus();
+  const facts = page.getByRole('region', { name: 'Backup and recovery' });
+  await facts.getByRole('button', { name: 'Replace key' }).focus();
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('button', { name: 'Make a new one' })).toBeFocused();
+  await expect(dialog.getByRole('button', { name: 'Replace key' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('status', { name: 'Recovery key' })).toHaveText(/^\S+(-\S+)+$/);
   await page.keyboard.press('Escape');
@@ -46,7 +46,7 @@ journey('a site asks for a backup until there is one, and gives a new recovery k
   const file = join(world.folder, 'first.age');
   await dialog.getByLabel('File').fill(file);
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('status')).toContainText('Written and proven');
+  await expect(dialog.getByRole('status')).toContainText('Backup created and verified');
   await access(file);
   await dialog.getByRole('button', { name: 'Done' }).click();
   await expect(needs).toHaveCount(0);
@@ -57,11 +57,11 @@ journey('a desktop sees the nodes and whether they answer', async ({ world }) =>
   const node = await world.node();
   const { page, frame } = await world.joined('A', node, 'Ada Lovelace');
   await frame.goTo('Sync');
-  const facts = page.getByRole('region', { name: 'If the worst happens' });
-  await expect(facts).toContainText('1 of 1 node answers');
-  await expect(facts).toContainText('Never: this site has gone on unbroken');
+  const facts = page.getByRole('region', { name: 'Backup and recovery' });
+  await expect(facts).toContainText('1 of 1 node reachable');
+  await expect(facts).toContainText('None since this site was created');
   await node.kill();
-  await expect(facts).toContainText('0 of 1 node answers');
+  await expect(facts).toContainText('0 of 1 node reachable');
 });
 
 journey(
@@ -74,11 +74,11 @@ journey(
       await there.describe('It prints blank pages since Tuesday. Toner is full and new.');
     });
     await a.frame.goTo('Sync');
-    await a.page.getByRole('tab', { name: /^Decisions/ }).click();
+    await a.page.getByRole('tab', { name: /^Conflicts/ }).click();
     const card = a.page.getByRole('group', { name: 'Sync conflict: two people edited “Description”' });
     await expect(card.getByText('It prints blank pages since this morning. Toner is full.')).toBeVisible();
     await expect(card.locator('ins').filter({ hasText: 'full and new.' })).toBeVisible();
-    const together = card.getByRole('textbox', { name: 'Description: both together' });
+    const together = card.getByRole('textbox', { name: 'Description: merged text' });
     await expect(together).toHaveValue(/Monday.*Tuesday|Tuesday.*Monday/);
     await together.fill('It prints blank pages since Monday or Tuesday. Toner is full and new.');
     await card.getByRole('button', { name: 'Use the merged text' }).click();
@@ -101,11 +101,11 @@ journey('a step that came too late is tried again, and put aside with its text o
   await a.page.getByRole('button', { name: 'Resolve conflicts' }).press('Enter');
   const card = a.page.getByRole('group', { name: /could not be applied$/ });
   await expect(card).toContainText(/says (Ada|Blaise)/);
-  await expect(card).toContainText('stands on the ticket as a note already');
-  await card.getByRole('button', { name: 'Try again' }).click();
+  await expect(card).toContainText('already been added to the ticket as a note');
+  await card.getByRole('button', { name: 'Retry' }).click();
   const alert = a.page.getByRole('alert');
   await expect(alert).toContainText('The status is already “Cancelled”.');
-  await alert.getByRole('button', { name: 'All right' }).click();
+  await alert.getByRole('button', { name: 'OK', exact: true }).click();
   await expect(alert).toHaveCount(0);
   await card.getByRole('button', { name: 'Dismiss' }).click();
   await expect(card).toHaveCount(0);

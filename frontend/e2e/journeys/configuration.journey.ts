@@ -30,7 +30,7 @@ journey(
     await expect(a.page.getByRole('button', { name: /^Go to categories\.yaml/ })).toHaveCount(0);
     await configuration.review();
     await configuration.publish('Offer drones as a category');
-    await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
+    await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
 
     const form = new NewTicket(b.page);
     await form.open();

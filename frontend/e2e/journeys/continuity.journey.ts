@@ -129,7 +129,7 @@ journey(
     expect(await accessibilityViolations(page, false)).toEqual([]);
 
     await navigateInApp(page, '/continuity/cut-off');
-    await press(page, 'Enter a slip');
+    await press(page, 'Enter paper form');
     await page.getByRole('textbox', { name: 'Paper form number' }).fill('LYO-KXQFM-07');
     await page.getByRole('textbox', { name: 'Title' }).fill('The till is dead');
     await page.getByRole('textbox', { name: 'Requester name (as entered)' }).fill('Ms Roux');

@@ -37,7 +37,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await enter('Macro name', 'Thank you');
   const text = form.getByRole('textbox', { name: 'Text' });
   await text.fill('Hello ');
-  await form.getByRole('button', { name: "the caller's name" }).click();
+  await form.getByRole('button', { name: 'Requester’s name' }).click();
   await text.press('Tab');
   const reply = configuration.text('replies/thank-you.yaml');
   await expect(reply).toHaveValue(/^label: Thank you\ntext: "?Hello \{caller\}"?\n$/);
@@ -46,20 +46,20 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await configuration.save();
 
   await configuration.openFile('workflows/incident.yaml');
-  await enter('New state', 'Waits for parts');
+  await enter('New status', 'Waits for parts');
   await form.getByRole('button', { name: 'In progress', exact: true }).click();
-  await form.getByRole('combobox', { name: 'Add a step to…' }).click();
+  await form.getByRole('combobox', { name: 'Add transition to…' }).click();
   await a.page.getByRole('option', { name: 'Waits for parts' }).click();
   await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/from: in_progress\n +to: waits_for_parts/);
   await form.getByRole('button', { name: 'Waits for parts', exact: true }).click();
-  await form.getByRole('combobox', { name: 'Add a step to…' }).click();
+  await form.getByRole('combobox', { name: 'Add transition to…' }).click();
   await a.page.getByRole('option', { name: 'In progress' }).click();
   await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/^# The life cycle of incidents/);
   await configuration.save();
 
   await configuration.review();
   await configuration.publish('Parts, coffee and thanks');
-  await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
+  await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
   await expect(async () => {
     const { kinds } = await a.device.call<Kinds>('GET', '/kinds');
     const states = kinds.find((kind) => kind.name === 'incident')?.states ?? [];

@@ -16,21 +16,21 @@ journey('an administrator removes a pasted password for good, and nobody else is
       await expect(new TicketPage(page).conversation).toContainText(pasted, { timeout: 4_000 });
     }).toPass();
   }
-  await expect(b.page.getByRole('button', { name: /^Remove for good/ })).toHaveCount(0);
+  await expect(b.page.getByRole('button', { name: /^Erase permanently/ })).toHaveCount(0);
 
   for (const [what, place] of [
     ['Description', a.page.getByRole('region', { name: 'Description' })],
     ['Note', new TicketPage(a.page).conversation],
   ] as const) {
-    await place.getByRole('button', { name: `Remove for good: ${what}` }).click();
-    const form = a.page.getByRole('dialog', { name: `Remove for good: ${what}` });
-    await expect(form.getByRole('button', { name: 'Remove for good' })).toBeDisabled();
-    await form.getByRole('textbox', { name: 'Why' }).fill('A password was pasted');
+    await place.getByRole('button', { name: `Erase permanently: ${what}` }).click();
+    const form = a.page.getByRole('dialog', { name: `Erase permanently: ${what}` });
+    await expect(form.getByRole('button', { name: 'Erase permanently' })).toBeDisabled();
+    await form.getByRole('textbox', { name: 'Reason' }).fill('A password was pasted');
     await a.page.keyboard.press('Enter');
     await expect(form).toHaveCount(0);
-    await expect(place).toContainText('Removed for good');
-    await expect(place.getByRole('button', { name: `Remove for good: ${what}` })).toHaveCount(0);
+    await expect(place).toContainText('Permanently erased');
+    await expect(place.getByRole('button', { name: `Erase permanently: ${what}` })).toHaveCount(0);
   }
-  await expect(b.page.getByRole('region', { name: 'Description' })).toContainText('Removed for good');
+  await expect(b.page.getByRole('region', { name: 'Description' })).toContainText('Permanently erased');
   for (const { page } of [a, b]) await expect(page.getByRole('main')).not.toContainText(pasted);
 });

@@ -10,13 +10,13 @@ journey('real incidents are checked, imported with their history, and not import
   await frame.goTo('Import & export');
 
   await exchange.check(incidentLog.path);
-  await expect(exchange.figure(exchange.plan, 'Incidents would be created')).toHaveText('890');
-  await expect(exchange.figure(exchange.plan, 'Steps of history')).toHaveText('5,998');
+  await expect(exchange.figure(exchange.plan, 'Incidents to create')).toHaveText('890');
+  await expect(exchange.figure(exchange.plan, 'History entries')).toHaveText('5,998');
   await exchange.run();
   await expect(page.getByRole('progressbar', { name: 'Importing: incident_event_log.csv' })).toBeAttached();
   await expect(exchange.result).toBeVisible({ timeout: 60_000 });
   await expect(exchange.figure(exchange.result, 'Incidents created')).toHaveText('890');
-  await page.getByRole('button', { name: 'See the tickets' }).click();
+  await page.getByRole('button', { name: 'View tickets' }).click();
   const list = new TicketList(page);
   await expect(list.grid).toHaveAttribute('aria-rowcount', String(incidentLog.incidents + 1));
 
@@ -29,7 +29,7 @@ journey('real incidents are checked, imported with their history, and not import
   await page.getByRole('button', { name: 'Import another file' }).click();
   await exchange.check(incidentLog.path);
   await expect(
-    page.getByText('Everything in this file is already here; an import would change nothing.'),
+    page.getByText('Everything in this file already exists. Importing it would change nothing.'),
   ).toBeVisible();
   await expect(page.getByRole('button', { name: 'Import now' })).toBeDisabled();
 });

@@ -52,7 +52,7 @@ journey(
       await expect(page.getByRole('article')).toContainText(is);
     }
     for (const { device } of [a, b]) await device.call('POST', '/sync/resume');
-    const together = a.page.getByRole('textbox', { name: 'Text: both together' });
+    const together = a.page.getByRole('textbox', { name: 'Text: merged text' });
     await expect(together).toBeVisible(soon);
     await together.fill('Press the green or red key, and check the cable.\n\nWait a minute.\n\nCall 4711.');
     await a.page.getByRole('button', { name: 'Use the merged text' }).click();

@@ -66,7 +66,7 @@ journey(
       await expect(card).toContainText('by Blaise Pascal');
       await expect(card).toContainText('on Desktop A');
       await expect(ticket.conflict('Description')).toContainText(
-        'Before bothThe printer prints blank pages since this morning',
+        'Original textThe printer prints blank pages since this morning',
       );
       await expect(
         ticket

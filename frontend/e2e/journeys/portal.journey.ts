@@ -62,7 +62,7 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await page.getByRole('link', { name: 'Northlake IT' }).click();
     await page.getByLabel('Client secret').fill('shared with the provider');
     await page.keyboard.press('Enter');
-    await expect(page.getByText('One is stored.')).toBeVisible();
+    await expect(page.getByText('A value is already stored.')).toBeVisible();
     expect(await accessibilityViolations(page, false)).toEqual([]);
     await expect((await signIn(browser, device.portal, '?ada@n.example')).getByRole('alert')).toContainText(
       'could not find an active account',

@@ -8,13 +8,13 @@ journey('an administrator shuts a stolen laptop out, and its data is gone at the
   await new Frame(a.page).goTo('Sync');
   await a.page.getByRole('tab', { name: 'Devices' }).click();
   const row = a.page.getByRole('table', { name: 'Devices' }).getByRole('row').filter({ hasText: 'Blaise Pascal' });
-  await row.getByRole('button', { name: /^Shut out / }).click();
-  const form = a.page.getByRole('dialog', { name: /^Shut out / });
-  await form.getByRole('radio', { name: 'It was lost, stolen or broken into' }).check();
-  await form.getByRole('textbox', { name: 'Why' }).fill('Stolen on the train');
-  await form.getByRole('checkbox', { name: 'Remove its data' }).check();
-  await form.getByRole('button', { name: 'Shut out' }).click();
-  await expect(row).toContainText('Stolen on the train · data will be removed');
+  await row.getByRole('button', { name: /^Revoke / }).click();
+  const form = a.page.getByRole('dialog', { name: /^Revoke / });
+  await form.getByRole('radio', { name: 'Lost, stolen or compromised' }).check();
+  await form.getByRole('textbox', { name: 'Reason' }).fill('Stolen on the train');
+  await form.getByRole('checkbox', { name: 'Wipe the device’s data' }).check();
+  await form.getByRole('button', { name: 'Revoke device' }).click();
+  await expect(row).toContainText('Stolen on the train · data will be wiped');
 
   await expect(b.page.getByRole('heading', { level: 1, name: 'Welcome to Holdfast' })).toBeVisible();
   await expect(b.page.getByText(/^An administrator of .* revoked this device, and its data was erased/)).toBeVisible();

@@ -94,7 +94,9 @@ journey('a service of the catalogue is opened and changed in place', async ({ wo
 journey('the sync screen shows who is there and with whom this device shares', async ({ world }) => {
   const { a } = await world.office();
   await a.frame.goTo('Sync');
-  await expect(a.page.getByText('This device is a site of its own and shares with nobody yet.')).toHaveCount(0);
+  await expect(
+    a.page.getByText('This device is a standalone site and does not sync with other devices yet.'),
+  ).toHaveCount(0);
   await expect(a.page.getByRole('table').first().getByRole('row').filter({ hasText: 'Connected' })).not.toHaveCount(0);
   await a.page.getByRole('tab', { name: 'Devices' }).click();
   await expect(a.page.getByRole('tabpanel', { name: 'Devices' })).toContainText('Desktop B');
@@ -103,10 +105,10 @@ journey('the sync screen shows who is there and with whom this device shares', a
 journey('an invite is made as text and as a picture, and the text lets another desktop in', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Sync');
-  await page.getByRole('tab', { name: 'Invites' }).click();
-  await page.getByRole('button', { name: 'Make an invite' }).click();
-  await expect(page.getByRole('img', { name: 'QR code of the invite' })).toBeVisible();
-  const text = await page.getByRole('textbox', { name: 'Invite text' }).inputValue();
+  await page.getByRole('tab', { name: 'Invitations' }).click();
+  await page.getByRole('button', { name: 'Create invitation' }).click();
+  await expect(page.getByRole('img', { name: 'Invitation QR code' })).toBeVisible();
+  const text = await page.getByRole('textbox', { name: 'Invitation text' }).inputValue();
   const b = await world.fresh('B');
   await new FirstRun(b.page).join(text, 'Blaise Pascal', 'Laptop of Blaise');
   await expect(b.page.getByRole('heading', { level: 1, name: 'My work' })).toBeVisible();

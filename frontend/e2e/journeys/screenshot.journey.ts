@@ -42,10 +42,10 @@ journey(
     await b.page.keyboard.press('Escape');
 
     await filesOf(a.page)
-      .getByRole('button', { name: /^Remove for good/ })
+      .getByRole('button', { name: /^Erase permanently/ })
       .click();
-    const form = a.page.getByRole('dialog', { name: /^Remove for good/ });
-    await form.getByRole('textbox', { name: 'Why' }).fill('It shows a password');
+    const form = a.page.getByRole('dialog', { name: /^Erase permanently/ });
+    await form.getByRole('textbox', { name: 'Reason' }).fill('It shows a password');
     await a.page.keyboard.press('Enter');
     for (const { page } of [a, b])
       await expect(page.getByRole('region', { name: 'Attachments' }).getByRole('img')).toHaveCount(0);

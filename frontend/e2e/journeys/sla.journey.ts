@@ -75,5 +75,5 @@ journey('whoever sets service levels needs no YAML, and sees what changes before
   await configuration.review();
   await expect(a.page.getByRole('region', { name: 'Effect on open tickets' }).getByRole('status')).toBeVisible();
   await configuration.publish('Open on Saturdays');
-  await expect(configuration.outcome.filter({ hasText: /^(Published|Handed in)/ })).toBeVisible();
+  await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
 });

@@ -11,15 +11,15 @@ export class OfflineBundles {
   }
 
   get part(): Locator {
-    return this.page.getByRole('region', { name: 'By hand' });
+    return this.page.getByRole('region', { name: 'Offline bundles' });
   }
 
   /** Writes a full bundle for any device. Returns the downloaded file and, as `told`, the dialog's text. */
   async write(folder: string): Promise<{ file: string; told: string }> {
-    await this.page.getByRole('button', { name: 'Write to a stick…' }).click();
-    const dialog = this.page.getByRole('dialog', { name: 'Write to a stick' });
-    await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-    const save = dialog.getByRole('button', { name: 'Save the file…' });
+    await this.page.getByRole('button', { name: 'Export bundle…' }).click();
+    const dialog = this.page.getByRole('dialog', { name: 'Export offline bundle' });
+    await dialog.getByRole('button', { name: 'Create bundle', exact: true }).click();
+    const save = dialog.getByRole('button', { name: 'Save file…' });
     await save.waitFor();
     const told = await dialog.innerText();
     const download = this.page.waitForEvent('download');
@@ -31,12 +31,12 @@ export class OfflineBundles {
 
   /** Reads bundle files and returns the dialog with the result, which stays open. */
   async read(...files: string[]): Promise<Locator> {
-    await this.page.getByRole('button', { name: 'Read from a stick…' }).click();
-    const dialog = this.page.getByRole('dialog', { name: 'Read from a stick' });
+    await this.page.getByRole('button', { name: 'Import bundle…' }).click();
+    const dialog = this.page.getByRole('dialog', { name: 'Import offline bundle' });
     const chooser = this.page.waitForEvent('filechooser');
     await dialog.getByRole('button', { name: 'Choose a file…' }).click();
     await (await chooser).setFiles(files);
-    await dialog.getByRole('button', { name: /^Read (another|the missing parts)$/ }).waitFor();
+    await dialog.getByRole('button', { name: /^Import (another bundle|missing parts)$/ }).waitFor();
     return dialog;
   }
 

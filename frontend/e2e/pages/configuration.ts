@@ -26,7 +26,7 @@ export class Configuration {
   /** Saves the open file to the draft. */
   async save(): Promise<void> {
     await this.page.getByRole('button', { name: 'Save to draft' }).click();
-    await this.page.getByRole('button', { name: 'Undo my typing' }).waitFor({ state: 'hidden' });
+    await this.page.getByRole('button', { name: 'Discard unsaved edits' }).waitFor({ state: 'hidden' });
   }
 
   text(path: string): Locator {
@@ -38,7 +38,7 @@ export class Configuration {
     const field = this.text(path);
     await field.fill(change(await field.inputValue()));
     await field.press('Control+s');
-    await this.page.getByRole('button', { name: 'Undo my typing' }).waitFor({ state: 'hidden' });
+    await this.page.getByRole('button', { name: 'Discard unsaved edits' }).waitFor({ state: 'hidden' });
   }
 
   /** The button that jumps to a validation error in the draft. */

@@ -6,8 +6,8 @@ export class Exchange {
   readonly result: Locator;
 
   constructor(private readonly page: Page) {
-    this.plan = page.getByRole('region', { name: /^What would happen/ });
-    this.result = page.getByRole('region', { name: 'What happened' });
+    this.plan = page.getByRole('region', { name: /^Import preview/ });
+    this.result = page.getByRole('region', { name: 'Import result' });
   }
 
   /** Chooses a file and waits for its preview. If `kind` is given, the import is expected to ask for it. */
@@ -17,7 +17,7 @@ export class Exchange {
     await (await chooser).setFiles(file);
     await this.page.getByRole('button', { name: 'Check the file' }).click();
     if (kind !== undefined) {
-      await this.page.getByRole('combobox', { name: 'Which kind of record are the rows?' }).click();
+      await this.page.getByRole('combobox', { name: 'Which record type does the file contain?' }).click();
       await this.page.getByRole('option', { name: kind }).click();
     }
     await this.plan.waitFor({ timeout: 60_000 });

@@ -13,8 +13,8 @@ export class FirstRun {
     sample?: boolean;
     encrypt?: boolean;
   }): Promise<void> {
-    await this.page.getByRole('button', { name: 'Start a new site' }).click();
-    const form = this.page.getByRole('form', { name: 'Start a new site' });
+    await this.page.getByRole('button', { name: 'Create a site' }).click();
+    const form = this.page.getByRole('form', { name: 'Create a site' });
     await form.getByLabel('Site name').fill(site.name);
     await form.getByLabel('Site code').fill(site.code);
     await form.getByLabel('Your name').fill(site.person);
@@ -22,10 +22,10 @@ export class FirstRun {
       await form.getByRole('combobox', { name: 'Time zone' }).fill(site.zone);
       await this.page.getByRole('option', { name: site.zone }).click();
     }
-    await form.getByLabel('Begin with the starter pack').setChecked(site.starter ?? true);
-    await form.getByLabel('Add a sample organisation').setChecked(site.sample ?? false);
+    await form.getByLabel('Include the starter pack').setChecked(site.starter ?? true);
+    await form.getByLabel('Add sample data').setChecked(site.sample ?? false);
     await form.getByLabel('Encrypt the data on this computer').setChecked(site.encrypt ?? false);
-    await form.getByRole('button', { name: 'Start the site' }).click();
+    await form.getByRole('button', { name: 'Create site' }).click();
     await form.waitFor({ state: 'hidden' });
   }
 
@@ -47,11 +47,11 @@ export class FirstRun {
   }
 
   async join(invite: string, person: string, device: string): Promise<void> {
-    await this.page.getByRole('button', { name: 'Join with an invite' }).click();
-    const form = this.page.getByRole('form', { name: 'Join with an invite' });
-    await form.getByLabel('Invite').fill(invite);
+    await this.page.getByRole('button', { name: 'Join with an invitation' }).click();
+    const form = this.page.getByRole('form', { name: 'Join with an invitation' });
+    await form.getByLabel('Invitation').fill(invite);
     await form.getByLabel('Your name').fill(person);
-    await form.getByLabel('Name of this device').fill(device);
+    await form.getByLabel('Device name').fill(device);
     await form.getByRole('button', { name: 'Join', exact: true }).click();
     await form.waitFor({ state: 'hidden' });
   }

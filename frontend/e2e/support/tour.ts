@@ -38,11 +38,11 @@ export const firstRunScreenshots: Screenshot[] = [
   { name: 'first-run', show: showPath('/') },
   {
     name: 'first-run-start',
-    show: showPath('/', (page) => page.getByRole('button', { name: 'Start a new site' }).click()),
+    show: showPath('/', (page) => page.getByRole('button', { name: 'Create a site' }).click()),
   },
   {
     name: 'first-run-join',
-    show: showPath('/', (page) => page.getByRole('button', { name: 'Join with an invite' }).click()),
+    show: showPath('/', (page) => page.getByRole('button', { name: 'Join with an invitation' }).click()),
   },
 ];
 

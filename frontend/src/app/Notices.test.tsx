@@ -12,12 +12,12 @@ it("shows a notice about this device's data until it is dismissed", async () => 
   mockApi({
     'GET /sync': {
       state: 'up_to_date',
-      notices: [{ name: 'configuration', ok: false, sentence: 'Dateien der Konfiguration waren beschädigt.' }],
+      notices: [{ name: 'configuration', ok: false, sentence: 'Einige Konfigurationsdateien waren beschädigt.' }],
     },
   });
   await renderWithProviders(<Notices />, { language: 'de' });
   const notice = await screen.findByRole('region', { name: 'Hinweis zu den Daten dieses Geräts' });
-  expect(notice).toHaveTextContent('Dateien der Konfiguration waren beschädigt');
+  expect(notice).toHaveTextContent('Einige Konfigurationsdateien waren beschädigt');
   await userEvent.click(screen.getByRole('button', { name: 'Diesen Hinweis ausblenden' }));
   expect(notice).not.toBeInTheDocument();
 });

@@ -71,11 +71,11 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
   return (
     <form onSubmit={submit}>
       <p>{t.erasure.effect}</p>
-      <p className="muted">{t.erasure.beyond}</p>
+      <p className="muted">{t.erasure.remainingCopies}</p>
       <TextInput
         mt="md"
-        label={t.erasure.why}
-        description={t.erasure.whyHint}
+        label={t.erasure.reason}
+        description={t.erasure.reasonHint}
         value={reason}
         maxLength={500}
         required
@@ -86,7 +86,7 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
       />
       <Group mt="lg">
         <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.erasure.act}
+          {t.erasure.erase}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

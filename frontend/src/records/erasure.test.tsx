@@ -35,9 +35,9 @@ it('shows an erasure and its reason in the history without presenting the reason
     { language: 'de' },
   );
   const [removal, reply] = screen.getAllByRole('listitem');
-  expect(removal).toHaveTextContent('hat endgültig entfernt: Antwort');
-  expect(removal).toHaveTextContent('WarumIt held a password.');
-  expect(reply).toHaveTextContent('Endgültig entfernt');
+  expect(removal).toHaveTextContent('hat endgültig gelöscht: Antwort');
+  expect(removal).toHaveTextContent('GrundIt held a password.');
+  expect(reply).toHaveTextContent('Endgültig gelöscht');
   expect(reply).not.toHaveTextContent('[removed]');
 });
 
@@ -57,7 +57,7 @@ it('opens an empty editor for an erased text', async () => {
     return <LongText recordId="r1" field={field} edits={useRecordEdits('r1')} placeholder="Add a description" />;
   }
   await renderWithProviders(<Text />);
-  expect(screen.getByText('Removed for good')).toBeVisible();
+  expect(screen.getByText('Permanently erased')).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
   expect(screen.getByRole('textbox', { name: 'Description' })).toHaveValue('');
 });

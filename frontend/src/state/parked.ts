@@ -82,10 +82,10 @@ export function useParkedActions(parked: ParkedEdit): ParkedActions {
   };
   return {
     retry: () => {
-      run(() => api.retryParked(parked.edit), t.pendingEdits.againDone);
+      run(() => api.retryParked(parked.edit), t.pendingEdits.resubmitted);
     },
     saveAsNote: () => {
-      run(addNote, t.pendingEdits.kept);
+      run(addNote, t.pendingEdits.savedAsNote);
     },
     busy,
   };

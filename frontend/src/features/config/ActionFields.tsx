@@ -31,7 +31,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
           value={getString(then, 'status')}
           allowDeselect={false}
           data={[
-            { value: '', label: t.automation.stays },
+            { value: '', label: t.automation.unchanged },
             ...detail.states.map((state) => ({ value: state.key, label: t.term(state.label) })),
           ]}
           onChange={(next) => {

@@ -184,7 +184,7 @@ function Conditions({
                 placeholder={values.length === 0 ? t.automation.choose : ''}
                 data={[
                   ...choices.map((item) => ({ value: item.key, label: t.term(item.label) })),
-                  { value: noValue, label: t.automation.nothing },
+                  { value: noValue, label: t.automation.emptyValue },
                 ]}
               />
             ) : (

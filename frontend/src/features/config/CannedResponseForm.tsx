@@ -61,8 +61,8 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
           set('note', event.currentTarget.checked);
         }}
       />
-      <section className={classes.section} aria-label={t.editors.changesToo}>
-        <h3 className={classes.title}>{t.editors.changesToo}</h3>
+      <section className={classes.section} aria-label={t.editors.alsoSet}>
+        <h3 className={classes.title}>{t.editors.alsoSet}</h3>
         <div className={classes.pair}>
           <Select
             size="xs"
@@ -70,7 +70,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
             allowDeselect={false}
             value={status}
             data={[
-              { value: '', label: t.editors.staysAsItIs },
+              { value: '', label: t.editors.unchanged },
               ...(detail?.states ?? []).map((state) => ({ value: state.key, label: t.term(state.label) })),
             ]}
             onChange={(next) => {
@@ -164,7 +164,7 @@ function ResponseTextarea({ value, commit }: { value: string; commit: (text: str
         }}
       />
       <div className={classes.placeholders}>
-        <span className={classes.hint}>{t.editors.fillsIn}</span>
+        <span className={classes.hint}>{t.editors.insertPlaceholder}</span>
         {placeholders.map((name) => (
           <Button
             key={name}

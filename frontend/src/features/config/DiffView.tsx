@@ -39,7 +39,7 @@ export function DiffView({ from, to }: { from: string; to: string }) {
               }}
               data={[
                 { value: 'inline', label: t.config.inline },
-                { value: 'beside', label: t.config.beside },
+                { value: 'beside', label: t.config.sideBySide },
               ]}
             />
             {files.map((file) => (

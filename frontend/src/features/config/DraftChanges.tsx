@@ -117,7 +117,7 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
         {canPublish && hasProblems && <span className="muted">{t.config.fixFirst}</span>}
         <ConfirmButton
           label={t.config.discard}
-          message={t.config.discardSure({ count: state.draft.changed })}
+          message={t.config.confirmDiscard({ count: state.draft.changed })}
           danger
           onConfirm={() => {
             discard.mutate();

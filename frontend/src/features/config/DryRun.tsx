@@ -18,9 +18,9 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
   });
   const result = run.data;
   return (
-    <section className={classes.section} aria-label={t.automation.rehearsal}>
-      <h3 className={classes.title}>{t.automation.rehearsal}</h3>
-      <p className={classes.hint}>{invalid ? t.sla.effectsUnavailable : t.automation.rehearsalHint}</p>
+    <section className={classes.section} aria-label={t.automation.dryRun}>
+      <h3 className={classes.title}>{t.automation.dryRun}</h3>
+      <p className={classes.hint}>{invalid ? t.sla.effectsUnavailable : t.automation.dryRunHint}</p>
       <div className={classes.actions}>
         <Button
           size="compact-xs"
@@ -31,7 +31,7 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
             run.mutate(false);
           }}
         >
-          {t.automation.rehearse}
+          {t.automation.startDryRun}
         </Button>
         {result !== undefined && result.left > 0 && (
           <Button
@@ -48,8 +48,8 @@ export function DryRun({ path, text, invalid }: { path: string; text: string; in
       </div>
       {result !== undefined && (
         <p role="status">
-          {t.automation.met({ matched: result.met, total: result.records })}{' '}
-          {result.left > 0 && t.automation.left({ count: result.left })}
+          {t.automation.matches({ matched: result.met, total: result.records })}{' '}
+          {result.left > 0 && t.automation.untested({ count: result.left })}
         </p>
       )}
       {result !== undefined && result.examples.length > 0 && (

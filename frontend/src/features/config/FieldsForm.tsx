@@ -32,7 +32,7 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
     <>
       <MultiSelect
         size="xs"
-        label={t.editors.fieldsOf}
+        label={t.editors.recordType}
         searchable
         data={[...kinds, ...chosen.filter((kind) => !kinds.some((item) => item.value === kind))]}
         value={chosen}
@@ -109,10 +109,10 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
         />
         <Select
           size="xs"
-          aria-label={t.editors.holds({ field: fieldName })}
+          aria-label={t.editors.fieldType({ field: fieldName })}
           allowDeselect={false}
           value={type}
-          data={customFieldTypes.map((item) => ({ value: item, label: t.editors.ownTypes[item] }))}
+          data={customFieldTypes.map((item) => ({ value: item, label: t.editors.fieldTypes[item] }))}
           onChange={(next) => {
             if (next !== null && isCustomFieldType(next)) change((current) => withType(current, next));
           }}
@@ -134,7 +134,7 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
       {type === 'record' && (
         <Select
           size="xs"
-          label={t.editors.recordOf}
+          label={t.editors.referencedType}
           searchable
           allowDeselect={false}
           value={getString(field, 'record')}

@@ -175,7 +175,7 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
             <ConfirmButton
               variant="subtle"
               label={t.config.removeFile}
-              message={t.config.removeSure}
+              message={t.config.confirmRemove}
               danger
               onConfirm={() => {
                 saving.mutate({ text: '', base: file.commit }, { onSuccess: onRemoved });
@@ -194,7 +194,7 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
       </div>
       {changedElsewhere && (
         <div className={classes.notice} role="alert">
-          <span>{t.config.movedOn}</span>
+          <span>{t.config.changedElsewhere}</span>
           <Button size="compact-sm" variant="default" onClick={discardUnsaved}>
             {t.config.useTheirs}
           </Button>

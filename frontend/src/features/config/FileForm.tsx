@@ -145,7 +145,7 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
       {!readable && <p className={classes.hint}>{t.sla.unreadable}</p>}
       {readable && <definition.show path={path} form={form} change={change} open={open} />}
       {readable && definition.due === undefined && problems.length > 0 && text.trim() !== '' && (
-        <ul className={classes.wrong} aria-label={t.editors.wrong}>
+        <ul className={classes.wrong} aria-label={t.editors.errors}>
           {problems.map((problem) => (
             <li key={`${String(problem.line)} ${problem.what}`}>{problem.what}</li>
           ))}

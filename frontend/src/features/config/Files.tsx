@@ -231,9 +231,9 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
   }
   const path = normaliseConfigPath(typed);
   const error = !pathPattern.test(path)
-    ? t.config.newFileBad
+    ? t.config.invalidPath
     : state.files.some((info) => info.path === path)
-      ? t.config.newFileThere
+      ? t.config.fileExists
       : undefined;
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();

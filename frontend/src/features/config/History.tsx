@@ -110,7 +110,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
       {shown && (
         <ConfirmButton
           label={t.config.revert}
-          message={t.config.revertSure}
+          message={t.config.confirmRevert}
           objectName={commit.message}
           variant="subtle"
           onConfirm={() => {

@@ -79,7 +79,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         <CommitInput
           label={t.periods.zone}
           visible
-          placeholder={t.periods.usualZone}
+          placeholder={t.periods.defaultZone}
           value={getString(value, 'zone')}
           commit={(text) => void set('zone', text)}
         />
@@ -140,7 +140,7 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
     setOmittedFrom(omitted?.from);
     edit((known) => [...known.filter((item) => !times.some(({ from }) => from === item['from'])), ...times]);
     if (foreign !== undefined)
-      toast({ tone: 'idle', message: t.periods.foreign({ unknownZone: foreign, siteZone: zone }) });
+      toast({ tone: 'idle', message: t.periods.unknownZone({ unknownZone: foreign, siteZone: zone }) });
   };
   return (
     <section className={classes.section} aria-label={t.periods.once}>

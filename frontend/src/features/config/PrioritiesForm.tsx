@@ -28,9 +28,9 @@ export function PrioritiesForm({ value, change }: { value: Mapping; change: Upda
           items={getMappings(value, scale)}
           columns={[
             { name: 'label', label: t.sla.name },
-            { name: 'means', label: t.editors.means, optional: true },
+            { name: 'means', label: t.editors.helpText, optional: true },
           ]}
-          addLabel={t.editors.newStep}
+          addLabel={t.editors.newLevel}
           edit={(at, name, text) => {
             change((current) => {
               const all = getMappings(current, scale);

@@ -67,7 +67,7 @@ function Findings({ findings, tone, icon: Picture, title, hint, open }: Findings
             </button>
             <span>
               {finding.what}
-              {finding.meant !== undefined && <b> {t.config.meant({ suggestion: finding.meant })}</b>}
+              {finding.meant !== undefined && <b> {t.config.didYouMean({ suggestion: finding.meant })}</b>}
             </span>
             {finding.allowed !== undefined && finding.allowed !== '' && (
               <span className={classes.allowed}>{t.config.allowed({ values: finding.allowed })}</span>

@@ -20,11 +20,11 @@ function renderOutcome(outcome: Publication, language: Language = 'en') {
 }
 
 it.each([
-  ['published', 'status', /in force here/],
-  ['waiting', 'status', /as soon as the others agree/],
+  ['published', 'status', /active on this device/],
+  ['waiting', 'status', /as soon as it is committed/],
   ['merged', 'status', /were merged/],
   ['conflict', 'alert', /same lines.*Your draft is kept/],
-  ['refused', 'alert', /refused.*Your draft is kept/],
+  ['refused', 'alert', /problems listed.*Your draft is kept/],
   ['nothing', 'status', /nothing to publish/],
 ] as const)('describes the outcome: %s', (state, role, words) => {
   renderOutcome({ state, commit: 'a' });

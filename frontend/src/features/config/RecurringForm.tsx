@@ -113,8 +113,8 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
         />
       </div>
       {detail !== undefined && (
-        <section className={classes.section} aria-label={t.recurring.says}>
-          <h3 className={classes.title}>{t.recurring.says}</h3>
+        <section className={classes.section} aria-label={t.recurring.fieldValues}>
+          <h3 className={classes.title}>{t.recurring.fieldValues}</h3>
           <PresetFields
             detail={detail}
             fields={getMapping(value, 'fields')}

@@ -19,7 +19,7 @@ export function StarterUpdates() {
   if (files.length === 0) return null;
   return (
     <section aria-label={t.starterUpdates.title}>
-      <p>{t.starterUpdates.says({ count: files.length })}</p>
+      <p>{t.starterUpdates.summary({ count: files.length })}</p>
       <ul>
         {files.map((file) => (
           <li key={file} className="mono">
@@ -35,7 +35,7 @@ export function StarterUpdates() {
           applyUpdates.mutate();
         }}
       >
-        {t.starterUpdates.take}
+        {t.starterUpdates.addToDraft}
       </Button>
     </section>
   );

@@ -156,7 +156,7 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
       />
       <RequiredFieldsSelect
         detail={detail}
-        label={t.editors.needs}
+        label={t.editors.requiredFields}
         value={getStrings(state, 'required')}
         commit={(next) => void set('required', next)}
       />
@@ -245,8 +245,8 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
     .map((state) => getString(state, 'key'))
     .filter((key) => key !== from && !transitions.some((transition) => getString(transition, 'to') === key));
   return (
-    <section className={classes.section} aria-label={t.editors.steps}>
-      <h4 className={classes.title}>{t.editors.steps}</h4>
+    <section className={classes.section} aria-label={t.editors.transitions}>
+      <h4 className={classes.title}>{t.editors.transitions}</h4>
       <ul className={classes.steps}>
         {transitions.map((transition) => {
           const to = getString(transition, 'to');
@@ -266,7 +266,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   variant="subtle"
                   color="gray"
                   size={24}
-                  aria-label={t.editors.removeStep({ status: stateLabel(to) })}
+                  aria-label={t.editors.removeTransition({ status: stateLabel(to) })}
                   onClick={() => {
                     change((current) => withoutTransition(current, from, to));
                   }}
@@ -278,7 +278,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                 <summary className={classes.hint}>{t.editors.conditions}</summary>
                 <RequiredFieldsSelect
                   detail={detail}
-                  label={t.editors.needsToo}
+                  label={t.editors.additionalRequiredFields}
                   value={getStrings(transition, 'required')}
                   commit={(next) => void set('required', next)}
                 />
@@ -300,8 +300,8 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
       {availableTargets.length > 0 && (
         <Select
           size="xs"
-          aria-label={t.editors.newStepTo}
-          placeholder={t.editors.newStepTo}
+          aria-label={t.editors.addTransition}
+          placeholder={t.editors.addTransition}
           data={availableTargets.map((key) => ({ value: key, label: stateLabel(key) }))}
           value={null}
           onChange={(to) => {

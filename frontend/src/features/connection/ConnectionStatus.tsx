@@ -63,12 +63,12 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
     ]);
   return (
     <Section
-      title={t.connections.standing}
+      title={t.connections.status}
       action={
         connection.jobs.length > 0 &&
         mayCreate(kind) && (
           <Button size="compact-sm" variant="default" onClick={retryNow}>
-            {t.connections.now}
+            {t.connections.runNow}
           </Button>
         )
       }

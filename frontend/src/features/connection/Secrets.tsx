@@ -84,15 +84,15 @@ export function GeneratedSecret(props: SectionProps) {
   return (
     <Section title={messages.secret}>
       <p>
-        {props.record.kind === 'webhook' ? messages.signs : messages.bearer} {setting.isSuccess && messages.once}
+        {props.record.kind === 'webhook' ? messages.signs : messages.bearer} {setting.isSuccess && messages.shownOnce}
       </p>
       {setting.isSuccess ? (
         <Secret label={messages.secret} value={setting.data.secret ?? ''} />
       ) : has ? (
-        <ConfirmButton label={messages.makeAnew} message={messages.voids} onConfirm={generate} />
+        <ConfirmButton label={messages.regenerate} message={messages.regenerateWarning} onConfirm={generate} />
       ) : (
         <Button disabled={setting.isPending} onClick={generate}>
-          {messages.make}
+          {messages.generate}
         </Button>
       )}
     </Section>

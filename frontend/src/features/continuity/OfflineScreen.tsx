@@ -50,7 +50,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
         [
           person?.title,
           name,
-          !connected && typeof lastExchange === 'string' && t.offline.lastHeard({ time: time(lastExchange) }),
+          !connected && typeof lastExchange === 'string' && t.offline.lastSeen({ time: time(lastExchange) }),
         ]
           .filter(Boolean)
           .join(', '),
@@ -60,19 +60,19 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
   const since =
     typeof status.since === 'string' ? t.frame.outage.since({ time: time(status.since) }) : t.frame.outage.sinceUnknown;
   const facts = [
-    [t.offline.from, describePeers(false)],
-    [t.offline.here, describePeers(true)],
+    [t.offline.unreachable, describePeers(false)],
+    [t.offline.reachable, describePeers(true)],
     [
-      t.offline.waits,
+      t.offline.pending,
       <Link key="waiting" to="/sync">
         {status.waiting.toLocaleString(formatLocale(language))}
       </Link>,
     ],
-    [t.offline.undecided, t.offline.undecidedAre],
+    [t.offline.unavailable, t.offline.unavailableList],
   ] as const;
-  const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : t.offline.inTouch;
+  const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : t.offline.online;
   return (
-    <Section title={t.offline.standing} hint={isOffline ? since : onlineHint}>
+    <Section title={t.offline.status} hint={isOffline ? since : onlineHint}>
       <ul className={shared.lines}>
         {facts.map(([name, value]) => (
           <li key={name}>

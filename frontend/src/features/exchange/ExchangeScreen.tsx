@@ -105,10 +105,10 @@ function ImportFileForm() {
       }}
     >
       <Select
-        label={t.importExport.form}
-        description={t.importExport.formHints[format]}
+        label={t.importExport.format}
+        description={t.importExport.formatHints[format]}
         inputWrapperOrder={['label', 'input', 'description']}
-        data={formats.map((option) => ({ value: option, label: t.importExport.forms[option] }))}
+        data={formats.map((option) => ({ value: option, label: t.importExport.formats[option] }))}
         value={format}
         onChange={(next) => {
           setFormat(formats.find((option) => option === next) ?? format);

@@ -62,7 +62,7 @@ function renderStage(part: Partial<Import>) {
 
 it('shows the progress, rate and remaining time, and can be cancelled', async () => {
   const { run } = renderStage({ done: 500, total: 2000, rate: 250 });
-  expect(screen.getByText('500 of 2,000 · 250 a second · about 6 s left')).toBeVisible();
+  expect(screen.getByText('500 of 2,000 · 250 per second · about 6 s left')).toBeVisible();
   expect(screen.getByRole('progressbar', { name: 'Importing: log.csv' })).toHaveAttribute('aria-valuenow', '25');
   await userEvent.setup().click(screen.getByRole('button', { name: 'Cancel' }));
   expect(run).toHaveBeenCalledOnce();
@@ -76,21 +76,21 @@ it('shows only the row count while the total is unknown', () => {
 
 it('shows the planned result, the reasons for skipping and the invalid lines', () => {
   renderStage({ state: 'planned', plan });
-  const table = screen.getByRole('table', { name: 'What would happen: log.csv' });
+  const table = screen.getByRole('table', { name: 'Import preview: log.csv' });
   const names = within(table)
     .getAllByRole('rowheader')
     .map((cell) => cell.textContent);
   expect(names).toEqual([
-    'Incidents would be created',
-    'People would be created',
-    'Steps of history',
-    'Records that would change',
-    'Records that would be skipped',
+    'Incidents to create',
+    'People to create',
+    'History entries',
+    'Records to update',
+    'Records to skip',
   ]);
-  expect(within(table).getByRole('row', { name: 'Incidents would be created 1,200' })).toBeVisible();
+  expect(within(table).getByRole('row', { name: 'Incidents to create 1,200' })).toBeVisible();
   expect(screen.getByText('is here already')).toBeVisible();
   expect(screen.getByText('without caller')).toBeVisible();
-  expect(screen.getByText('“ana@example.org” is Ana Petrović (People)')).toBeVisible();
+  expect(screen.getByText('“ana@example.org” matches Ana Petrović (People)')).toBeVisible();
   expect(screen.getByRole('row', { name: '17 The date is none.' })).toBeVisible();
   expect(screen.getByRole('button', { name: 'Import now' })).toBeEnabled();
 });
@@ -101,15 +101,15 @@ it('blocks the import until an edited mapping has been checked', async () => {
   expect(importNow).toBeEnabled();
   await userEvent.setup().type(screen.getByRole('textbox', { name: 'Mapping' }), '!');
   expect(importNow).toBeDisabled();
-  expect(importNow).toHaveAccessibleDescription('Something was changed since: check again first.');
-  await userEvent.setup().click(screen.getByRole('button', { name: 'Back to the mapping in use' }));
+  expect(importNow).toHaveAccessibleDescription('The settings have changed. Check the file again before importing.');
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Reset mapping' }));
   expect(importNow).toBeEnabled();
   expect(run).not.toHaveBeenCalled();
 });
 
 it('disables the import when all records already exist', () => {
   renderStage({ state: 'planned', plan: { ...plan, create: {}, change: 0, errors: [] } });
-  expect(screen.getByRole('status')).toHaveTextContent('already here');
+  expect(screen.getByRole('status')).toHaveTextContent('already exists');
   expect(screen.getByRole('button', { name: 'Import now' })).toBeDisabled();
 });
 

@@ -200,7 +200,7 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
     <div className={classes.form}>
       {hasOpenQuestions ? (
         <p role="status" className={classes.hint}>
-          {t.importExport.asks}
+          {t.importExport.ambiguous}
         </p>
       ) : (
         <PlanView done={false} title={`${t.importExport.planTitle}: ${job.name}`} plan={plan} />

@@ -40,7 +40,7 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
                 </td>
                 <td>{fieldLabel(t, difference.label)}</td>
                 <td>
-                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.importExport.stays})</b>}
+                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.importExport.valueKept})</b>}
                 </td>
                 <td>{formatValue(difference, difference.there)}</td>
               </tr>

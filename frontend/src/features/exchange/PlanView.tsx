@@ -38,7 +38,9 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       `${kindName(kind)} ${done ? t.importExport.created : t.importExport.willCreate}`,
       n,
     ]),
-    ...(plan.steps === undefined || plan.steps === 0 ? [] : [[t.importExport.steps, plan.steps] as [string, number]]),
+    ...(plan.steps === undefined || plan.steps === 0
+      ? []
+      : [[t.importExport.historyEntries, plan.steps] as [string, number]]),
     [done ? t.importExport.changed : t.importExport.willChange, plan.change],
     [done ? t.importExport.skip : t.importExport.willSkip, plan.skip],
   ];
@@ -48,8 +50,8 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         <caption>{title}</caption>
         <thead className="srOnly">
           <tr>
-            <th scope="col">{t.importExport.what}</th>
-            <th scope="col">{t.importExport.howMany}</th>
+            <th scope="col">{t.importExport.item}</th>
+            <th scope="col">{t.importExport.count}</th>
           </tr>
         </thead>
         <tbody>
@@ -63,7 +65,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       </table>
       {reasons.length > 0 && (
         <div>
-          <h4>{t.importExport.skippedWhy}</h4>
+          <h4>{t.importExport.skipReasons}</h4>
           <ul className={classes.reasons}>
             {reasons.map(([reason, n]) => (
               <li key={reason}>
@@ -77,7 +79,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       <PlanWarnings warnings={plan.warnings ?? []} />
       {missingFields.length > 0 && (
         <div>
-          <h4>{t.importExport.lacking}</h4>
+          <h4>{t.importExport.incomplete}</h4>
           <ul className={classes.reasons}>
             {missingFields.map(([field, n]) => (
               <li key={field}>
@@ -89,7 +91,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
       )}
       {unmappedFields.length > 0 && (
         <div>
-          <h4>{t.importExport.noPlace}</h4>
+          <h4>{t.importExport.unsupportedValues}</h4>
           <ul className={classes.reasons}>
             {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>

@@ -70,7 +70,7 @@ it('asks for an uncertain kind, likely kinds first, and checks again with the an
     words: [],
     questions: [{ about: 'kind', choices: [{ key: 'request', sample: 'Titel' }] }],
   });
-  await user.click(screen.getByRole('combobox', { name: /Which kind of record/ }));
+  await user.click(screen.getByRole('combobox', { name: /Which record type/ }));
   const options = screen.getAllByRole('option');
   expect(options.map((option) => option.textContent)).toEqual([
     expect.stringMatching(/^Request/),
@@ -88,9 +88,9 @@ async function choose(user: ReturnType<typeof userEvent.setup>, name: string | R
 it('does not allow checking again until every question is answered', async () => {
   const { correct, user } = renderLayout();
   const check = screen.getByRole('button', { name: 'Check again' });
-  await choose(user, 'Bemerkung: Goes into', 'Description');
+  await choose(user, 'Bemerkung: Target field', 'Description');
   expect(check).toBeDisabled();
-  await choose(user, /How are the dates meant/, /4 March 2026/);
+  await choose(user, /Date format/, /4 March 2026/);
   await user.click(check);
   expect(correct).toHaveBeenCalledWith({
     columns: { Bemerkung: 'description' },
@@ -102,9 +102,9 @@ it('does not allow checking again until every question is answered', async () =>
 it('shows sample values for each column and sends the corrected value and key mappings', async () => {
   const { correct, user } = renderLayout({ questions: [] });
   expect(screen.getByRole('row', { name: /Titel.*Scanner klemmt/ })).toBeVisible();
-  expect(screen.getByRole('combobox', { name: 'Nr: Goes into' })).toHaveValue('Number in the former tool');
-  await choose(user, 'geparkt: Becomes', 'On hold');
-  await choose(user, 'Nr: Goes into', 'Left out');
+  expect(screen.getByRole('combobox', { name: 'Nr: Target field' })).toHaveValue('Number in the previous system');
+  await choose(user, 'geparkt: Target value', 'On hold');
+  await choose(user, 'Nr: Target field', 'Do not import');
   await user.click(screen.getByRole('button', { name: 'Check again' }));
   expect(correct).toHaveBeenCalledWith({
     columns: { Nr: '' },
@@ -119,9 +119,9 @@ it("maps an unknown ticket type to the table's kind unless the user chooses anot
     questions: [],
     words: [{ field: 'ticket_kind', word: 'Question', known: false, count: 2 }],
   });
-  const kind = screen.getByRole('combobox', { name: 'Question: Becomes' });
+  const kind = screen.getByRole('combobox', { name: 'Question: Target value' });
   expect(kind).toHaveAttribute('placeholder', 'Incident');
-  await choose(user, 'Question: Becomes', 'Request');
+  await choose(user, 'Question: Target value', 'Request');
   await user.click(screen.getByRole('button', { name: 'Check again' }));
   expect(correct).toHaveBeenCalledWith({ columns: {}, words: { ticket_kind: { Question: 'request' } }, answers: {} });
 });

@@ -177,11 +177,11 @@ function ColumnMappings({
   const t = useText();
   const names = [...new Set(table.columns.map((column) => column.name))].filter((name) => name !== '');
   const data = [
-    { value: skipOption, label: t.importExport.leftOut },
+    { value: skipOption, label: t.importExport.doNotImport },
     { value: numberColumn, label: t.importExport.formerNumber },
     ...table.fields.map((field) => ({
       value: field.key,
-      label: lookUp(t.importExport.beside, field.key) ?? fieldLabel(t, field.label),
+      label: lookUp(t.importExport.extraFields, field.key) ?? fieldLabel(t, field.label),
     })),
   ];
   return (
@@ -191,8 +191,8 @@ function ColumnMappings({
         <thead>
           <tr>
             <th scope="col">{t.importExport.column}</th>
-            <th scope="col">{t.importExport.goesInto}</th>
-            <th scope="col">{t.importExport.someValues}</th>
+            <th scope="col">{t.importExport.targetField}</th>
+            <th scope="col">{t.importExport.sampleValues}</th>
           </tr>
         </thead>
         <tbody>
@@ -205,7 +205,7 @@ function ColumnMappings({
                 <td>
                   <Select
                     size="xs"
-                    aria-label={`${name}: ${t.importExport.goesInto}`}
+                    aria-label={`${name}: ${t.importExport.targetField}`}
                     data={data}
                     value={chosen[name] ?? detected}
                     allowDeselect={false}
@@ -214,7 +214,7 @@ function ColumnMappings({
                       if (field !== null) choose(name, field);
                     }}
                   />
-                  {column?.due === true && <span className="muted">{t.importExport.reckoned}</span>}
+                  {column?.due === true && <span className="muted">{t.importExport.dueCalculated}</span>}
                 </td>
                 <td className="muted">
                   {table.columns
@@ -263,11 +263,11 @@ function ValueMappings({
   return (
     <div className={classes.layoutRows}>
       <table>
-        <caption>{t.importExport.wordsTitle}</caption>
+        <caption>{t.importExport.valueMapping}</caption>
         <thead>
           <tr>
-            <th scope="col">{t.importExport.word}</th>
-            <th scope="col">{t.importExport.becomes}</th>
+            <th scope="col">{t.importExport.sourceValue}</th>
+            <th scope="col">{t.importExport.targetValue}</th>
             <th scope="col">{t.importExport.lines}</th>
           </tr>
         </thead>
@@ -280,7 +280,7 @@ function ValueMappings({
                 <th scope="row">
                   <span className="muted">
                     {entry.field === ticketKind
-                      ? t.importExport.beside.ticket_kind
+                      ? t.importExport.extraFields.ticket_kind
                       : fieldLabel(t, field?.label ?? labelFromKey(t, entry.field))}
                   </span>{' '}
                   {entry.word}
@@ -288,11 +288,11 @@ function ValueMappings({
                 <td>
                   <Select
                     size="xs"
-                    aria-label={`${entry.word}: ${t.importExport.becomes}`}
+                    aria-label={`${entry.word}: ${t.importExport.targetValue}`}
                     placeholder={unmappedPlaceholder(entry)}
                     allowDeselect={false}
                     data={[
-                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.importExport.leftOut }]),
+                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.importExport.doNotImport }]),
                       ...choicesOf(entry.field),
                     ]}
                     value={toOptionValue(chosen[entry.field]?.[entry.word] ?? detected)}

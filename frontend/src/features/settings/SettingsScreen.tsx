@@ -111,7 +111,7 @@ function NearbyDiscovery() {
   return (
     <Section title={t.settings.nearby} hint={t.settings.nearbyHint}>
       <Switch
-        label={t.settings.nearbyLook}
+        label={t.settings.discover}
         checked={prefs.nearby}
         onChange={(e) => {
           save({ nearby: e.currentTarget.checked });
@@ -127,7 +127,7 @@ function RelatedLinks() {
   const links: [to: string, name: string, hint: string][] = [
     ['/configuration', t.settings.configuration, t.settings.configurationHint],
     ['/people', t.settings.people, t.settings.peopleHint],
-    ['/import', t.settings.exchange, t.settings.exchangeHint],
+    ['/import', t.settings.importExport, t.settings.importExportHint],
     ['/sync', t.settings.sync, t.settings.syncHint],
   ];
   const showShortcuts = () => {
@@ -195,15 +195,15 @@ function HealthCheck() {
         {check.data !== undefined && (
           <>
             <p className={classes.verdict}>
-              {failedCount === 0 ? t.settings.allFine : t.settings.someTrouble({ count: failedCount })}
+              {failedCount === 0 ? t.settings.allPassed : t.settings.failedCount({ count: failedCount })}
             </p>
             <ul className={classes.checks}>
               {checks.map((result, i) => (
                 <li key={`${result.name}-${String(i)}`}>
                   {result.ok ? (
-                    <ToneBadge tone="good" icon={IconCircleCheck} label={t.settings.fine} />
+                    <ToneBadge tone="good" icon={IconCircleCheck} label={t.settings.passed} />
                   ) : (
-                    <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.settings.trouble} />
+                    <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.settings.failed} />
                   )}{' '}
                   <span>{errorMessage(t, result.name, result.sentence)}</span>
                 </li>
@@ -261,7 +261,7 @@ function About() {
     [t.settings.cluster, sync?.cluster.name],
   ];
   return (
-    <Section title={t.settings.about} hint={t.settings.noCalls}>
+    <Section title={t.settings.about} hint={t.settings.noTelemetry}>
       <dl className={classes.rows}>
         {facts.map(([name, value]) => (
           <div key={name} className={classes.line}>

@@ -73,10 +73,10 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
       </h1>
       <form className={classes.form} onSubmit={submit} aria-label={heading}>
         {siteKey !== '' && (
-          <SecretBlock name={t.clusterHealth.key} purpose={t.clusterHealth.keyWhy} value={siteKey} heading={both} />
+          <SecretBlock name={t.clusterHealth.key} purpose={t.clusterHealth.keyHint} value={siteKey} heading={both} />
         )}
         {code !== '' && (
-          <SecretBlock name={t.setup.recoveryCode} purpose={t.setup.recoveryWhy} value={code} heading={both} />
+          <SecretBlock name={t.setup.recoveryCode} purpose={t.setup.recoveryHint} value={code} heading={both} />
         )}
         <p className="muted">
           {both ? t.setup.secretsKeep : code === '' ? t.clusterHealth.keyKeep : t.setup.recoveryKeep}
@@ -90,7 +90,7 @@ function Secrets({ code, siteKey, onContinue, busy }: SecretsProps) {
         />
         <div className={classes.actions}>
           <Button type="submit" size="sm" disabled={!written} loading={busy}>
-            {t.setup.recoveryGo}
+            {t.setup.openApp}
           </Button>
         </div>
       </form>

@@ -17,7 +17,7 @@ describe('the first run', () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
     const ready = vi.fn();
     await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
-    expect(screen.getByRole('button', { name: /^Start a new site/ })).toHaveFocus();
+    expect(screen.getByRole('button', { name: /^Create a site/ })).toHaveFocus();
     await userEvent.keyboard('{Enter}');
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Lyon');
     expect(screen.getByRole('textbox', { name: 'Site code' })).toHaveValue('LYO');
@@ -40,7 +40,7 @@ describe('the first run', () => {
   it('shows the detected time zone and lets the person choose another one', async () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
     await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
+    await userEvent.click(screen.getByRole('button', { name: /^Create a site/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Auckland');
     const zone = screen.getByRole('combobox', { name: 'Time zone' });
     expect(zone).toHaveValue('America/New York');
@@ -56,9 +56,9 @@ describe('the first run', () => {
   it('starts a site in the interface language', async () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />, { language: 'de' });
-    await userEvent.click(screen.getByRole('button', { name: /^Neuen Standort beginnen/ }));
+    await userEvent.click(screen.getByRole('button', { name: /^Standort anlegen/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Name des Standorts' }), 'Köln');
-    const code = screen.getByRole('textbox', { name: 'Kürzel des Standorts' });
+    const code = screen.getByRole('textbox', { name: 'Standortkürzel' });
     await userEvent.clear(code);
     await userEvent.type(code, 'cgn');
     await userEvent.type(screen.getByRole('textbox', { name: 'Ihr Name' }), 'Ana{Enter}');
@@ -70,9 +70,9 @@ describe('the first run', () => {
   it('reports missing fields without calling the backend', async () => {
     const requests = mockApi({});
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
-    await userEvent.click(screen.getByRole('button', { name: 'Start the site' }));
-    expect(screen.getAllByText('Please fill this in.')).toHaveLength(2);
+    await userEvent.click(screen.getByRole('button', { name: /^Create a site/ }));
+    await userEvent.click(screen.getByRole('button', { name: 'Create site' }));
+    expect(screen.getAllByText('This field is required.')).toHaveLength(2);
     expect(screen.getByText('Use 2 to 6 letters or digits, beginning with a letter.')).toBeVisible();
     expect(requests).toEqual([]);
   });
@@ -80,23 +80,23 @@ describe('the first run', () => {
   it("shows an invite's error and keeps the invite text", async () => {
     mockApi({
       'POST /setup/join': () =>
-        errorResponse(410, 'invite_expired', 'This invite expired yesterday. Ask for a new one.'),
+        errorResponse(410, 'invite_expired', 'This invitation expired yesterday. Ask for a new one.'),
     });
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
-    await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
+    await userEvent.click(screen.getByRole('button', { name: /^Join with an invitation/ }));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Invitation' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('button', { name: 'Join' }));
     expect(await screen.findByRole('alert')).toHaveTextContent(
-      'This invite expired yesterday. Ask for a new one. code invite_expired',
+      'This invitation expired yesterday. Ask for a new one. code invite_expired',
     );
-    expect(screen.getByRole('textbox', { name: 'Invite' })).toHaveValue('holdfast-1');
+    expect(screen.getByRole('textbox', { name: 'Invitation' })).toHaveValue('holdfast-1');
   });
 
   it('keeps the form open when this computer cannot encrypt', async () => {
     mockApi({ 'POST /setup/join': () => errorResponse(422, 'keyring_missing', 'This computer has no keyring.') });
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
-    await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
+    await userEvent.click(screen.getByRole('button', { name: /^Join with an invitation/ }));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Invitation' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('checkbox', { name: 'Encrypt the data on this computer' }));
     await userEvent.click(screen.getByRole('button', { name: 'Join' }));
     expect(await screen.findByRole('alert')).toHaveTextContent('code keyring_missing');
@@ -114,15 +114,15 @@ describe('a passphrase for encrypted data', () => {
     });
     const ready = vi.fn();
     await renderWithProviders(<FirstRun setup={setup} onReady={ready} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
-    await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
+    await userEvent.click(screen.getByRole('button', { name: /^Join with an invitation/ }));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Invitation' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('checkbox', { name: 'Encrypt the data on this computer' }));
     await userEvent.click(screen.getByRole('button', { name: 'Join' }));
     expect(await screen.findByRole('alert')).toHaveTextContent('Choose a passphrase');
     expect(screen.getByLabelText('Passphrase')).toHaveFocus();
     await userEvent.keyboard('a horse, correctly{Enter}');
-    expect(screen.getByText('The two are not the same.')).toBeVisible();
-    await userEvent.type(screen.getByLabelText('The same passphrase once more'), 'a horse, correctly{Enter}');
+    expect(screen.getByText('The passphrases do not match.')).toBeVisible();
+    await userEvent.type(screen.getByLabelText('Confirm passphrase'), 'a horse, correctly{Enter}');
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
@@ -143,7 +143,7 @@ describe('a passphrase for encrypted data', () => {
     await renderWithProviders(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={ready} />);
     expect(screen.getByLabelText('Passphrase')).toHaveFocus();
     await userEvent.keyboard('a mule{Enter}');
-    expect(await screen.findByRole('alert')).toHaveTextContent('That is not the passphrase of this data.');
+    expect(await screen.findByRole('alert')).toHaveTextContent('The passphrase is incorrect.');
     await userEvent.clear(screen.getByLabelText('Passphrase'));
     expect(screen.queryByRole('alert')).toBeNull();
     await userEvent.keyboard('a horse, correctly{Enter}');
@@ -159,7 +159,7 @@ describe('a passphrase for encrypted data', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Use the recovery code' }));
     await userEvent.keyboard('AAAA-BBBB');
     await userEvent.type(screen.getByLabelText('New passphrase'), 'a mule, correctly');
-    await userEvent.type(screen.getByLabelText('The same passphrase once more'), 'a mule, correctly{Enter}');
+    await userEvent.type(screen.getByLabelText('Confirm passphrase'), 'a mule, correctly{Enter}');
     await waitFor(() => {
       expect(requests.at(-1)?.body).toEqual({ recoveryCode: 'AAAA-BBBB', passphrase: 'a mule, correctly' });
     });
@@ -169,8 +169,8 @@ describe('a passphrase for encrypted data', () => {
 it("clears an invite's error when another invite is pasted", async () => {
   mockApi({ 'POST /setup/join': () => errorResponse(409, 'person_known', 'Did you mean Mei Lin?') });
   await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
-  await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
-  const invite = screen.getByRole('textbox', { name: 'Invite' });
+  await userEvent.click(screen.getByRole('button', { name: /^Join with an invitation/ }));
+  const invite = screen.getByRole('textbox', { name: 'Invitation' });
   await userEvent.type(invite, 'holdfast-1');
   await userEvent.click(screen.getByRole('button', { name: 'Join' }));
   expect(await screen.findByRole('alert')).toHaveTextContent('Mei Lin');
@@ -205,7 +205,7 @@ describe('the recovery secrets', () => {
   it('include the recovery code if the data folder is encrypted', async () => {
     mockApi({ 'GET /setup/secrets': { recoveryKey: 'HK1-AAAA', recoveryCode: 'CCCC-DDDD' } });
     await renderWithProviders(<RecoverySecrets onReady={() => {}} />);
-    expect(await screen.findByRole('heading', { name: 'Write down two things' })).toBeVisible();
+    expect(await screen.findByRole('heading', { name: 'Write down your recovery details' })).toBeVisible();
     expect(screen.getByRole('status', { name: 'Recovery code' })).toHaveTextContent('CCCC-DDDD');
     expect(screen.getByRole('checkbox', { name: 'I have written both down' })).toBeVisible();
   });

@@ -32,7 +32,7 @@ export function BackupDialog({ opened, file, keyMissing, close, createKey }: Bac
             <p>{t.clusterHealth.keyFirst}</p>
             <Group mt="lg">
               <Button onClick={createKey} data-autofocus>
-                {t.clusterHealth.makeKey}
+                {t.clusterHealth.createKey}
               </Button>
               <Button variant="default" onClick={close}>
                 {t.common.cancel}
@@ -98,7 +98,7 @@ function BackupForm({ suggestedPath, close }: { suggestedPath: string; close: ()
   }
   return (
     <form onSubmit={submit}>
-      <p className="muted">{t.clusterHealth.backupWhy}</p>
+      <p className="muted">{t.clusterHealth.backupHint}</p>
       <TextInput
         mt="md"
         label={t.clusterHealth.file}

@@ -48,7 +48,7 @@ export function Bundles({ ownDeviceId }: { ownDeviceId: string }) {
       </div>
       {incomplete.length > 0 && (
         <>
-          <h3 className={classes.subhead}>{t.bundles.waitingTitle}</h3>
+          <h3 className={classes.subhead}>{t.bundles.incompleteTitle}</h3>
           <ul className={classes.plainList}>
             {incomplete.map((info) => (
               <IncompleteBundle key={info.bundle} info={info} />
@@ -90,9 +90,9 @@ function IncompleteBundle({ info }: { info: BundleInfo }) {
         variant="subtle"
         color="gray"
         onClick={discard}
-        aria-label={t.bundles.forgetFor({ device: bundleAuthor(info) })}
+        aria-label={t.bundles.discardFor({ device: bundleAuthor(info) })}
       >
-        {t.bundles.forget}
+        {t.bundles.discard}
       </Button>
     </li>
   );

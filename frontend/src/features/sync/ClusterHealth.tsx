@@ -70,7 +70,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
               >
                 <NodeSummary members={members.data} />
               </Fact>
-              <Fact name={t.clusterHealth.reformed}>
+              <Fact name={t.clusterHealth.recoveries}>
                 <RecoveryHistory recoveries={facts.recoveries} />
               </Fact>
               <Fact
@@ -85,7 +85,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                         setOpen('key');
                       }}
                     >
-                      {facts.recoveryKey === null ? t.clusterHealth.makeKey : t.clusterHealth.newKey}
+                      {facts.recoveryKey === null ? t.clusterHealth.createKey : t.clusterHealth.newKey}
                     </Button>
                   )
                 }
@@ -94,7 +94,7 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
                   t.clusterHealth.noKey
                 ) : (
                   <>
-                    {t.clusterHealth.keyMade} <RelativeTime at={facts.recoveryKey} />
+                    {t.clusterHealth.keyCreated} <RelativeTime at={facts.recoveryKey} />
                   </>
                 )}
                 {!facts.makesKeys && <span className="muted"> · {t.clusterHealth.keyElsewhere}</span>}
@@ -166,7 +166,7 @@ function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   const { data } = useQuery(queries.sync());
   const isExcluded = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
   const problemCount = (checks ?? []).filter((check) => !check.ok).length + (isExcluded ? 1 : 0);
-  return <>{problemCount === 0 ? t.clusterHealth.fine : t.clusterHealth.troubles({ count: problemCount })}</>;
+  return <>{problemCount === 0 ? t.clusterHealth.healthy : t.clusterHealth.problemCount({ count: problemCount })}</>;
 }
 
 /** Says how many nodes respond and which is the leader. Nodes whose health is unknown count as responding. */
@@ -174,18 +174,18 @@ function NodeSummary({ members }: { members: Members | undefined }) {
   const t = useText();
   const all = members?.members ?? [];
   if (members === undefined) return null;
-  if (all.length === 0) return <>{t.clusterHealth.alone}</>;
+  if (all.length === 0) return <>{t.clusterHealth.standalone}</>;
   const leader = all.find((member) => member.leader)?.name;
   return (
     <>
-      {t.clusterHealth.answer({
+      {t.clusterHealth.reachable({
         reachable: all.filter((member) => member.healthy || member.unknown === true).length,
         total: all.length,
       })}
       {members.seen === true ? (
         <span className="muted"> · {t.clusterHealth.seenOnly}</span>
       ) : (
-        <> · {leader === undefined ? t.clusterHealth.noLeader : t.clusterHealth.leads({ name: leader })}</>
+        <> · {leader === undefined ? t.clusterHealth.noLeader : t.clusterHealth.leader({ name: leader })}</>
       )}
     </>
   );
@@ -229,9 +229,9 @@ function RenumberedRecords() {
         <table className={classes.table} aria-label={t.clusterHealth.renumbered}>
           <thead>
             <tr>
-              <th>{t.clusterHealth.was}</th>
-              <th>{t.clusterHealth.now}</th>
-              <th>{t.clusterHealth.about}</th>
+              <th>{t.clusterHealth.formerNumber}</th>
+              <th>{t.clusterHealth.currentNumber}</th>
+              <th>{t.clusterHealth.recordTitle}</th>
             </tr>
           </thead>
           <tbody>

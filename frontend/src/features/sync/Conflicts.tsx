@@ -33,7 +33,7 @@ export function Conflicts() {
   const isEmpty = paging.all === 0;
   return (
     <>
-      {!isEmpty && <p className={classes.intro}>{t.sync.decisionsIntro}</p>}
+      {!isEmpty && <p className={classes.intro}>{t.sync.conflictsIntro}</p>}
       {(mine || !isEmpty) && (
         <Switch
           label={t.sync.onlyMine}
@@ -47,7 +47,7 @@ export function Conflicts() {
       <Loaded query={query}>
         {() =>
           isEmpty ? (
-            <Empty icon={IconCircleCheck} title={t.sync.decisionsEmpty} />
+            <Empty icon={IconCircleCheck} title={t.sync.conflictsEmpty} />
           ) : (
             <>
               <div className={classes.cards}>

@@ -32,8 +32,8 @@ it("lets an administrator assign a device's sites", async () => {
   });
   await renderWithProviders(<Devices ownDeviceId="d2" />);
   expect(await screen.findByText('BER')).toBeVisible();
-  await userEvent.click(screen.getByRole('button', { name: 'Name and sites of Desktop B…' }));
-  const home = await screen.findByRole('combobox', { name: 'Where it stands' });
+  await userEvent.click(screen.getByRole('button', { name: 'Edit name and sites of Desktop B…' }));
+  const home = await screen.findByRole('combobox', { name: 'Home site' });
   await userEvent.click(home);
   await userEvent.click(await screen.findByRole('option', { name: 'BER' }));
   await userEvent.click(screen.getByRole('button', { name: 'Save' }));
@@ -50,7 +50,7 @@ it('lets an administrator rename a device without changing its sites', async () 
     'PUT /sync/devices/d1/name': { devices: [] },
   });
   await renderWithProviders(<Devices ownDeviceId="d2" />);
-  await userEvent.click(await screen.findByRole('button', { name: 'Name and sites of Desktop B…' }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Edit name and sites of Desktop B…' }));
   const name = await screen.findByRole('textbox', { name: 'Name' });
   await userEvent.clear(name);
   expect(screen.getByRole('button', { name: 'Save' })).toBeDisabled();
@@ -77,8 +77,8 @@ it('flags a copied device until an administrator confirms that only one copy rem
     'POST /records/d1/changes': {},
   });
   await renderWithProviders(<Devices ownDeviceId="d2" />);
-  expect(await screen.findAllByText('Two copies write under its name')).toHaveLength(1);
-  await userEvent.click(screen.getByRole('button', { name: 'Only one copy of Desktop B is left' }));
+  expect(await screen.findAllByText('Two copies in use')).toHaveLength(1);
+  await userEvent.click(screen.getByRole('button', { name: 'Mark as resolved: only one copy of Desktop B remains' }));
   await waitFor(() => {
     expect(requests.find((request) => request.method === 'POST')?.body).toEqual({
       action: 'settle_copy',
@@ -99,10 +99,10 @@ it('generates the rejoin command for a node left behind by a recovery', async ()
     },
   });
   await renderWithProviders(<Devices ownDeviceId="d2" />);
-  expect(await screen.findAllByText('Begun anew without it')).toHaveLength(2);
-  await userEvent.click(await screen.findByRole('button', { name: /^Take .* back…$/ }));
-  await userEvent.click(await screen.findByRole('button', { name: 'Make the command' }));
+  expect(await screen.findAllByText('Excluded by recovery')).toHaveLength(2);
+  await userEvent.click(await screen.findByRole('button', { name: /^Rejoin .+…$/ }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Create command' }));
   expect(await screen.findByText('holdfast rejoin HF1-ABC')).toBeVisible();
-  expect(screen.getByText(/^End Holdfast on Desktop B /)).toBeVisible();
+  expect(screen.getByText(/^Stop Holdfast on Desktop B /)).toBeVisible();
   expect(requests.find((request) => request.method === 'POST')?.body).toEqual({ role: 'node' });
 });

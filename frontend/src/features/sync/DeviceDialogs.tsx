@@ -74,8 +74,8 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
       />
       <TagsInput
         mt="md"
-        label={t.deviceSites.further}
-        description={t.deviceSites.furtherHint}
+        label={t.deviceSites.additional}
+        description={t.deviceSites.additionalHint}
         data={codes.filter((code) => code !== site)}
         value={sites}
         maxTags={7}
@@ -84,7 +84,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
       {sitesChanged && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.effect}</p>}
       <Group mt="lg">
         <Button type="submit" disabled={site === '' || name.trim() === ''}>
-          {t.deviceSites.act}
+          {t.deviceSites.save}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}
@@ -134,7 +134,7 @@ function AddressForm({ member, close }: { member: Member; close: () => void }) {
       />
       <Group mt="lg">
         <Button type="submit" disabled={address.trim() === ''}>
-          {t.deviceSites.act}
+          {t.deviceSites.save}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -232,7 +232,7 @@ function CopiedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean
   };
   return (
     <>
-      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.revocation.copied} />
+      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.revocation.duplicate} />
       {mayRevoke && (
         <div>
           <Button
@@ -240,9 +240,9 @@ function CopiedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolean
             size="compact-xs"
             variant="default"
             onClick={settle}
-            aria-label={t.revocation.settleCopyFor({ name: device.name })}
+            aria-label={t.revocation.resolveDuplicateFor({ name: device.name })}
           >
-            {t.revocation.settleCopy}
+            {t.revocation.resolveDuplicate}
           </Button>
         </div>
       )}
@@ -263,9 +263,9 @@ function LeftBehindBadge({ device, onRejoin }: { device: Device; onRejoin: (() =
             size="compact-xs"
             variant="default"
             onClick={onRejoin}
-            aria-label={t.deviceSites.backFor({ name: device.name })}
+            aria-label={t.deviceSites.rejoinFor({ name: device.name })}
           >
-            {t.deviceSites.back}
+            {t.deviceSites.rejoin}
           </Button>
         </div>
       )}
@@ -297,9 +297,9 @@ function RevokedBadge({ device, mayRevoke }: { device: Device; mayRevoke: boolea
           size="compact-xs"
           variant="default"
           onClick={reinstate}
-          aria-label={t.revocation.letInFor({ name: device.name })}
+          aria-label={t.revocation.reinstateFor({ name: device.name })}
         >
-          {t.revocation.letIn}
+          {t.revocation.reinstate}
         </Button>
       )}
     </>
@@ -380,7 +380,7 @@ export function ClusterMembers() {
       >
         {removing !== null && (
           <>
-            <p>{t.sync.removeSure({ name: removing.name })}</p>
+            <p>{t.sync.confirmRemove({ name: removing.name })}</p>
             <Group mt="md">
               <Button
                 color="red"

@@ -116,7 +116,7 @@ function ExportForm({
   return (
     <form onSubmit={submit}>
       <Select
-        label={t.bundles.forWhom}
+        label={t.bundles.targetDevice}
         data={[
           { value: '', label: t.bundles.anyone },
           ...others.map((device) => ({
@@ -136,7 +136,7 @@ function ExportForm({
       />
       <Radio.Group
         mt="md"
-        label={t.bundles.agreed}
+        label={t.bundles.committed}
         description={t.bundles.commitsHint}
         value={commits}
         onChange={(next) => {

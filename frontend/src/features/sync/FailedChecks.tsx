@@ -68,12 +68,12 @@ export function FailedChecks({ checks, mayManage, mayCreateKey, openTab, open, r
     return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && mayCreateKey)) ? 'nodes' : wanted;
   };
   return (
-    <section aria-label={t.clusterHealth.needs} className={classes.faults}>
+    <section aria-label={t.clusterHealth.needsAttention} className={classes.faults}>
       <ul>
         {failed.map((check, i) => {
           const sentence = errorMessage(t, check.name, check.sentence);
           const remedy = permittedRemedy(check);
-          const label = remedy === 'again' ? t.clusterHealth.lookAgain : t.errorActions[remedy];
+          const label = remedy === 'again' ? t.clusterHealth.checkAgain : t.errorActions[remedy];
           return (
             <li key={`${check.name}-${String(i)}`}>
               <IconAlertTriangle size={16} stroke={1.5} aria-hidden />

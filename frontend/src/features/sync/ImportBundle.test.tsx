@@ -47,11 +47,11 @@ describe('bundle descriptions', () => {
   it('sum the counts over all spaces', () => {
     const space = { space: 'org', generation: '1', waiting: 2, agreed: 0, whole: false, incomplete: false };
     expect(describeBundleContents(en, [space, { ...space, space: 'site/LYO', waiting: 1, agreed: 4 }], 1)).toEqual([
-      '3 changes that wait',
-      '4 agreed changes',
-      '1 attached file',
+      '3 pending edits',
+      '4 committed edits',
+      '1 attachment',
     ]);
-    expect(describeBundleContents(en, [{ ...space, waiting: 0, agreed: 4 }], 0)).toEqual(['4 agreed changes']);
+    expect(describeBundleContents(en, [{ ...space, waiting: 0, agreed: 4 }], 0)).toEqual(['4 committed edits']);
     expect(describeBundleContents(en, [{ ...space, waiting: 0 }], 0)).toEqual([en.bundles.nothing]);
     expect(
       summariseImport(
@@ -64,7 +64,7 @@ describe('bundle descriptions', () => {
         }),
       ),
     ).toEqual({
-      texts: ['1 new change that waits', '2 changes were left out'],
+      texts: ['1 new pending edit', '2 edits were skipped'],
       skipReasons: ['Because.'],
       nothingNew: false,
     });
@@ -95,7 +95,7 @@ describe('bundle descriptions', () => {
               {
                 name: 'work.001',
                 state: 'refused',
-                trouble: { code: 'bundle_altered', sentence: 'This part was changed.' },
+                trouble: { code: 'bundle_altered', sentence: 'This part of the bundle was modified.' },
               },
             ],
             bundles: [info({ parts: 3, missing: [1, 3], taken: [taken({ agreedNew: 7 })] })],
@@ -103,9 +103,9 @@ describe('bundle descriptions', () => {
         />
       </MantineProvider>,
     );
-    expect(screen.getByText('work.001 was refused.')).toBeVisible();
-    expect(screen.getByText(/This part was changed\./)).toBeVisible();
-    expect(screen.getByText('7 new agreed changes')).toBeVisible();
-    expect(screen.getByText('Parts 1 and 3 of 3 are still to be read.')).toBeVisible();
+    expect(screen.getByText('work.001 was rejected.')).toBeVisible();
+    expect(screen.getByText(/This part of the bundle was modified\./)).toBeVisible();
+    expect(screen.getByText('7 new committed edits')).toBeVisible();
+    expect(screen.getByText('Parts 1 and 3 of 3 have not been imported yet.')).toBeVisible();
   });
 });

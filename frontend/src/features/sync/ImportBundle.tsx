@@ -101,7 +101,7 @@ function ImportSteps({ close }: { close: () => void }) {
 function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => void }) {
   const t = useText();
   const sent = busy.total === 0 || busy.sent >= busy.total;
-  const label = sent ? t.bundles.reading : t.bundles.sending;
+  const label = sent ? t.bundles.importing : t.bundles.sending;
   return (
     <div role="status">
       <Progress value={sent ? 100 : (100 * busy.sent) / busy.total} animated={sent} aria-label={label} size="sm" />
@@ -146,7 +146,7 @@ function BundleSummary({ info }: { info: BundleInfo }) {
       <h3 className={classes.subhead}>
         {t.bundles.from({ device: bundleAuthor(info) })}{' '}
         <span className="muted">
-          {t.bundles.made} <RelativeTime at={info.made} />
+          {t.bundles.created} <RelativeTime at={info.made} />
         </span>
       </h3>
       {outcome.nothingNew && <ToneBadge tone="good" icon={IconCircleCheck} label={t.bundles.nothingNew} />}
@@ -173,7 +173,7 @@ function BundleSummary({ info }: { info: BundleInfo }) {
           {t.bundles.missing({ count: missing.length, parts: t.list(missing.map(String)), total: info.parts })}
         </p>
       )}
-      {info.closed > 0 && <p className="muted">{t.bundles.closed}</p>}
+      {info.closed > 0 && <p className="muted">{t.bundles.otherSites}</p>}
     </section>
   );
 }

@@ -10,17 +10,17 @@ export function InitialSync({ progress: arrival }: { progress: Arrival }) {
   const hasAllRecords = arrival.records >= arrival.of;
   const rate =
     arrival.secondsLeft > 0
-      ? ` · ${t.sync.arrivalRate({ perSecond: arrival.perSecond, duration: formatDuration(t, arrival.secondsLeft) })}`
+      ? ` · ${t.sync.downloadRate({ perSecond: arrival.perSecond, duration: formatDuration(t, arrival.secondsLeft) })}`
       : '';
   return (
     <div className={classes.arriving}>
-      <Progress value={(100 * arrival.records) / arrival.of} aria-label={t.sync.arriving} />
+      <Progress value={(100 * arrival.records) / arrival.of} aria-label={t.sync.initialSync} />
       <p>
         {hasAllRecords
-          ? t.sync.historyArriving
-          : `${t.sync.arrived({ count: arrival.records, total: arrival.of })}${rate}`}
+          ? t.sync.historyDownloading
+          : `${t.sync.downloaded({ count: arrival.records, total: arrival.of })}${rate}`}
       </p>
-      {!hasAllRecords && <p className="muted">{t.sync.arrivingHint}</p>}
+      {!hasAllRecords && <p className="muted">{t.sync.initialSyncHint}</p>}
     </div>
   );
 }

@@ -14,9 +14,9 @@ it.each([
 ])('%s', async (_, embedded) => {
   mockApi({ 'GET /sync/invites': { invites: [] }, 'GET /sync': { embedded, peers: [] } });
   await renderWithProviders(<Invites />);
-  const createButton = () => screen.getByRole('button', { name: 'Make an invite' });
+  const createButton = () => screen.getByRole('button', { name: 'Create invitation' });
   expect(createButton()).toBeEnabled();
-  await userEvent.click(await screen.findByRole('radio', { name: 'A node' }));
+  await userEvent.click(await screen.findByRole('radio', { name: 'Node' }));
   if (embedded) {
     expect(await screen.findByText(/run “holdfast node”/)).toBeVisible();
     expect(createButton()).toBeDisabled();
@@ -42,9 +42,9 @@ it('withdraws an unused invite and shows whom each invite is for', async () => {
   });
   await renderWithProviders(<Invites />);
   const row = await screen.findByRole('row', { name: /Mei Lin/ });
-  expect(screen.getAllByRole('button', { name: 'Take back' })).toHaveLength(1);
-  await userEvent.click(within(row).getByRole('button', { name: 'Take back' }));
-  await userEvent.click(within(row).getByRole('button', { name: 'Take back' }));
+  expect(screen.getAllByRole('button', { name: 'Withdraw' })).toHaveLength(1);
+  await userEvent.click(within(row).getByRole('button', { name: 'Withdraw' }));
+  await userEvent.click(within(row).getByRole('button', { name: 'Withdraw' }));
   await waitFor(() => {
     expect(screen.queryByText('Mei Lin')).toBeNull();
   });

@@ -94,12 +94,12 @@ export function Invites() {
           w={150}
         />
         <Button type="submit" loading={busy} disabled={cannotInviteNode}>
-          {t.sync.make}
+          {t.sync.createInvite}
         </Button>
       </form>
       {cannotInviteNode && (
         <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`} role="status">
-          {t.sync.takesNoNodes}
+          {t.sync.cannotAddNodes}
         </p>
       )}
       {created !== null && (
@@ -146,7 +146,7 @@ export function Invites() {
                       {(invite.used === null || invite.used === undefined) && (
                         <ConfirmButton
                           label={t.sync.withdraw}
-                          message={t.sync.withdrawAsk}
+                          message={t.sync.confirmWithdraw}
                           onConfirm={() => {
                             withdraw(invite);
                           }}

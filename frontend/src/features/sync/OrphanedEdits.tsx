@@ -25,11 +25,11 @@ export function groupByMissingRecord(edits: readonly PendingEdit[]): PendingEdit
 export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; blockedCount: number }) {
   const t = useText();
   const client = useQueryClient();
-  const title = t.pendingEdits.goneTitle({ count: edits.length });
+  const title = t.pendingEdits.orphanedTitle({ count: edits.length });
   const enteredText = edits.flatMap((edit) => edit.texts.map((entry) => entry.text)).join('\n\n');
   const discard = () => {
     api.discardEdits(edits.map((edit) => edit.edit)).then(() => {
-      toast({ tone: 'good', message: t.pendingEdits.givenUp });
+      toast({ tone: 'good', message: t.pendingEdits.discarded });
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);
   };
@@ -40,7 +40,7 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
         <span>{title}</span>
       </div>
       <div>
-        {t.pendingEdits.gone} {t.pendingEdits.behindCount({ count: blockedCount })}
+        {t.pendingEdits.orphanedHint} {t.pendingEdits.blockedCount({ count: blockedCount })}
       </div>
       {edits.map((edit) => (
         <div key={edit.edit} className={classes.held}>
@@ -60,9 +60,9 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
         <ConfirmButton
           size="compact-xs"
           variant="filled"
-          label={t.pendingEdits.giveUp}
-          confirm={t.pendingEdits.giveUpDo}
-          message={t.pendingEdits.giveUpAsk}
+          label={t.pendingEdits.discard}
+          confirm={t.pendingEdits.discardEdits}
+          message={t.pendingEdits.confirmDiscard}
           onConfirm={discard}
           objectName={title}
         />

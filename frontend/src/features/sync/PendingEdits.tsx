@@ -46,11 +46,11 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
             <table className={classes.table} aria-label={t.sync.waiting}>
               <thead>
                 <tr>
-                  <th>{t.pendingEdits.what}</th>
+                  <th>{t.pendingEdits.edit}</th>
                   <th>{t.pendingEdits.record}</th>
                   <th>{t.sync.person}</th>
                   <th>{t.sync.device}</th>
-                  <th>{t.pendingEdits.since}</th>
+                  <th>{t.pendingEdits.saved}</th>
                 </tr>
               </thead>
               <tbody>
@@ -67,7 +67,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
                           record={edit.record}
                         >{`${edit.record.number ?? ''} ${edit.record.title}`}</RecordLink>
                         {edit.newer && <div className={classes.warn}>{t.sync.newer}</div>}
-                        {edit.behind !== undefined && <div className="muted">{t.pendingEdits.behind}</div>}
+                        {edit.behind !== undefined && <div className="muted">{t.pendingEdits.blocked}</div>}
                       </td>
                       <td>{edit.by?.title ?? t.common.system}</td>
                       <td className="muted">{edit.device}</td>

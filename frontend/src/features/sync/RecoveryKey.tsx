@@ -42,13 +42,13 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
     <Dialog
       opened={opened}
       onClose={hasKey ? confirmSaved : close}
-      title={hasKey ? t.clusterHealth.keyTitle : t.clusterHealth.makeKey}
+      title={hasKey ? t.clusterHealth.keyTitle : t.clusterHealth.createKey}
       closeOnEscape={!hasKey}
       closeOnClickOutside={!hasKey}
       withCloseButton={!hasKey}
       size="lg"
     >
-      <p className="muted">{t.clusterHealth.keyWhy}</p>
+      <p className="muted">{t.clusterHealth.keyHint}</p>
       {hasKey ? (
         <>
           <Secret label={t.clusterHealth.key} value={key} />
@@ -70,10 +70,10 @@ export function RecoveryKey({ opened, replacing, close }: { opened: boolean; rep
         </>
       ) : (
         <>
-          {replacing && <p>{t.clusterHealth.newKeySure}</p>}
+          {replacing && <p>{t.clusterHealth.confirmNewKey}</p>}
           <Group mt="lg">
             <Button onClick={createKey} loading={busy} data-autofocus>
-              {replacing ? t.clusterHealth.newKey : t.clusterHealth.makeKey}
+              {replacing ? t.clusterHealth.newKey : t.clusterHealth.createKey}
             </Button>
             <Button variant="default" onClick={close}>
               {t.common.cancel}

@@ -14,7 +14,7 @@ export function RejoinNode({ device, close }: { device: Device | null; close: ()
     <Dialog
       opened={device !== null}
       onClose={close}
-      title={device === null ? '' : t.deviceSites.backTitle({ name: device.name })}
+      title={device === null ? '' : t.deviceSites.rejoinTitle({ name: device.name })}
     >
       {device !== null && <RejoinSteps key={device.id} device={device} close={close} />}
     </Dialog>
@@ -39,17 +39,17 @@ function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
   };
   return (
     <>
-      <p>{command === '' ? t.deviceSites.backWhy : t.deviceSites.backDo({ name: device.name })}</p>
+      <p>{command === '' ? t.deviceSites.rejoinHint : t.deviceSites.rejoinSteps({ name: device.name })}</p>
       {command !== '' && (
         <Code block mt="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
           {command}
         </Code>
       )}
-      {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.backFolder}</p>}
+      {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.deviceSites.rejoinFolder}</p>}
       <Group mt="lg">
         {command === '' ? (
           <Button onClick={createCommand} loading={busy} data-autofocus>
-            {t.deviceSites.backMake}
+            {t.deviceSites.createCommand}
           </Button>
         ) : (
           <CopyButton value={command}>

@@ -57,8 +57,8 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
       </Radio.Group>
       <TextInput
         mt="md"
-        label={t.revocation.why}
-        description={t.revocation.whyHint}
+        label={t.revocation.reason}
+        description={t.revocation.reasonHint}
         value={reason}
         maxLength={500}
         required
@@ -78,7 +78,7 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
       />
       <Group mt="lg">
         <Button type="submit" color="red" disabled={reason.trim() === ''}>
-          {t.revocation.act}
+          {t.revocation.revoke}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

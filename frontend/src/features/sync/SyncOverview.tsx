@@ -57,7 +57,7 @@ export function SyncOverview({
                     <th>{t.sync.device}</th>
                     <th>{t.sync.state}</th>
                     <th>{t.sync.lastExchange}</th>
-                    <th>{t.sync.holds}</th>
+                    <th>{t.sync.progress}</th>
                     <th>{t.sync.address}</th>
                   </tr>
                 </thead>
@@ -174,11 +174,11 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
       </td>
       <td>
         {peer.covered ? (
-          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.covered} />
+          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.upToDate} />
         ) : peer.connected ? (
-          <ToneBadge tone="idle" icon={IconCircleDashed} label={t.sync.notCovered} />
+          <ToneBadge tone="idle" icon={IconCircleDashed} label={t.sync.behind} />
         ) : (
-          <span className="faint">{t.sync.unknownHeld}</span>
+          <span className="faint">{t.sync.progressUnknown}</span>
         )}
       </td>
       <td className="mono muted" title={peer.address}>

@@ -113,7 +113,7 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
             {t.frame.short.decide}
           </Button>
         )}
-        {status.leftBehind === true && <p className="muted">{t.deviceSites.backElsewhere}</p>}
+        {status.leftBehind === true && <p className="muted">{t.deviceSites.rejoinElsewhere}</p>}
         {status.embedded && (status.peers ?? []).length === 0 && <p className="muted">{t.sync.embeddedHint}</p>}
       </div>
       <Switch label={t.sync.workOffline} description={t.sync.workOfflineHint} checked={paused} onChange={toggle} />

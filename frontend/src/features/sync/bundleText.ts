@@ -15,9 +15,9 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, n) => a
 export function describeBundleContents(t: Catalogue, spaces: readonly BundleSpace[], files: number): string[] {
   const [tentative, committed] = [sum(spaces.map((space) => space.waiting)), sum(spaces.map((space) => space.agreed))];
   const texts = [
-    ...(tentative > 0 ? [t.bundles.waiting({ count: tentative })] : []),
-    ...(committed > 0 ? [t.bundles.agreedCount({ count: committed })] : []),
-    ...(spaces.some((space) => space.whole) ? [t.bundles.whole] : []),
+    ...(tentative > 0 ? [t.bundles.pendingCount({ count: tentative })] : []),
+    ...(committed > 0 ? [t.bundles.committedCount({ count: committed })] : []),
+    ...(spaces.some((space) => space.whole) ? [t.bundles.allCommitted] : []),
     ...(files > 0 ? [t.bundles.fileCount({ count: files })] : []),
   ];
   return texts.length > 0 ? texts : [t.bundles.nothing];
@@ -42,12 +42,12 @@ export function summariseImport(t: Catalogue, info: BundleInfo): ImportOutcome {
     total((space) => space.left + space.agreedLeft),
   ];
   const texts = [
-    ...(tentative > 0 ? [t.bundles.newWaiting({ count: tentative })] : []),
-    ...(committed > 0 ? [t.bundles.newAgreed({ count: committed })] : []),
-    ...(taken.some((space) => space.whole) ? [t.bundles.whole] : []),
+    ...(tentative > 0 ? [t.bundles.newPending({ count: tentative })] : []),
+    ...(committed > 0 ? [t.bundles.newCommitted({ count: committed })] : []),
+    ...(taken.some((space) => space.whole) ? [t.bundles.allCommitted] : []),
     ...(info.newFiles > 0 ? [t.bundles.newFiles({ count: info.newFiles })] : []),
-    ...(aside > 0 ? [t.bundles.aside({ count: aside })] : []),
-    ...(skipped > 0 ? [t.bundles.left({ count: skipped })] : []),
+    ...(aside > 0 ? [t.bundles.needsReview({ count: aside })] : []),
+    ...(skipped > 0 ? [t.bundles.skipped({ count: skipped })] : []),
   ];
   const missing = (info.missing ?? []).length > 0;
   return {

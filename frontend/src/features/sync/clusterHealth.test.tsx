@@ -46,15 +46,15 @@ describe('cluster health', () => {
       },
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
-    const section = await screen.findByRole('region', { name: 'If the worst happens' });
+    const section = await screen.findByRole('region', { name: 'Backup and recovery' });
     await waitFor(() => {
-      expect(section).toHaveTextContent('1 of 2 nodes answer · N1 leads');
+      expect(section).toHaveTextContent('1 of 2 nodes reachable · Leader: N1');
     });
-    expect(section).toHaveTextContent(/Twice, last .* from N1/);
-    expect(section).toHaveTextContent('None was made on this device');
-    const row = within(await screen.findByRole('table', { name: 'Other numbers since then' })).getAllByRole('row')[1];
+    expect(section).toHaveTextContent(/Twice, most recently .* from N1/);
+    expect(section).toHaveTextContent('No backup has been made on this device');
+    const row = within(await screen.findByRole('table', { name: 'Renumbered records' })).getAllByRole('row')[1];
     expect(row).toHaveTextContent('INC-LYO-00007INC-LYO-00012VPN drops');
-    expect(screen.queryByRole('region', { name: 'Needs somebody' })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'Needs attention' })).toBeNull();
   });
 
   it('shows each failed check with one message and one button, in German', async () => {
@@ -62,7 +62,7 @@ describe('cluster health', () => {
     mockApi({
       'GET /sync/care': facts({
         checks: [
-          { name: 'clock', ok: true, sentence: 'Fine.' },
+          { name: 'clock', ok: true, sentence: 'No problems found.' },
           {
             name: 'node',
             ok: false,
@@ -73,7 +73,7 @@ describe('cluster health', () => {
             name: 'backup_age',
             ok: false,
             count: 12,
-            sentence: 'Das letzte Backup ist 12 Tage alt. Machen Sie ein neues.',
+            sentence: 'Die letzte Sicherung ist 12 Tage alt. Erstellen Sie eine neue.',
           },
         ],
       }),
@@ -81,25 +81,25 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
-    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
+    const section = await screen.findByRole('region', { name: 'Handlungsbedarf' });
     const rows = within(section).getAllByRole('listitem');
     expect(rows).toHaveLength(2);
     expect(rows[0]).toHaveTextContent('Der Knoten N2 antwortet nicht.');
-    expect(rows[1]).toHaveTextContent('Das letzte Backup ist 12 Tage alt. Machen Sie ein neues.');
+    expect(rows[1]).toHaveTextContent('Die letzte Sicherung ist 12 Tage alt. Erstellen Sie eine neue.');
     for (const row of rows) expect(within(row).getAllByRole('button')).toHaveLength(1);
-    await userEvent.click(within(section).getByRole('button', { name: /^Knoten ansehen/ }));
+    await userEvent.click(within(section).getByRole('button', { name: /^Knoten anzeigen/ }));
     expect(go).toHaveBeenCalledWith('members');
   });
 
   it('reports when all checks pass', async () => {
     mockApi({
-      'GET /sync/care': facts({ checks: [{ name: 'clock', ok: true, sentence: 'Fine.' }] }),
+      'GET /sync/care': facts({ checks: [{ name: 'clock', ok: true, sentence: 'No problems found.' }] }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
-    const section = await screen.findByRole('region', { name: 'If the worst happens' });
-    expect(await within(section).findByText('This device found nothing wrong.')).toBeVisible();
+    const section = await screen.findByRole('region', { name: 'Backup and recovery' });
+    expect(await within(section).findByText('This device found no problems.')).toBeVisible();
   });
 
   it('counts being left behind by a recovery as a problem', async () => {
@@ -110,8 +110,8 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
-    const section = await screen.findByRole('region', { name: 'If the worst happens' });
-    expect(await within(section).findByText('1 thing needs somebody: see above.')).toBeVisible();
+    const section = await screen.findByRole('region', { name: 'Backup and recovery' });
+    expect(await within(section).findByText('1 problem needs attention. See above.')).toBeVisible();
   });
 
   it('hides a warning once it is acknowledged', async () => {
@@ -123,7 +123,7 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
-    await userEvent.click(await screen.findByRole('button', { name: `All right: ${folder}` }));
+    await userEvent.click(await screen.findByRole('button', { name: `OK: ${folder}` }));
     expect(screen.queryByText(folder)).toBeNull();
   });
 
@@ -136,7 +136,7 @@ describe('cluster health', () => {
             name: 'needs_newer',
             ok: false,
             count: 2,
-            sentence: 'Einige Änderungen stammen von einem neueren Holdfast.',
+            sentence: 'Einige Änderungen stammen aus einer neueren Holdfast-Version.',
           },
         ],
       }),
@@ -144,9 +144,9 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
-    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
-    expect(section).toHaveTextContent('Einige Änderungen stammen von einem neueren Holdfast');
-    await userEvent.click(within(section).getByRole('button', { name: /^Wartendes ansehen/ }));
+    const section = await screen.findByRole('region', { name: 'Handlungsbedarf' });
+    expect(section).toHaveTextContent('Einige Änderungen stammen aus einer neueren Holdfast-Version');
+    await userEvent.click(within(section).getByRole('button', { name: /^Ausstehende Änderungen anzeigen/ }));
     expect(go).toHaveBeenCalledWith('waiting');
   });
 
@@ -159,7 +159,7 @@ describe('cluster health', () => {
             name: 'device_copied',
             ok: false,
             about: 'Laptop 7',
-            sentence: 'Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.',
+            sentence: 'Zwei Kopien des Geräts Laptop 7 haben Änderungen unter derselben Identität gespeichert.',
           },
         ],
       }),
@@ -167,9 +167,11 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await renderWithProviders(<ClusterHealth openTab={go} />, { language: 'de' });
-    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
-    expect(section).toHaveTextContent('Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.');
-    await userEvent.click(within(section).getByRole('button', { name: /^Geräte ansehen/ }));
+    const section = await screen.findByRole('region', { name: 'Handlungsbedarf' });
+    expect(section).toHaveTextContent(
+      'Zwei Kopien des Geräts Laptop 7 haben Änderungen unter derselben Identität gespeichert.',
+    );
+    await userEvent.click(within(section).getByRole('button', { name: /^Geräte anzeigen/ }));
     expect(go).toHaveBeenCalledWith('devices');
   });
 
@@ -177,7 +179,7 @@ describe('cluster health', () => {
     let full = true;
     const requests = mockApi({
       'GET /sync/care': facts({
-        checks: [{ name: 'backup', ok: false, sentence: 'No backup was ever made here. Make one on another disk.' }],
+        checks: [{ name: 'backup', ok: false, sentence: 'No backup has been made here. Create one on another disk.' }],
       }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
@@ -201,7 +203,7 @@ describe('cluster health', () => {
       expect(within(dialog).getByRole('button', { name: 'Back up' })).toBeEnabled();
     });
     await userEvent.click(within(dialog).getByRole('button', { name: 'Back up' }));
-    expect(await within(dialog).findByText('Written and proven: 2.1 MB, 1 attached file.')).toBeVisible();
+    expect(await within(dialog).findByText('Backup created and verified: 2.1 MB, 1 attachment.')).toBeVisible();
   });
 
   it('shows a new recovery key until it is confirmed as written down', async () => {
@@ -213,9 +215,9 @@ describe('cluster health', () => {
       'POST /setup/secrets/written': {},
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
-    await userEvent.click(await screen.findByRole('button', { name: 'Make a recovery key' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'Create recovery key' }));
     const dialog = await screen.findByRole('dialog');
-    await userEvent.click(within(dialog).getByRole('button', { name: 'Make a recovery key' }));
+    await userEvent.click(within(dialog).getByRole('button', { name: 'Create recovery key' }));
     expect(await within(dialog).findByRole('status', { name: 'Recovery key' })).toHaveTextContent('hfr-AAAA');
     const done = within(dialog).getByRole('button', { name: 'Done' });
     expect(done).toBeDisabled();

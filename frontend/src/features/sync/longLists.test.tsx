@@ -37,7 +37,7 @@ describe('long lists on the sync screen', () => {
     expect(rowCount('Devices')).toBe(50);
     await userEvent.click(screen.getByRole('button', { name: 'Show 50 more' }));
     expect(rowCount('Devices')).toBe(100);
-    await userEvent.type(screen.getByRole('searchbox', { name: 'Find by device, person or site' }), 'person 29');
+    await userEvent.type(screen.getByRole('searchbox', { name: 'Search by device, person or site' }), 'person 29');
     expect(rowCount('Devices')).toBe(11); // 29 and 290 to 299
     expect(screen.queryByRole('button', { name: /^Show / })).toBeNull();
     await userEvent.type(screen.getByRole('searchbox'), ' nobody');
@@ -64,10 +64,10 @@ describe('long lists on the sync screen', () => {
     });
     await renderWithProviders(<PendingEdits status={{ state: 'waiting' } as SyncStatus} />);
     expect(await screen.findByText('100 of 500 shown.', { exact: false })).toBeVisible();
-    expect(within(screen.getByRole('table', { name: 'Waiting' })).getAllByRole('row')[1]).toHaveTextContent(/: Title/);
+    expect(within(screen.getByRole('table', { name: 'Pending' })).getAllByRole('row')[1]).toHaveTextContent(/: Title/);
     await userEvent.click(screen.getByRole('button', { name: 'Show 100 more' }));
     expect(await screen.findByText('200 of 500 shown.', { exact: false })).toBeVisible();
-    expect(rowCount('Waiting')).toBe(200);
+    expect(rowCount('Pending')).toBe(200);
     expect(requestedUrls.filter((address) => address.includes('limit=200'))).toHaveLength(1);
   });
 
@@ -121,11 +121,9 @@ describe('long lists on the sync screen', () => {
       peers: [peer('Away', {}), peer('Node', { role: 'node', connected: true, covered: true })],
     } as unknown as SyncStatus;
     await renderWithProviders(<SyncOverview status={status} openTab={() => undefined} />);
-    const [, first, second] = within(
-      await screen.findByRole('table', { name: 'Who this device shares with' }),
-    ).getAllByRole('row');
-    expect(first).toHaveTextContent('Has everything from here');
-    expect(second).toHaveTextContent('Known once it is connected');
-    expect(second).not.toHaveTextContent('Lacks');
+    const [, first, second] = within(await screen.findByRole('table', { name: 'Sync partners' })).getAllByRole('row');
+    expect(first).toHaveTextContent('All synced');
+    expect(second).toHaveTextContent('Unknown until connected');
+    expect(second).not.toHaveTextContent('not synced yet');
   });
 });

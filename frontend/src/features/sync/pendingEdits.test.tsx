@@ -42,13 +42,13 @@ describe('pending edits', () => {
       'POST /sync/give-up': { edits: [], total: 0 },
     });
     await renderWithProviders(<PendingEdits status={status} />);
-    const card = await screen.findByRole('group', { name: '2 changes to something that is gone' });
+    const card = await screen.findByRole('group', { name: '2 edits to a missing record' });
     expect(card).toHaveTextContent('Typed for nothing?');
-    expect(card).toHaveTextContent('1 later change waits behind it.');
-    const rows = within(screen.getByRole('table', { name: 'Waiting' })).getAllByRole('row');
+    expect(card).toHaveTextContent('1 later edit is blocked.');
+    const rows = within(screen.getByRole('table', { name: 'Pending' })).getAllByRole('row');
     expect(rows).toHaveLength(2); // Includes the header row.
-    expect(rows[1]).toHaveTextContent('Waits behind an earlier change of the same device.');
-    await userEvent.click(within(card).getByRole('button', { name: /^Give up/ }));
+    expect(rows[1]).toHaveTextContent('Blocked by an earlier edit from the same device.');
+    await userEvent.click(within(card).getByRole('button', { name: /^Discard/ }));
     expect(requests.filter((request) => request.method === 'POST')).toEqual([]);
     await userEvent.keyboard('{Enter}');
     await waitFor(() => {
@@ -62,7 +62,7 @@ describe('a parked edit', () => {
     edit: 'p1',
     record: { id: 'r', kind: 'incident', title: 'VPN drops', number: 'INC-LYO-00001' },
     action: 'resolve',
-    reason: { code: 'transition_refused', sentence: 'It is Closed by now, so it cannot become Resolved.' },
+    reason: { code: 'transition_refused', sentence: 'The status is now “Closed” and cannot change to “Resolved”.' },
     by: ana,
     at: '2026-03-10T12:00:00Z',
     device: 'laptop',
@@ -80,16 +80,16 @@ describe('a parked edit', () => {
     });
     await renderWithProviders(<Conflicts />);
     const card = await screen.findByRole('group', { name: /could not be applied/ });
-    expect(card).toHaveTextContent('It is Closed by now, so it cannot become Resolved.');
-    expect(within(card).getByRole('link', { name: 'Change and send' })).toHaveAttribute('href', '/tickets/r');
-    await userEvent.click(within(card).getByRole('button', { name: 'Try again' }));
+    expect(card).toHaveTextContent('The status is now “Closed” and cannot change to “Resolved”.');
+    expect(within(card).getByRole('link', { name: 'Edit and resubmit' })).toHaveAttribute('href', '/tickets/r');
+    await userEvent.click(within(card).getByRole('button', { name: 'Retry' }));
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/sync/retry')?.body).toEqual({ edit: 'p1' });
     });
     await waitFor(() => {
-      expect(within(card).getByRole('button', { name: 'Keep as a note' })).toBeEnabled();
+      expect(within(card).getByRole('button', { name: 'Save as note' })).toBeEnabled();
     });
-    await userEvent.click(within(card).getByRole('button', { name: 'Keep as a note' }));
+    await userEvent.click(within(card).getByRole('button', { name: 'Save as note' }));
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/records/r/changes')?.body).toEqual({
         action: 'settle',
@@ -140,14 +140,14 @@ describe('a parked edit', () => {
   });
 
   it.each([
-    ['transition_refused', 'Change and send', ['Change and send', 'Try again', 'Dismiss', 'Keep as a note', 'Copy']],
-    ['device_revoked', 'Take it over', ['Take it over', 'Change and send', 'Dismiss', 'Keep as a note', 'Copy']],
-    ['poison', 'Dismiss', ['Dismiss', 'Change and send', 'Keep as a note', 'Copy']],
+    ['transition_refused', 'Edit and resubmit', ['Edit and resubmit', 'Retry', 'Dismiss', 'Save as note', 'Copy']],
+    ['device_revoked', 'Resubmit as me', ['Resubmit as me', 'Edit and resubmit', 'Dismiss', 'Save as note', 'Copy']],
+    ['poison', 'Dismiss', ['Dismiss', 'Edit and resubmit', 'Save as note', 'Copy']],
   ])('rejected with %s has the primary action %s', async (code, first, all) => {
     mockApi({
       'GET /conflicts': {
         conflicts: [],
-        parked: [{ ...parked, reason: { code, sentence: 'It was refused.' } }],
+        parked: [{ ...parked, reason: { code, sentence: 'The edit was rejected.' } }],
         total: 1,
       },
     });
@@ -170,6 +170,6 @@ describe('a parked edit', () => {
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/sync/give-up')?.body).toEqual({ edits: ['p1'] });
     });
-    expect(screen.queryByRole('link', { name: 'Change and send' })).toBeNull();
+    expect(screen.queryByRole('link', { name: 'Edit and resubmit' })).toBeNull();
   });
 });

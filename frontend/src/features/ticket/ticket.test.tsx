@@ -318,12 +318,10 @@ describe('the ticket page', () => {
 
   it('shows the update notice only if the ticket needs a newer version', async () => {
     await openTicket(makeTicket({ newer: true }));
-    expect(screen.getByRole('note', { name: 'Needs a newer version' })).toHaveTextContent(
-      'update Holdfast on this device',
-    );
+    expect(screen.getByRole('note', { name: 'Update required' })).toHaveTextContent('Update Holdfast on this device');
     vi.unstubAllGlobals();
     await openTicket(makeTicket({ newer: false }));
-    expect(screen.getAllByRole('note', { name: 'Needs a newer version' })).toHaveLength(1); // Left over from the first render.
+    expect(screen.getAllByRole('note', { name: 'Update required' })).toHaveLength(1); // Left over from the first render.
   });
 
   it('reports a ticket that is not on this device', async () => {

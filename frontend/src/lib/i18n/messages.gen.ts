@@ -104,21 +104,19 @@ export interface Messages {
     addField: string;
     choose: string;
     typeWords: string;
-    nothing: string;
+    emptyValue: string;
     then: string;
     status: string;
-    stays: string;
+    unchanged: string;
     reply: string;
     note: string;
     placeholders: string;
-    rehearsal: string;
-    rehearsalHint: string;
-    rehearse: string;
-    met: (values: { matched: number; total: number }) => string;
-    left: (values: { count: number }) => string;
+    dryRun: string;
+    dryRunHint: string;
+    startDryRun: string;
+    matches: (values: { matched: number; total: number }) => string;
+    untested: (values: { count: number }) => string;
     times: (values: { count: number }) => string;
-    did: (values: { rule: string }) => string;
-    failed: (values: { reason: string; rule: string }) => string;
   };
   bundles: {
     title: string;
@@ -127,9 +125,9 @@ export interface Messages {
     read: string;
     writeTitle: string;
     readTitle: string;
-    forWhom: string;
+    targetDevice: string;
     anyone: string;
-    agreed: string;
+    committed: string;
     commits: {
       lacking: string;
       all: string;
@@ -148,9 +146,9 @@ export interface Messages {
     start: string;
     writing: string;
     written: (values: { size: string }) => string;
-    waiting: (values: { count: number }) => string;
-    agreedCount: (values: { count: number }) => string;
-    whole: string;
+    pendingCount: (values: { count: number }) => string;
+    committedCount: (values: { count: number }) => string;
+    allCommitted: string;
     fileCount: (values: { count: number }) => string;
     absent: (values: { count: number }) => string;
     incomplete: string;
@@ -159,23 +157,23 @@ export interface Messages {
     saved: (values: { path: string }) => string;
     kind: string;
     sending: string;
-    reading: string;
+    importing: string;
     from: (values: { device: string }) => string;
-    made: string;
+    created: string;
     refused: (values: { name: string }) => string;
     nothingNew: string;
     nothing: string;
-    newWaiting: (values: { count: number }) => string;
-    newAgreed: (values: { count: number }) => string;
+    newPending: (values: { count: number }) => string;
+    newCommitted: (values: { count: number }) => string;
     newFiles: (values: { count: number }) => string;
-    aside: (values: { count: number }) => string;
-    left: (values: { count: number }) => string;
-    closed: string;
+    needsReview: (values: { count: number }) => string;
+    skipped: (values: { count: number }) => string;
+    otherSites: string;
     missing: (values: { count: number; parts: string; total: number }) => string;
     readMissing: string;
-    waitingTitle: string;
-    forget: string;
-    forgetFor: (values: { device: string }) => string;
+    incompleteTitle: string;
+    discard: string;
+    discardFor: (values: { device: string }) => string;
     another: string;
     close: string;
     cancel: string;
@@ -304,22 +302,22 @@ export interface Messages {
     withdrawn: string;
   };
   clusterHealth: {
-    needs: string;
+    needsAttention: string;
     health: string;
-    fine: string;
-    troubles: (values: { count: number }) => string;
+    healthy: string;
+    problemCount: (values: { count: number }) => string;
     copied: string;
-    lookAgain: string;
+    checkAgain: string;
     title: string;
     hint: string;
     nodes: string;
-    answer: (values: { reachable: number; total: number }) => string;
-    leads: (values: { name: string }) => string;
+    reachable: (values: { reachable: number; total: number }) => string;
+    leader: (values: { name: string }) => string;
     noLeader: string;
-    alone: string;
+    standalone: string;
     seenOnly: string;
     seeNodes: string;
-    reformed: string;
+    recoveries: string;
     never: string;
     times: (values: { count: number }) => string;
     lastOn: string;
@@ -328,7 +326,7 @@ export interface Messages {
     noBackup: string;
     backUp: string;
     backupTitle: string;
-    backupWhy: string;
+    backupHint: string;
     file: string;
     fileHint: string;
     choose: string;
@@ -339,22 +337,22 @@ export interface Messages {
     otherDevices: string;
     keyFirst: string;
     key: string;
-    keyMade: string;
+    keyCreated: string;
     noKey: string;
-    makeKey: string;
+    createKey: string;
     newKey: string;
     keyTitle: string;
-    keyWhy: string;
-    newKeySure: string;
+    keyHint: string;
+    confirmNewKey: string;
     keyKeep: string;
     written: string;
     keyDone: string;
     keyElsewhere: string;
     renumbered: string;
     renumberedHint: (values: { count: number }) => string;
-    now: string;
-    was: string;
-    about: string;
+    currentNumber: string;
+    formerNumber: string;
+    recordTitle: string;
   };
   common: {
     save: string;
@@ -467,7 +465,7 @@ export interface Messages {
     messageMissing: string;
     publishing: string;
     discard: string;
-    discardSure: (values: { count: number }) => string;
+    confirmDiscard: (values: { count: number }) => string;
     nothingTitle: string;
     nothingHint: string;
     openFiles: string;
@@ -477,7 +475,7 @@ export interface Messages {
     noticesHint: string;
     line: (values: { count: number }) => string;
     allowed: (values: { values: string }) => string;
-    meant: (values: { suggestion: string }) => string;
+    didYouMean: (values: { suggestion: string }) => string;
     jump: (values: { file: string; line: number }) => string;
     saveFile: string;
     saved: string;
@@ -493,14 +491,14 @@ export interface Messages {
     newFileIn: (values: { folder: string }) => string;
     newFilePath: string;
     newFileHint: string;
-    newFileBad: string;
-    newFileThere: string;
+    invalidPath: string;
+    fileExists: string;
     removeFile: string;
-    removeSure: string;
+    confirmRemove: string;
     removed: string;
     emptyRemoves: string;
     nothingToSave: string;
-    movedOn: string;
+    changedElsewhere: string;
     useTheirs: string;
     keepMine: string;
     theirs: string;
@@ -509,9 +507,8 @@ export interface Messages {
     from: string;
     to: string;
     draftVersion: string;
-    inForce: string;
     inline: string;
-    beside: string;
+    sideBySide: string;
     diffMode: string;
     unchanged: (values: { count: number }) => string;
     lines: (values: { added: number; removed: number }) => string;
@@ -524,7 +521,7 @@ export interface Messages {
     after: string;
     showChanges: string;
     revert: string;
-    revertSure: string;
+    confirmRevert: string;
     reverted: string;
     noHistory: string;
     noDifference: string;
@@ -565,7 +562,7 @@ export interface Messages {
     templates: string;
   };
   connections: {
-    now: string;
+    runNow: string;
     title: string;
     overview: string;
     hints: {
@@ -574,7 +571,7 @@ export interface Messages {
       directory: string;
       webhook: string;
     };
-    standing: string;
+    status: string;
     directions: {
       in: string;
       out: string;
@@ -593,10 +590,10 @@ export interface Messages {
     sealed: string;
     kept: string;
     store: string;
-    make: string;
-    makeAnew: string;
-    voids: string;
-    once: string;
+    generate: string;
+    regenerate: string;
+    regenerateWarning: string;
+    shownOnce: string;
     signs: string;
     bearer: string;
     served: string;
@@ -806,22 +803,22 @@ export interface Messages {
     title: (values: { name: string }) => string;
     open: string;
     openFor: (values: { name: string }) => string;
-    act: string;
+    save: string;
     name: string;
     nameHint: string;
     effect: string;
-    back: string;
-    backFor: (values: { name: string }) => string;
-    backTitle: (values: { name: string }) => string;
-    backMake: string;
-    backWhy: string;
-    backDo: (values: { name: string }) => string;
-    backElsewhere: string;
-    backFolder: string;
+    rejoin: string;
+    rejoinFor: (values: { name: string }) => string;
+    rejoinTitle: (values: { name: string }) => string;
+    createCommand: string;
+    rejoinHint: string;
+    rejoinSteps: (values: { name: string }) => string;
+    rejoinElsewhere: string;
+    rejoinFolder: string;
     home: string;
     homeHint: string;
-    further: string;
-    furtherHint: string;
+    additional: string;
+    additionalHint: string;
     addressTitle: (values: { name: string }) => string;
     addressOpen: string;
     addressFor: (values: { name: string }) => string;
@@ -856,7 +853,7 @@ export interface Messages {
     };
   };
   editors: {
-    wrong: string;
+    errors: string;
     up: (values: { name: string }) => string;
     down: (values: { name: string }) => string;
     categories: string;
@@ -867,8 +864,8 @@ export interface Messages {
     urgencies: string;
     priorities: string;
     seriousFirst: string;
-    means: string;
-    newStep: string;
+    helpText: string;
+    newLevel: string;
     matrix: string;
     matrixHint: string;
     impact: (values: { label: string }) => string;
@@ -876,7 +873,7 @@ export interface Messages {
     replyName: string;
     everyKind: string;
     text: string;
-    fillsIn: string;
+    insertPlaceholder: string;
     placeholder: {
       caller: string;
       number: string;
@@ -885,8 +882,8 @@ export interface Messages {
       me: string;
     };
     note: string;
-    changesToo: string;
-    staysAsItIs: string;
+    alsoSet: string;
+    unchanged: string;
     states: string;
     newState: string;
     phase: string;
@@ -896,26 +893,26 @@ export interface Messages {
       resolved: string;
       closed: string;
     };
-    needs: string;
+    requiredFields: string;
     closesAfter: string;
     never: string;
     wholeDays: string;
     initial: string;
     removeState: string;
-    steps: string;
+    transitions: string;
     button: (values: { status: string }) => string;
-    removeStep: (values: { status: string }) => string;
+    removeTransition: (values: { status: string }) => string;
     conditions: string;
-    needsToo: string;
+    additionalRequiredFields: string;
     roles: string;
     everybody: string;
-    newStepTo: string;
-    fieldsOf: string;
+    addTransition: string;
+    recordType: string;
     fields: string;
     fieldsHint: string;
     newField: string;
-    holds: (values: { field: string }) => string;
-    ownTypes: {
+    fieldType: (values: { field: string }) => string;
+    fieldTypes: {
       text: string;
       long_text: string;
       number: string;
@@ -927,7 +924,7 @@ export interface Messages {
       yes_no: string;
     };
     choices: string;
-    recordOf: string;
+    referencedType: string;
     unit: string;
     required: string;
     unique: string;
@@ -953,13 +950,13 @@ export interface Messages {
   erasure: {
     open: (values: { name: string }) => string;
     title: (values: { name: string }) => string;
-    act: string;
+    erase: string;
     effect: string;
-    beyond: string;
-    removed: string;
-    did: (values: { name: string }) => string;
-    why: string;
-    whyHint: string;
+    remainingCopies: string;
+    erased: string;
+    historyEntry: (values: { name: string }) => string;
+    reason: string;
+    reasonHint: string;
     done: string;
   };
   errorActions: {
@@ -1385,14 +1382,14 @@ export interface Messages {
     title: string;
     importTitle: string;
     exportTitle: string;
-    form: string;
-    forms: {
+    format: string;
+    formats: {
       auto: string;
       'servicenow-log': string;
       csv: string;
       jsonl: string;
     };
-    formHints: {
+    formatHints: {
       auto: string;
       'servicenow-log': string;
       csv: string;
@@ -1415,23 +1412,23 @@ export interface Messages {
     layout: string;
     layoutChanged: string;
     checkFirst: string;
-    asks: string;
+    ambiguous: string;
     choose: string;
     columnsTitle: string;
     column: string;
-    goesInto: string;
-    someValues: string;
-    leftOut: string;
+    targetField: string;
+    sampleValues: string;
+    doNotImport: string;
     formerNumber: string;
-    beside: {
+    extraFields: {
       created_at: string;
       changed_at: string;
       caller_address: string;
       ticket_kind: string;
     };
-    wordsTitle: string;
-    word: string;
-    becomes: string;
+    valueMapping: string;
+    sourceValue: string;
+    targetValue: string;
     lines: string;
     newCategory: string;
     noCounterpart: string;
@@ -1483,27 +1480,27 @@ export interface Messages {
     planTitle: string;
     resultTitle: string;
     resultSoFar: string;
-    what: string;
-    howMany: string;
+    item: string;
+    count: string;
     willCreate: string;
     created: string;
     willChange: string;
     changed: string;
     willSkip: string;
     skip: string;
-    steps: string;
+    historyEntries: string;
     none: string;
     files: string;
     why: string;
-    skippedWhy: string;
+    skipReasons: string;
     errors: (values: { count: number }) => string;
     errorsHint: string;
     line: string;
     reason: string;
     moreErrors: (values: { count: number }) => string;
     samples: string;
-    lacking: string;
-    noPlace: string;
+    incomplete: string;
+    unsupportedValues: string;
     differences: string;
     differenceHeadings: {
       record: string;
@@ -1511,9 +1508,9 @@ export interface Messages {
       here: string;
       there: string;
     };
-    stays: string;
+    valueKept: string;
     kept: string;
-    reckoned: string;
+    dueCalculated: string;
     without: (values: { field: string }) => string;
     matches: (values: { count: number }) => string;
     match: (values: { kind: string; name: string; title: string }) => string;
@@ -2297,14 +2294,14 @@ export interface Messages {
     wrongZone: string;
   };
   offline: {
-    standing: string;
-    inTouch: string;
-    from: string;
-    here: string;
-    lastHeard: (values: { time: string }) => string;
-    waits: string;
-    undecided: string;
-    undecidedAre: string;
+    status: string;
+    online: string;
+    unreachable: string;
+    reachable: string;
+    lastSeen: (values: { time: string }) => string;
+    pending: string;
+    unavailable: string;
+    unavailableList: string;
     lost: string;
     recover: string;
     plans: string;
@@ -2424,29 +2421,29 @@ export interface Messages {
     };
   };
   pendingEdits: {
-    goneTitle: (values: { count: number }) => string;
-    gone: string;
-    behindCount: (values: { count: number }) => string;
-    what: string;
+    orphanedTitle: (values: { count: number }) => string;
+    orphanedHint: string;
+    blockedCount: (values: { count: number }) => string;
+    edit: string;
     record: string;
-    since: string;
-    behind: string;
-    giveUp: string;
-    giveUpAsk: string;
-    giveUpDo: string;
+    saved: string;
+    blocked: string;
+    discard: string;
+    confirmDiscard: string;
+    discardEdits: string;
     copyText: string;
-    givenUp: string;
+    discarded: string;
     again: string;
     takeOver: string;
     currentValue: string;
     proposedValue: string;
     noValue: string;
     erasesValue: string;
-    againDone: string;
-    change: string;
+    resubmitted: string;
+    editAndResubmit: string;
     keepNote: string;
-    kept: string;
-    keptAlready: string;
+    savedAsNote: string;
+    alreadySaved: string;
     newerTitle: string;
     newer: string;
   };
@@ -2480,12 +2477,12 @@ export interface Messages {
     hours: string;
     hoursBad: string;
     zone: string;
-    usualZone: string;
+    defaultZone: string;
     once: string;
     from: string;
     to: string;
     fromFile: string;
-    foreign: (values: { siteZone: string; unknownZone: string }) => string;
+    unknownZone: (values: { siteZone: string; unknownZone: string }) => string;
     omitted: (values: { date: string }) => string;
     only: {
       classes: string;
@@ -2752,7 +2749,7 @@ export interface Messages {
       'open day before': string;
       'left out': string;
     };
-    says: string;
+    fieldValues: string;
     next: string;
   };
   releases: {
@@ -2923,7 +2920,7 @@ export interface Messages {
   };
   revocation: {
     title: (values: { name: string }) => string;
-    act: string;
+    revoke: string;
     open: string;
     openFor: (values: { name: string }) => string;
     effect: string;
@@ -2932,8 +2929,8 @@ export interface Messages {
     leftHint: string;
     compromised: string;
     compromisedHint: string;
-    why: string;
-    whyHint: string;
+    reason: string;
+    reasonHint: string;
     wipe: string;
     wipeHint: string;
     wiping: string;
@@ -2942,13 +2939,13 @@ export interface Messages {
       compromised: string;
     };
     leftBehind: string;
-    copied: string;
+    duplicate: string;
     clockBehind: (values: { minutes: number }) => string;
     clockAhead: (values: { minutes: number }) => string;
-    letIn: string;
-    letInFor: (values: { name: string }) => string;
-    settleCopy: string;
-    settleCopyFor: (values: { name: string }) => string;
+    reinstate: string;
+    reinstateFor: (values: { name: string }) => string;
+    resolveDuplicate: string;
+    resolveDuplicateFor: (values: { name: string }) => string;
   };
   serviceStages: {
     live: string;
@@ -2999,11 +2996,11 @@ export interface Messages {
     language: string;
     deviceHint: string;
     nearby: string;
-    nearbyLook: string;
+    discover: string;
     nearbyHint: string;
     more: string;
-    exchange: string;
-    exchangeHint: string;
+    importExport: string;
+    importExportHint: string;
     configuration: string;
     configurationHint: string;
     people: string;
@@ -3021,15 +3018,15 @@ export interface Messages {
     device: string;
     person: string;
     cluster: string;
-    noCalls: string;
+    noTelemetry: string;
     health: string;
     check: string;
     checkHint: string;
     checking: string;
-    fine: string;
-    trouble: string;
-    allFine: string;
-    someTrouble: (values: { count: number }) => string;
+    passed: string;
+    failed: string;
+    allPassed: string;
+    failedCount: (values: { count: number }) => string;
   };
   setup: {
     welcome: string;
@@ -3079,14 +3076,14 @@ export interface Messages {
     passphraseDiffers: string;
     noKeyring: string;
     recoveryTitle: string;
-    recoveryWhy: string;
+    recoveryHint: string;
     recoveryCode: string;
     recoveryKeep: string;
     recoveryWritten: string;
     secretsTitle: string;
     secretsKeep: string;
     secretsWritten: string;
-    recoveryGo: string;
+    openApp: string;
   };
   shiftHandover: {
     open: string;
@@ -3258,8 +3255,8 @@ export interface Messages {
   };
   starterUpdates: {
     title: string;
-    says: (values: { count: number }) => string;
-    take: string;
+    summary: (values: { count: number }) => string;
+    addToDraft: string;
   };
   stock: {
     title: string;
@@ -3411,10 +3408,10 @@ export interface Messages {
     lastExchange: string;
     never: string;
     inviteDevice: string;
-    holds: string;
-    covered: string;
-    notCovered: string;
-    unknownHeld: string;
+    progress: string;
+    upToDate: string;
+    behind: string;
+    progressUnknown: string;
     findDevice: string;
     address: string;
     role: {
@@ -3432,8 +3429,8 @@ export interface Messages {
     waitingEmpty: string;
     waitingIntro: string;
     newer: string;
-    decisionsEmpty: string;
-    decisionsIntro: string;
+    conflictsEmpty: string;
+    conflictsIntro: string;
     onlyMine: string;
     device: string;
     person: string;
@@ -3451,17 +3448,17 @@ export interface Messages {
     lag: string;
     promote: string;
     remove: string;
-    removeSure: (values: { name: string }) => string;
+    confirmRemove: (values: { name: string }) => string;
     membersEmpty: string;
     state: string;
     invite: string;
     inviteRole: string;
     inviteDesktop: string;
     inviteNode: string;
-    takesNoNodes: string;
+    cannotAddNodes: string;
     inviteHours: string;
     invitePerson: string;
-    make: string;
+    createInvite: string;
     inviteText: string;
     inviteTextHint: string;
     qr: string;
@@ -3469,17 +3466,17 @@ export interface Messages {
     used: string;
     open: string;
     withdraw: string;
-    withdrawAsk: string;
+    confirmWithdraw: string;
     noInvites: string;
     addresses: string;
     done: string;
     embeddedHint: string;
     waitingCount: (values: { count: number }) => string;
-    arriving: string;
-    arrived: (values: { count: number; total: number }) => string;
-    arrivalRate: (values: { duration: string; perSecond: number }) => string;
-    arrivingHint: string;
-    historyArriving: string;
+    initialSync: string;
+    downloaded: (values: { count: number; total: number }) => string;
+    downloadRate: (values: { duration: string; perSecond: number }) => string;
+    initialSyncHint: string;
+    historyDownloading: string;
   };
   synonyms: {
     screens: {
@@ -3574,12 +3571,12 @@ export interface Messages {
     teamHint: string;
   };
   textMerge: {
-    before: string;
+    original: string;
     added: string;
     removed: string;
-    together: (values: { label: string }) => string;
-    apart: string;
-    clashes: (values: { count: number }) => string;
+    merged: (values: { label: string }) => string;
+    noOverlap: string;
+    overlaps: (values: { count: number }) => string;
     use: string;
     keepOf: (values: { person: string }) => string;
     useOf: (values: { person: string }) => string;

@@ -166,12 +166,12 @@ describe('the attachments of a record', () => {
       'POST /records/r1/remove': removed,
     });
     await renderWithProviders(<Attachments id="r1" />);
-    await userEvent.click(await screen.findByRole('button', { name: 'Remove for good: photo.png' }));
-    const dialog = await screen.findByRole('dialog', { name: 'Remove for good: photo.png' });
+    await userEvent.click(await screen.findByRole('button', { name: 'Erase permanently: photo.png' }));
+    const dialog = await screen.findByRole('dialog', { name: 'Erase permanently: photo.png' });
     expect(within(dialog).getByText(/cannot be undone/)).toBeVisible();
-    const act = within(dialog).getByRole('button', { name: 'Remove for good' });
+    const act = within(dialog).getByRole('button', { name: 'Erase permanently' });
     expect(act).toBeDisabled();
-    await userEvent.type(within(dialog).getByRole('textbox', { name: /Why/ }), 'A password was shown.');
+    await userEvent.type(within(dialog).getByRole('textbox', { name: /Reason/ }), 'A password was shown.');
     await userEvent.click(act);
     await waitFor(() => {
       expect(removed).toHaveBeenCalledOnce();
@@ -183,7 +183,7 @@ describe('the attachments of a record', () => {
     mockApi({ [`GET ${path}`]: { attachments: [makeAttachment()] }, 'GET /me': { person: ana, site: 'LYO', may: {} } });
     await renderWithProviders(<Attachments id="r1" />);
     await screen.findByRole('button', { name: 'Show photo.png' });
-    expect(screen.queryByRole('button', { name: /Remove for good/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /Erase permanently/ })).toBeNull();
   });
 
   it('does not upload when text is pasted into a text field', async () => {

@@ -102,7 +102,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
         </span>
       </div>
       {isErased(entry.text) ? (
-        <span className="faint">{t.erasure.removed}</span>
+        <span className="faint">{t.erasure.erased}</span>
       ) : entry.takenBack === true ? (
         <span className="faint">{t.childTickets.withdrawn}</span>
       ) : entry.html === '' ? (

@@ -110,7 +110,7 @@ export function LongText({
           </button>
         )
       ) : isErased(text) ? (
-        <span className="faint">{t.erasure.removed}</span>
+        <span className="faint">{t.erasure.erased}</span>
       ) : html === undefined || field.pending ? (
         <MarkdownPreview text={text} />
       ) : (

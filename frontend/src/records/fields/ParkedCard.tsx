@@ -47,7 +47,7 @@ export function ParkedCard({
       return (
         linked && (
           <Button {...look} key={action} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
-            {t.pendingEdits.change}
+            {t.pendingEdits.editAndResubmit}
           </Button>
         )
       );
@@ -78,7 +78,7 @@ export function ParkedCard({
           <div className={classes.parkedText}>{entry.text}</div>
         </div>
       ))}
-      {parked.kept && typed !== '' && <div>{t.pendingEdits.keptAlready}</div>}
+      {parked.kept && typed !== '' && <div>{t.pendingEdits.alreadySaved}</div>}
       <div className={classes.heldMeta}>
         {t.ticket.by({ person: parked.by?.title ?? t.common.unknownPerson })} · <RelativeTime at={parked.at} /> ·{' '}
         {t.ticket.on({ device: parked.device })}

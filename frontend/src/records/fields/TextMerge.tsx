@@ -33,7 +33,7 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
       <div className={classes.columns}>
         {base !== undefined && (
           <div className={classes.column}>
-            <div className={classes.head}>{t.textMerge.before}</div>
+            <div className={classes.head}>{t.textMerge.original}</div>
             <div className={classes.text}>{base === '' ? t.ticket.emptyValue : base}</div>
           </div>
         )}
@@ -60,8 +60,8 @@ export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
         <del className={classes.removed}>{t.textMerge.removed}</del>
       </div>
       <Textarea
-        label={t.textMerge.together({ label })}
-        description={merged.clashes === 0 ? t.textMerge.apart : t.textMerge.clashes({ count: merged.clashes })}
+        label={t.textMerge.merged({ label })}
+        description={merged.clashes === 0 ? t.textMerge.noOverlap : t.textMerge.overlaps({ count: merged.clashes })}
         value={text ?? merged.text}
         autosize
         minRows={3}

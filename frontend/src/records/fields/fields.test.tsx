@@ -230,10 +230,10 @@ describe('a long text that two people changed', () => {
       within(card)
         .getAllByRole('deletion')
         .map((one) => one.textContent),
-    ).toEqual(['this morning. ', 'this morning. ', 'full.', 'taken out']);
-    const together = within(card).getByRole('textbox', { name: 'Description: both together' });
+    ).toEqual(['this morning. ', 'this morning. ', 'full.', 'removed']);
+    const together = within(card).getByRole('textbox', { name: 'Description: merged text' });
     expect(together).toHaveValue('It prints blank pages since Monday. Tuesday. Toner is full and new.');
-    expect(card).toHaveTextContent('In 1 place both changed the same words');
+    expect(card).toHaveTextContent('The edits overlap in 1 place');
     await userEvent.clear(together);
     await userEvent.type(together, 'Since Monday, or Tuesday.');
     await userEvent.click(within(card).getByRole('button', { name: 'Use the merged text' }));
@@ -278,8 +278,8 @@ describe('a parked edit', () => {
     const card = screen.getByRole('group', { name: '“resolve” could not be applied' });
     expect(card).toHaveTextContent('It was already on hold.');
     expect(card).toHaveTextContent('Replaced the token.');
-    expect(card).toHaveTextContent('What was typed stands on the ticket as a note already.');
-    expect(within(card).queryByRole('button', { name: 'Keep as a note' })).toBeNull();
+    expect(card).toHaveTextContent('The text has already been added to the ticket as a note.');
+    expect(within(card).queryByRole('button', { name: 'Save as note' })).toBeNull();
     await userEvent.click(within(card).getByRole('button', { name: 'Copy text to a note' }));
     await userEvent.click(within(card).getByRole('button', { name: 'Dismiss' }));
     expect(take).toHaveBeenCalledWith('Replaced the token.');

@@ -97,7 +97,11 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
   const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const isErasure = first.action === 'redact'; // the value of an erasure is its reason
   const nameOf = (row: HistoryEntry) =>
-    isErasure ? t.erasure.why : only === undefined ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? '')) : '';
+    isErasure
+      ? t.erasure.reason
+      : only === undefined
+        ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? ''))
+        : '';
   const lines = listed.map((row) => (
     <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
   ));
@@ -111,7 +115,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
             {only === undefined
               ? pastActionLabel(t, first.action)
               : isErasure
-                ? t.erasure.did({ name: fieldLabel(t, only.label ?? '') })
+                ? t.erasure.historyEntry({ name: fieldLabel(t, only.label ?? '') })
                 : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)({
                     field: fieldLabel(t, only.label ?? ''),
                   })}
@@ -165,7 +169,7 @@ function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   const format = (display: string | undefined, value: unknown) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
     const text = displayText(display, value);
-    if (isErased(text)) return t.erasure.removed;
+    if (isErased(text)) return t.erasure.erased;
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);
     return markdownFields.has(row.field ?? '') ? markdownToPlainText(text) : translate(text);
