@@ -18,7 +18,7 @@ const plan: ImportPlan = {
   change: 3,
   skip: 1,
   steps: 5998,
-  reasons: { 'is here already': 1 },
+  reasons: { 'The record already exists.': 1 },
   errors: [{ line: 17, reason: 'The date is none.' }],
   samples: ['VPN drops'],
   matches: [{ line: 4, kind: 'person', name: 'ana@example.org', id: 'p', title: 'Ana Petrović' }],
@@ -88,7 +88,7 @@ it('shows the planned result, the reasons for skipping and the invalid lines', (
     'Records to skip',
   ]);
   expect(within(table).getByRole('row', { name: 'Incidents to create 1,200' })).toBeVisible();
-  expect(screen.getByText('is here already')).toBeVisible();
+  expect(screen.getByText('The record already exists.')).toBeVisible();
   expect(screen.getByText('without caller')).toBeVisible();
   expect(screen.getByText('“ana@example.org” matches Ana Petrović (People)')).toBeVisible();
   expect(screen.getByRole('row', { name: '17 The date is none.' })).toBeVisible();

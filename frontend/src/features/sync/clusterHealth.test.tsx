@@ -116,7 +116,7 @@ describe('cluster health', () => {
 
   it('hides a warning once it is acknowledged', async () => {
     const folder =
-      "The data folder /mnt/files is on a network drive. Holdfast may lose work there when the network fails; move it to this computer's own disk.";
+      'The data folder /mnt/files is on a network drive. Holdfast may lose work there if the network fails. Move it to a local disk.';
     mockApi({
       'GET /sync/care': facts({ checks: [{ name: 'folder', ok: false, sentence: folder }] }),
       'GET /sync/members': members,

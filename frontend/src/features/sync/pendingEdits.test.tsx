@@ -106,7 +106,9 @@ describe('a parked edit', () => {
     mockApi({
       'GET /conflicts': {
         conflicts: [],
-        parked: [{ ...parked, texts: [], reason: { code: 'judged_changed', sentence: 'It was changed.' }, changed }],
+        parked: [
+          { ...parked, texts: [], reason: { code: 'judged_changed', sentence: 'The record was edited.' }, changed },
+        ],
         total: 1,
       },
     });
