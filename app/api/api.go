@@ -151,13 +151,20 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 func (s *Server) Services(op string) (*Services, error) {
 	services := s.program.Services()
 	if wiped := s.program.Wiped(); services == nil && !wiped.IsZero() {
-		return nil, fault.New(CodeNotSetUp, op, i18n.Join(" ", wiped, i18n.T("api.joinAgain", "Join a site with a new invitation to work on this device again.")))
+		return nil, fault.New(
+			CodeNotSetUp, op,
+			i18n.Join(" ", wiped, i18n.T("api.joinAgain", "Join a site with a new invitation to work on this device again.")),
+		)
 	}
 	if locked := s.program.Locked(); services == nil && locked != "" {
-		return nil, fault.New(locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."))
+		return nil, fault.New(
+			locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."),
+		)
 	}
 	if services == nil {
-		return nil, fault.New(CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."))
+		return nil, fault.New(
+			CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
+		)
 	}
 	return services, nil
 }

@@ -148,8 +148,12 @@ func (s attachmentRoutes) registerAttachments(router huma.API) {
 			"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}},
 		},
 	}, s.attachmentContent)
-	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device", s.getFilePolicy)
-	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Set the policy for storing attachments on this device", s.putFilePolicy)
+	Handle(
+		router, http.MethodGet, "/prefs/files", "get-file-policy", "Get the policy for storing attachments on this device", s.getFilePolicy,
+	)
+	Handle(
+		router, http.MethodPut, "/prefs/files", "put-file-policy", "Set the policy for storing attachments on this device", s.putFilePolicy,
+	)
 }
 
 // listAttachments responds with the files of a record and of the tickets merged into it, oldest first.
@@ -262,7 +266,9 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 	if in.Body.SHA256 != "" {
 		raw, err := hex.DecodeString(in.Body.SHA256)
 		if err != nil || len(raw) != sha256.Size {
-			return nil, fault.New(fault.Invalid, op, i18n.T("api.attachmentHash", "The SHA-256 hash of the content must have 64 hexadecimal digits."))
+			return nil, fault.New(
+				fault.Invalid, op, i18n.T("api.attachmentHash", "The SHA-256 hash of the content must have 64 hexadecimal digits."),
+			)
 		}
 		want = record.Hash(raw)
 	}
@@ -292,7 +298,9 @@ func (s attachmentRoutes) loadAttachment(ctx context.Context, op string, in *ByI
 	}
 	f, found := attachment.Find(state, item)
 	if !found {
-		err = fault.New(fault.NotFound, op, i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."))
+		err = fault.New(
+			fault.NotFound, op, i18n.T("api.attachmentNotFound", "The record has no such attachment. It may not have synced yet."),
+		)
 	}
 	return v, state, f, err
 }

@@ -272,7 +272,10 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 		}
 		if changed != "" {
 			rejected = append(rejected, desk.BulkRefusal{
-				Record: id, Why: fault.New(CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone.")),
+				Record: id,
+				Why: fault.New(
+					CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone."),
+				),
 			})
 			continue
 		}

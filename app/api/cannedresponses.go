@@ -62,7 +62,13 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 	replies := cannedResponses(v, kind.Name)
 	at := slices.IndexFunc(replies, func(reply CannedResponse) bool { return reply.Key == key })
 	if at < 0 || !kind.Has(trait.HasComments) {
-		return nil, fault.New(fault.Invalid, op, i18n.T("api.unknownCannedResponse", "There is no canned response “{{.key}}” for the record type “{{.kind}}”.", "key", key, "kind", i18n.Term(kind.Label)))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"api.unknownCannedResponse", "There is no canned response “{{.key}}” for the record type “{{.kind}}”.", "key", key, "kind",
+				i18n.Term(kind.Label),
+			),
+		)
 	}
 	var mutations []record.Mutation
 	for i := range replies[at].Changes {

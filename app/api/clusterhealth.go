@@ -67,7 +67,11 @@ func numbersOfSite(site string, numbers []string) []string {
 
 // importedSiteHint returns the error message for a filter by the site from which an imported export came.
 func importedSiteHint(site string) i18n.Text {
-	return i18n.T("api.importedSite", "No records belong to the site {{.site}}. Records imported from there now belong to this site and can be found by their former numbers: search for {{.site}}.", "site", site)
+	return i18n.T(
+		"api.importedSite",
+		"No records belong to the site {{.site}}. Records imported from there now belong to this site and can be found by their former numbers: search for {{.site}}.",
+		"site", site,
+	)
 }
 
 // hasFormerNumber reports whether any record has a former number that contains part.
@@ -137,9 +141,12 @@ func newerVersionChecks(v *Services) []Check {
 	}
 	return []Check{
 		{
-			Name:     checkNewer,
-			Count:    n,
-			Sentence: i18n.T("api.checkNewerEdits", "Some edits were made by a newer version of Holdfast and cannot be applied yet. They are kept; update Holdfast on the nodes and on this device."),
+			Name:  checkNewer,
+			Count: n,
+			Sentence: i18n.T(
+				"api.checkNewerEdits",
+				"Some edits were made by a newer version of Holdfast and cannot be applied yet. They are kept; update Holdfast on the nodes and on this device.",
+			),
 		},
 	}
 }
@@ -152,18 +159,29 @@ func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
-	checks := []Check{{Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.T("api.checkRecoveryKey", "There is a recovery key.")}}
+	checks := []Check{{
+		Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.T("api.checkRecoveryKey", "There is a recovery key."),
+	}}
 	if c.RecoveryKey == nil {
-		checks[0].Sentence = i18n.T("api.checkNoRecoveryKey", "There is no recovery key, so the cluster cannot be recovered if its nodes are lost. Create one and keep it on paper.")
+		checks[0].Sentence = i18n.T(
+			"api.checkNoRecoveryKey",
+			"There is no recovery key, so the cluster cannot be recovered if its nodes are lost. Create one and keep it on paper.",
+		)
 	}
 	if c.Backup == nil {
-		return append(checks, Check{Name: checkBackup, Sentence: i18n.T("api.checkNoBackup", "This device has never been backed up. Create a backup on another disk.")})
+		return append(checks, Check{
+			Name:     checkBackup,
+			Sentence: i18n.T("api.checkNoBackup", "This device has never been backed up. Create a backup on another disk."),
+		})
 	}
 	age := Check{Name: checkBackupAge, Count: int(now.Sub(c.Backup.At).Hours() / 24)}
 	if age.OK = age.Count < maxBackupAgeDays; age.OK {
 		age.Sentence = i18n.T("api.checkBackupRecent", "The last backup is less than a week old.")
 	} else {
-		age.Sentence = i18n.N("api.checkBackupOld", age.Count, "The last backup is {{.count}} day old. Create a new one.", "The last backup is {{.count}} days old. Create a new one.")
+		age.Sentence = i18n.N(
+			"api.checkBackupOld", age.Count, "The last backup is {{.count}} day old. Create a new one.",
+			"The last backup is {{.count}} days old. Create a new one.",
+		)
 	}
 	return append(checks, age)
 }
@@ -185,7 +203,10 @@ func (m *Members) checks(ownID string) []Check {
 	if leader < 0 {
 		return []Check{{
 			Name: checkLeader, Count: len(m.Members),
-			Sentence: i18n.T("api.checkNoQuorum", "Most of the nodes are not responding, so no edits are committed. You can keep working, and your work is saved. Restart the nodes; if they are permanently lost, recover the cluster with holdfast recover."),
+			Sentence: i18n.T(
+				"api.checkNoQuorum",
+				"Most of the nodes are not responding, so no edits are committed. You can keep working, and your work is saved. Restart the nodes; if they are permanently lost, recover the cluster with holdfast recover.",
+			),
 		}}
 	}
 	var checks []Check
@@ -196,9 +217,13 @@ func (m *Members) checks(ownID string) []Check {
 			checks = append(
 				checks,
 				Check{
-					Name:     checkNode,
-					About:    member.Name,
-					Sentence: i18n.T("api.checkNodeDown", "The node {{.name}} is not responding. Check that it is running; if it is permanently lost, remove it.", "name", member.Name),
+					Name:  checkNode,
+					About: member.Name,
+					Sentence: i18n.T(
+						"api.checkNodeDown",
+						"The node {{.name}} is not responding. Check that it is running; if it is permanently lost, remove it.", "name",
+						member.Name,
+					),
 				},
 			)
 		}
@@ -211,8 +236,11 @@ func (m *Members) checks(ownID string) []Check {
 
 // corruptionCheck is the failed check for a database that was corrupted on disk while it was open.
 var corruptionCheck = Check{
-	Name:     "damage",
-	Sentence: i18n.T("api.checkDamage", "Part of the stored data is damaged. Restart Holdfast: it quarantines the damaged part and restores missing data from other devices."),
+	Name: "damage",
+	Sentence: i18n.T(
+		"api.checkDamage",
+		"Part of the stored data is damaged. Restart Holdfast: it quarantines the damaged part and restores missing data from other devices.",
+	),
 }
 
 // deviceChecks checks this device's clock, data folder, disk and database, without reading all data.

@@ -39,7 +39,8 @@ func TestHealthChecksReportProblems(t *testing.T) {
 		}
 	}
 	members := Members{
-		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}}, Warning: i18n.Verbatim("An even number."),
+		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}},
+		Warning: i18n.Verbatim("An even number."),
 	}
 	if got := failedChecks(members.checks("1")); !slices.Equal(got, []string{checkNode, checkNodes}) {
 		t.Errorf("nodes, as their leader sees them: %v", got)
@@ -63,7 +64,9 @@ func TestHealthChecksReportProblems(t *testing.T) {
 	if got := failedChecks(deviceChecks(&store.Health{})); len(got) > 0 {
 		t.Errorf("a device that is well: %v", got)
 	}
-	ill := store.Health{ClockSuspicion: i18n.Verbatim("It is 1970."), FolderWarning: i18n.Verbatim("It is away."), Rebuilt: "/old", DiskFull: true}
+	ill := store.Health{
+		ClockSuspicion: i18n.Verbatim("It is 1970."), FolderWarning: i18n.Verbatim("It is away."), Rebuilt: "/old", DiskFull: true,
+	}
 	if got := failedChecks(deviceChecks(&ill)); !slices.Equal(got, []string{"clock", "folder", "rebuilt", checkDisk}) {
 		t.Errorf("a device that is ill: %v", got)
 	}

@@ -148,7 +148,8 @@ func (s configRoutes) registerConfig(router huma.API) {
 		s.listStarterUpdates,
 	)
 	Handle(
-		router, http.MethodPost, "/config/starter", "take-starter-news", "Add the starter pack's additions to the draft, keeping existing content",
+		router, http.MethodPost, "/config/starter", "take-starter-news",
+		"Add the starter pack's additions to the draft, keeping existing content",
 		s.applyStarterUpdates,
 	)
 	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)

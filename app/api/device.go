@@ -81,8 +81,9 @@ const systemLanguage = "system"
 // settingsOf converts stored preferences to their JSON form, filling in the defaults.
 func settingsOf(p prefs.Settings) Settings {
 	return Settings{
-		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: languageSetting(cmp.Or(p.Language, systemLanguage)),
-		Nearby: p.Nearby,
+		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"),
+		Language: languageSetting(cmp.Or(p.Language, systemLanguage)),
+		Nearby:   p.Nearby,
 	}
 }
 
@@ -150,7 +151,11 @@ func rebuiltMessage(folder string) i18n.Text {
 	if folder == "" {
 		return i18n.Text{}
 	}
-	return i18n.T("api.rebuilt", "Part of the stored data was damaged. It is being restored from this device's log and from other devices; the damaged files are kept in {{.folder}}.", "folder", folder)
+	return i18n.T(
+		"api.rebuilt",
+		"Part of the stored data was damaged. It is being restored from this device's log and from other devices; the damaged files are kept in {{.folder}}.",
+		"folder", folder,
+	)
 }
 
 // dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.

@@ -13,7 +13,10 @@ import (
 // value does not fit.
 func (se *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
-		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.invalidValue", "This value is not valid for “{{.field}}”.", "field", i18n.Term(definition.Label)))
+		return nil, fault.New(
+			fault.Invalid, "api.valueOf",
+			i18n.T("api.invalidValue", "This value is not valid for “{{.field}}”.", "field", i18n.Term(definition.Label)),
+		)
 	}
 	if input == nil {
 		return nil, nil
@@ -63,7 +66,10 @@ func (se *Services) parseTextValue(definition record.Definition, text string) (r
 func parseEntry(definition record.Definition, input any) (record.Value, error) {
 	parts, ok := input.(map[string]any)
 	if !ok {
-		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.entryNeedsText", "An entry in “{{.field}}” needs a text.", "field", i18n.Term(definition.Label)))
+		return nil, fault.New(
+			fault.Invalid, "api.valueOf",
+			i18n.T("api.entryNeedsText", "An entry in “{{.field}}” needs a text.", "field", i18n.Term(definition.Label)),
+		)
 	}
 	named := make(map[string]record.Value, len(parts))
 	for name, part := range parts {
@@ -95,7 +101,9 @@ func parseEntry(definition record.Definition, input any) (record.Value, error) {
 func ParseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(text)
 	if err != nil {
-		return record.ID{}, fault.New(fault.Invalid, "api.parseID", i18n.T("api.invalidID", "“{{.value}}” is not a valid record ID.", "value", text))
+		return record.ID{}, fault.New(
+			fault.Invalid, "api.parseID", i18n.T("api.invalidID", "“{{.value}}” is not a valid record ID.", "value", text),
+		)
 	}
 	return id, nil
 }

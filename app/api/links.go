@@ -187,7 +187,10 @@ func parseLink(definition record.Definition, input any) (record.Value, error) {
 		return nil, fault.New(
 			fault.Invalid,
 			"api.linkOf",
-			i18n.T("api.invalidLink", "“{{.field}}” expects a link type and the ID of the other record, such as {{.example}}.", "field", i18n.Term(definition.Label), "example", `{"as": "caused_by", "to": "…"}`),
+			i18n.T(
+				"api.invalidLink", "“{{.field}}” expects a link type and the ID of the other record, such as {{.example}}.", "field",
+				i18n.Term(definition.Label), "example", `{"as": "caused_by", "to": "…"}`,
+			),
 		)
 	}
 	return record.Link{As: as, To: id}.Value(), nil

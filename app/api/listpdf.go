@@ -65,7 +65,12 @@ func exportListPDF(
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
 		return nil, ProblemFrom(fault.New(
-			fault.Invalid, "api.listPaper", i18n.T("api.pdfTooLong", "The list has {{.records}} records, but a PDF can hold at most {{.max}}. Filter the list, or export it as an Excel workbook.", "records", len(ids), "max", maxPDFRows),
+			fault.Invalid, "api.listPaper",
+			i18n.T(
+				"api.pdfTooLong",
+				"The list has {{.records}} records, but a PDF can hold at most {{.max}}. Filter the list, or export it as an Excel workbook.",
+				"records", len(ids), "max", maxPDFRows,
+			),
 		))
 	}
 	for i := range columns {

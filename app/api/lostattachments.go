@@ -24,11 +24,15 @@ func lostAttachmentMessage(v *Services, blob store.BlobRef, path string) i18n.Te
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {
 				ref := v.Ref(state.ID)
-				return i18n.T("api.lostAttachment", "The attachment “{{.name}}” of {{.record}} is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.",
+				return i18n.T("api.lostAttachment",
+					"The attachment “{{.name}}” of {{.record}} is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.",
 					"name", file.Name, "record", cmp.Or(ref.Number, ref.Title, ref.ID), "path", path,
 				)
 			}
 		}
 	}
-	return i18n.T("api.lostUnknownAttachment", "An attachment is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.", "path", path)
+	return i18n.T(
+		"api.lostUnknownAttachment",
+		"An attachment is missing. Its damaged copy is {{.path}}. Connect a device that has the file, or attach it again.", "path", path,
+	)
 }

@@ -92,7 +92,8 @@ func findMacro(v *Services, key string) (*automation.Macro, error) {
 	at := slices.IndexFunc(macros, func(macro automation.Macro) bool { return macro.Key == key })
 	if at < 0 {
 		return nil, fault.New(
-			fault.Invalid, "api.macroCalled", i18n.T("api.unknownMacro", "There is no macro “{{.key}}”. It may have been removed from the configuration.", "key", key),
+			fault.Invalid, "api.macroCalled",
+			i18n.T("api.unknownMacro", "There is no macro “{{.key}}”. It may have been removed from the configuration.", "key", key),
 		)
 	}
 	return &macros[at], nil

@@ -77,5 +77,7 @@ func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamRe
 }
 
 func manualNotFoundError() error {
-	return fault.New(fault.NotFound, "api.manual", i18n.T("api.manualNotFound", "This page is not in the manual. See the table of contents."))
+	return fault.New(
+		fault.NotFound, "api.manual", i18n.T("api.manualNotFound", "This page is not in the manual. See the table of contents."),
+	)
 }

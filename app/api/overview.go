@@ -67,7 +67,8 @@ type calendarInput struct {
 // registerOverviews adds the board and calendar routes.
 func (s *Server) registerOverviews(router huma.API) {
 	Handle(
-		router, http.MethodGet, "/board", "get-board", "Group records into columns by status or another field, with the first records of each column",
+		router, http.MethodGet, "/board", "get-board",
+		"Group records into columns by status or another field, with the first records of each column",
 		s.getBoard,
 	)
 	Handle(
@@ -133,13 +134,19 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 	}
 	first, err := sla.ParseDate(in.From)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, op, i18n.T("api.invalidDay", "“{{.value}}” is not a valid date. Use the format 2026-12-01.", "value", in.From))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("api.invalidDay", "“{{.value}}” is not a valid date. Use the format 2026-12-01.", "value", in.From),
+		)
 	}
 	table := v.Tables.For(kind.Name)
 	date := cmp.Or(dateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("api.unknownDateField", "The record type “{{.kind}}” has no date field “{{.field}}”. Available: {{.available}}.", "kind", i18n.Term(kind.Label), "field", in.By, "available", strings.Join(table.Dates(), ", ")),
+			fault.Invalid, op,
+			i18n.T(
+				"api.unknownDateField", "The record type “{{.kind}}” has no date field “{{.field}}”. Available: {{.available}}.", "kind",
+				i18n.Term(kind.Label), "field", in.By, "available", strings.Join(table.Dates(), ", "),
+			),
 		)
 	}
 	start := dayStartFunc(kind, date, zone)

@@ -46,7 +46,8 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
 		return nil, ProblemFrom(fault.Wrap(
-			err, fault.Internal, "api.printed", i18n.T("api.pdfFailed", "The PDF could not be created. Print the page from the screen instead."),
+			err, fault.Internal, "api.printed",
+			i18n.T("api.pdfFailed", "The PDF could not be created. Print the page from the screen instead."),
 		))
 	}
 	return DownloadBytes(MediaPDF, attachment.SanitiseName(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
@@ -275,7 +276,9 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	}
 	at := slices.IndexFunc(runbooks, func(r Runbook) bool { return r.Path == in.Path })
 	if at < 0 {
-		return nil, ProblemFrom(fault.New(fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path)))
+		return nil, ProblemFrom(fault.New(
+			fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path),
+		))
 	}
 	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {

@@ -122,7 +122,10 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 			return nil, err
 		}
 		if edit == nil {
-			return nil, fault.New(fault.NotFound, op, i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."))
+			return nil, fault.New(
+				fault.NotFound, op,
+				i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."),
+			)
 		}
 		missing, err := missingRecords(v, edit)
 		if err != nil {
@@ -130,7 +133,11 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 		}
 		if len(missing) == 0 {
 			return nil, fault.New(
-				fault.Conflict, op, i18n.T("api.editNotBlocked", "This edit does not depend on a missing record and will sync automatically. Nothing was discarded."),
+				fault.Conflict, op,
+				i18n.T(
+					"api.editNotBlocked",
+					"This edit does not depend on a missing record and will sync automatically. Nothing was discarded.",
+				),
 			)
 		}
 		edits = append(edits, edit)
@@ -166,7 +173,9 @@ func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], 
 		return nil, err
 	}
 	if edit == nil {
-		return nil, fault.New(fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."))
+		return nil, fault.New(
+			fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."),
+		)
 	}
 	id, err := v.Desk.Review().Retry(ctx, v.Actor, edit)
 	if err != nil {

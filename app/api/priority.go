@@ -18,7 +18,8 @@ type PriorityView struct {
 func (se *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{
-		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key), Reason: i18n.Verbatim(state.Shown(trait.FieldPriorityReason).AsText()),
+		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key),
+		Reason: i18n.Verbatim(state.Shown(trait.FieldPriorityReason).AsText()),
 	}
 	if view.Overridden = !view.Reason.IsZero(); !view.Overridden {
 		view.Reason = priorityReason(se, state)
@@ -36,6 +37,7 @@ func priorityReason(v *Services, state *record.State) i18n.Text {
 		return i18n.T("api.priorityIncomplete", "The priority is derived from impact and urgency, and one of them is missing.")
 	}
 	return i18n.T("api.priorityDerived", "Impact {{.impact}}, urgency {{.urgency}}.",
-		"impact", i18n.Term(v.Label(state.Kind, trait.FieldImpact, impact)), "urgency", i18n.Term(v.Label(state.Kind, trait.FieldUrgency, urgency)),
+		"impact", i18n.Term(v.Label(state.Kind, trait.FieldImpact, impact)), "urgency",
+		i18n.Term(v.Label(state.Kind, trait.FieldUrgency, urgency)),
 	)
 }

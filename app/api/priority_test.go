@@ -11,7 +11,8 @@ func TestPriorityReasonWithoutImpact(t *testing.T) {
 	held := func(value record.Value) record.Field { return record.Field{Values: []record.Held{{Value: value}}} }
 	state := &record.State{Fields: map[string]record.Field{trait.FieldPriority: held(record.Text("2"))}}
 	services := &Services{}
-	if got, want := priorityReason(services, state), "The priority is derived from impact and urgency, and one of them is missing."; got.String() != want {
+	if got, want := priorityReason(services, state),
+		"The priority is derived from impact and urgency, and one of them is missing."; got.String() != want {
 		t.Errorf("written here: %q, want %q", got, want)
 	}
 	state.Fields[trait.FieldSource] = held(record.Named(map[string]record.Value{"updates": record.Text("1")}))

@@ -70,7 +70,11 @@ func parseDateBounds(word string, now time.Time, start func(sla.Date) time.Time)
 
 func invalidDateError(word string) error {
 	return fault.New(
-		fault.Invalid, "api.spanOf", i18n.T("api.invalidDateRange", "“{{.value}}” is not a valid date range. Use 2026-12-01..2026-12-31, ..today, today-7..today or -.", "value", word),
+		fault.Invalid, "api.spanOf",
+		i18n.T(
+			"api.invalidDateRange", "“{{.value}}” is not a valid date range. Use 2026-12-01..2026-12-31, ..today, today-7..today or -.",
+			"value", word,
+		),
 	)
 }
 
@@ -117,7 +121,13 @@ func parseNumber(word string, money bool) (number int64, ok bool) {
 }
 
 func invalidNumberError(word string) error {
-	return fault.New(fault.Invalid, "api.figuresOf", i18n.T("api.invalidNumberRange", "“{{.value}}” is not a valid number or range. Use 12, 10..20, 10.. or ..20, or - for no value.", "value", word))
+	return fault.New(
+		fault.Invalid, "api.figuresOf",
+		i18n.T(
+			"api.invalidNumberRange", "“{{.value}}” is not a valid number or range. Use 12, 10..20, 10.. or ..20, or - for no value.",
+			"value", word,
+		),
+	)
 }
 
 // ParsePeriodBound parses the start or end of a reporting period: a date, a month, a time or a relative day such as today-7.
@@ -131,7 +141,12 @@ func ParsePeriodBound(word string, now time.Time, zone *time.Location) (time.Tim
 	}
 	at, _, err := parseDateBounds(word, now.In(zone), midnightIn(zone))
 	if err != nil {
-		return time.Time{}, fault.New(fault.Invalid, "api.report", i18n.T("api.invalidPeriodBound", "“{{.value}}” is not a valid date. Use 2026-03-01, today-7 or 2026-03-01 14:00.", "value", word))
+		return time.Time{}, fault.New(
+			fault.Invalid, "api.report",
+			i18n.T(
+				"api.invalidPeriodBound", "“{{.value}}” is not a valid date. Use 2026-03-01, today-7 or 2026-03-01 14:00.", "value", word,
+			),
+		)
 	}
 	return at.Time().In(zone), nil
 }

@@ -66,7 +66,9 @@ func (r *ReadContext) Find(ctx context.Context, kind, text string) (*record.Stat
 		return nil, err
 	}
 	if wanted, _ := r.Kinds.Kind(kind); state.Kind != kind {
-		return nil, fault.New(fault.NotFound, op, i18n.T("api.wrongKind", "This record is not of the type “{{.kind}}”.", "kind", i18n.Term(wanted.Label)))
+		return nil, fault.New(
+			fault.NotFound, op, i18n.T("api.wrongKind", "This record is not of the type “{{.kind}}”.", "kind", i18n.Term(wanted.Label)),
+		)
 	}
 	return state, nil
 }

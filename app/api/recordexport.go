@@ -149,7 +149,13 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 			for _, column := range known {
 				names = append(names, column.name)
 			}
-			return nil, fault.New(fault.Invalid, op, i18n.T("api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind", i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", ")))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"api.unknownColumn", "The record type “{{.kind}}” has no column “{{.column}}”. Available: {{.available}}.", "kind",
+					i18n.Term(kind.Label), "column", name, "available", strings.Join(names, ", "),
+				),
+			)
 		}
 		column := known[at]
 		if i < len(headings) {

@@ -133,7 +133,12 @@ func (se *Services) BuildQuery(
 		}
 		if !se.Tables.For(first.Name).Holds(name) {
 			return nil, q, nil, fault.New(
-				fault.Invalid, op, i18n.T("api.kindsNotCombinable", "The record types “{{.first}}” and “{{.second}}” cannot be listed together. Request them separately.", "first", i18n.Term(first.Label), "second", i18n.Term(kind.Label)),
+				fault.Invalid, op,
+				i18n.T(
+					"api.kindsNotCombinable",
+					"The record types “{{.first}}” and “{{.second}}” cannot be listed together. Request them separately.", "first",
+					i18n.Term(first.Label), "second", i18n.Term(kind.Label),
+				),
 			)
 		}
 	}
@@ -217,7 +222,13 @@ func unknownKindError(v *Services, op, name string) error {
 	for i := range v.Kinds {
 		names = append(names, v.Kinds[i].Name)
 	}
-	return fault.New(fault.Invalid, op, i18n.T("api.unknownKindAvailable", "There is no record type “{{.kind}}”. Available: {{.available}}.", "kind", name, "available", strings.Join(names, ", ")))
+	return fault.New(
+		fault.Invalid, op,
+		i18n.T(
+			"api.unknownKindAvailable", "There is no record type “{{.kind}}”. Available: {{.available}}.", "kind", name, "available",
+			strings.Join(names, ", "),
+		),
+	)
 }
 
 // parseCursor returns the row offset that a page cursor stands for, or 0 for an empty one. Anything but a non-negative integer is
@@ -336,7 +347,10 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 	return fault.New(
 		fault.Invalid,
 		"api.addFilter",
-		i18n.T("api.invalidFilter", "“{{.filter}}” is not a valid filter. Use field:value. The fields of “{{.kind}}” are: {{.fields}}.", "filter", filter, "kind", i18n.Term(kind.Label), "fields", strings.Join(slices.Concat(facets, dates, numericFields), ", ")),
+		i18n.T(
+			"api.invalidFilter", "“{{.filter}}” is not a valid filter. Use field:value. The fields of “{{.kind}}” are: {{.fields}}.",
+			"filter", filter, "kind", i18n.Term(kind.Label), "fields", strings.Join(slices.Concat(facets, dates, numericFields), ", "),
+		),
 	)
 }
 
@@ -384,7 +398,13 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
 	}
 	if len(keys) == 0 && word != query.None {
-		return nil, fault.New(fault.Invalid, "api.keysOf", i18n.T("api.unknownFilterValue", "The filter {{.filter}} has no value “{{.value}}”. Available: {{.available}}.", "filter", facet, "value", word, "available", Enumerate(labels)))
+		return nil, fault.New(
+			fault.Invalid, "api.keysOf",
+			i18n.T(
+				"api.unknownFilterValue", "The filter {{.filter}} has no value “{{.value}}”. Available: {{.available}}.", "filter", facet,
+				"value", word, "available", Enumerate(labels),
+			),
+		)
 	}
 	return append(keys, word), nil
 }
@@ -400,7 +420,10 @@ func enumerate(items []i18n.Text) i18n.Text {
 		return i18n.T("api.noneYet", "none yet")
 	}
 	if len(items) > maxEnumerated {
-		return i18n.T("api.andMore", "{{.list}} and {{.more}} more", "list", i18n.Join(", ", items[:maxEnumerated]...), "more", len(items)-maxEnumerated)
+		return i18n.T(
+			"api.andMore", "{{.list}} and {{.more}} more", "list", i18n.Join(", ", items[:maxEnumerated]...), "more",
+			len(items)-maxEnumerated,
+		)
 	}
 	return i18n.Join(", ", items...)
 }

@@ -141,7 +141,9 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	}
 	kind, known := v.Kinds.Kind(in.Kind)
 	if !known {
-		return nil, fault.New(fault.Invalid, "api.createRecord", i18n.T("api.unknownKind", "There is no record type “{{.kind}}”.", "kind", in.Kind))
+		return nil, fault.New(
+			fault.Invalid, "api.createRecord", i18n.T("api.unknownKind", "There is no record type “{{.kind}}”.", "kind", in.Kind),
+		)
 	}
 	for name, input := range in.Body.Fields {
 		if err := setCreationField(v, kind, &creation, name, input); err != nil {
@@ -190,7 +192,12 @@ func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 	name = kind.ResolveFieldName(name)
 	definition, ok := kind.Field(name)
 	if !ok {
-		return fault.New(fault.Invalid, "api.createRecord", i18n.T("api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name))
+		return fault.New(
+			fault.Invalid, "api.createRecord",
+			i18n.T(
+				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,
+			),
+		)
 	}
 	members, many := input.([]any)
 	if tags, isStrings := input.([]string); isStrings { // templates supply []string
@@ -290,13 +297,17 @@ func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) 
 	}
 	if len(parked) > 0 {
 		return fault.New(
-			CodeNeverCreated, op, i18n.T("api.neverCreated", "The creation of this record was rejected. Your input is kept: review it on the Sync screen."),
+			CodeNeverCreated, op,
+			i18n.T("api.neverCreated", "The creation of this record was rejected. Your input is kept: review it on the Sync screen."),
 		)
 	}
 	return fault.New(
 		fault.NotFound,
 		op,
-		i18n.T("api.recordNotHere", "This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong."),
+		i18n.T(
+			"api.recordNotHere",
+			"This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong.",
+		),
 	)
 }
 
@@ -318,7 +329,10 @@ func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordVie
 func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []MutationRequest) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, "api.change", i18n.T("api.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
+		return nil, fault.New(
+			fault.NewerFormat, "api.change",
+			i18n.T("api.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
+		)
 	}
 	intent := desk.Intent{Record: state.ID, Action: action}
 	for i := range requests {
@@ -374,7 +388,13 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 	}
 	definition, known := kind.Field(request.Field)
 	if request.Field != "" && !known {
-		return m, fault.New(fault.Invalid, "api.change", i18n.T("api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", request.Field))
+		return m, fault.New(
+			fault.Invalid, "api.change",
+			i18n.T(
+				"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field",
+				request.Field,
+			),
+		)
 	}
 	var err error
 	if m.Seen, err = parseEditIDs(request.Seen); err != nil {
@@ -398,7 +418,10 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 			return m, fault.New(
 				fault.Invalid,
 				"api.change",
-				i18n.T("api.invalidSight", "The record version in this request cannot be read. Send the record's “sight” value unchanged, or omit it."),
+				i18n.T(
+					"api.invalidSight",
+					"The record version in this request cannot be read. Send the record's “sight” value unchanged, or omit it.",
+				),
 			)
 		}
 		m.With, err = se.ParseFieldValues(kind, request.With)
@@ -420,7 +443,9 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 func archiveMutation(request *MutationRequest) (record.Mutation, error) {
 	archived, ok := request.Value.(bool)
 	if !ok || record.Op(request.Op) != record.OpSet {
-		return record.Mutation{}, fault.New(fault.Invalid, "api.change", i18n.T("api.invalidArchived", "The value for archiving a record must be true or false."))
+		return record.Mutation{}, fault.New(
+			fault.Invalid, "api.change", i18n.T("api.invalidArchived", "The value for archiving a record must be true or false."),
+		)
 	}
 	if archived {
 		return record.Mutation{Op: record.OpArchive}, nil
@@ -458,7 +483,13 @@ func (se *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]
 		pairs = append(pairs, record.Pair{Field: definition.Name, Value: value})
 	}
 	if len(pairs) != len(with) {
-		return nil, fault.New(fault.Invalid, "api.change", i18n.T("api.unknownTransitionField", "The transition contains a field that the record type “{{.kind}}” does not have.", "kind", i18n.Term(kind.Label)))
+		return nil, fault.New(
+			fault.Invalid, "api.change",
+			i18n.T(
+				"api.unknownTransitionField", "The transition contains a field that the record type “{{.kind}}” does not have.", "kind",
+				i18n.Term(kind.Label),
+			),
+		)
 	}
 	return pairs, nil
 }

@@ -86,7 +86,8 @@ func (s deviceRoutes) registerSetup(router huma.API) {
 		"Unlock the encrypted data folder; with an empty body, try the keyring again", s.unlock,
 	)
 	Handle(
-		router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "Get the recovery secrets that are not yet confirmed as written down",
+		router, http.MethodGet, "/setup/secrets", "unwritten-secrets",
+		"Get the recovery secrets that are not yet confirmed as written down",
 		s.getUnconfirmedSecrets,
 	)
 	Handle(

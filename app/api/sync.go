@@ -245,7 +245,13 @@ func appendDecisionCount(state string, message i18n.Text, decisions int) i18n.Te
 	if state == upToDate {
 		message = i18n.T("api.everythingSynced", "Everything is synced.")
 	}
-	return i18n.Join(" ", message, i18n.N("api.syncConflicts", decisions, "{{.count}} sync conflict needs your decision.", "{{.count}} sync conflicts need your decision."))
+	return i18n.Join(
+		" ", message,
+		i18n.N(
+			"api.syncConflicts", decisions, "{{.count}} sync conflict needs your decision.",
+			"{{.count}} sync conflicts need your decision.",
+		),
+	)
 }
 
 // countDecisions counts the conflicting fields and parked edits that the actor can review. A record with two conflicting fields counts

@@ -41,7 +41,10 @@ func (se *Services) ZoneByName(name string) (*time.Location, error) {
 // day's start in the site's time zone. Other text, and a date before 1970, is fault.Invalid.
 func (se *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
 	if isBefore1970(text) {
-		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.dateTooEarly", "“{{.field}}” cannot be a date before 1970. Check the year.", "field", i18n.Term(definition.Label)))
+		return nil, fault.New(
+			fault.Invalid, "api.valueOf",
+			i18n.T("api.dateTooEarly", "“{{.field}}” cannot be a date before 1970. Check the year.", "field", i18n.Term(definition.Label)),
+		)
 	}
 	if day, err := sla.ParseDate(text); err == nil {
 		if definition.Day {
@@ -52,7 +55,13 @@ func (se *Services) parseInstant(definition record.Definition, text string) (rec
 	at, err := time.Parse(time.RFC3339, text)
 	switch {
 	case err != nil:
-		return nil, fault.New(fault.Invalid, "api.valueOf", i18n.T("api.invalidInstant", "“{{.field}}” expects a date and time such as 2026-03-10T14:00:00Z.", "field", i18n.Term(definition.Label)))
+		return nil, fault.New(
+			fault.Invalid, "api.valueOf",
+			i18n.T(
+				"api.invalidInstant", "“{{.field}}” expects a date and time such as 2026-03-10T14:00:00Z.", "field",
+				i18n.Term(definition.Label),
+			),
+		)
 	case definition.Day:
 		return se.DateValueFrom(at), nil
 	}

@@ -42,7 +42,10 @@ func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !g.isLocalHost(r.Host):
 		refuse(
 			w, r, http.StatusForbidden, "wrong_host",
-			i18n.T("browser.wrongHost", "This address only accepts connections from this computer. Open the address that Holdfast printed at startup."),
+			i18n.T(
+				"browser.wrongHost",
+				"This address only accepts connections from this computer. Open the address that Holdfast printed at startup.",
+			),
 		)
 	case !g.isSameOrigin(r):
 		refuse(w, r, http.StatusForbidden, "wrong_origin", i18n.T("browser.wrongOrigin", "A request from another website was blocked."))
@@ -54,7 +57,10 @@ func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			r,
 			http.StatusUnauthorized,
 			"token_missing",
-			i18n.T("browser.tokenMissing", "This browser is not signed in to Holdfast. Open the address that Holdfast printed at startup, which includes the access token."),
+			i18n.T(
+				"browser.tokenMissing",
+				"This browser is not signed in to Holdfast. Open the address that Holdfast printed at startup, which includes the access token.",
+			),
 		)
 	default:
 		g.next.ServeHTTP(w, r)
@@ -100,7 +106,10 @@ func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Reques
 	if !g.isValidToken(r.URL.Query().Get("token")) {
 		refuse(
 			w, r, http.StatusUnauthorized, "token_wrong",
-			i18n.T("browser.tokenExpired", "This address has expired because Holdfast was restarted. Open the address that it printed most recently."),
+			i18n.T(
+				"browser.tokenExpired",
+				"This address has expired because Holdfast was restarted. Open the address that it printed most recently.",
+			),
 		)
 		return
 	}

@@ -52,10 +52,14 @@ func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Contr
 	const op = "browser.ServeControl"
 	path, err := socketPath(folder)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."))
+		return nil, fault.Wrap(
+			err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."),
+		)
 	}
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."))
+		return nil, fault.Wrap(
+			err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."),
+		)
 	}
 	listener, err := net.Listen("unix", path)
 	if err != nil { // some systems and file systems have no Unix sockets; the application still works without
@@ -153,7 +157,11 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 			err,
 			fault.Unavailable,
 			op,
-			i18n.T("browser.notResponding", "Holdfast is already running on {{.folder}} but is not responding. Quit it and start it again. No saved data is lost.", "folder", folder),
+			i18n.T(
+				"browser.notResponding",
+				"Holdfast is already running on {{.folder}} but is not responding. Quit it and start it again. No saved data is lost.",
+				"folder", folder,
+			),
 		)
 	}
 	defer response.Body.Close()
@@ -161,7 +169,11 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 		return true, fault.New(
 			fault.InUse,
 			op,
-			i18n.T("browser.runningWithoutWindow", "Holdfast is already running on {{.folder}} without a window. Open the address that it printed in a browser, or quit it and start it again.", "folder", folder),
+			i18n.T(
+				"browser.runningWithoutWindow",
+				"Holdfast is already running on {{.folder}} without a window. Open the address that it printed in a browser, or quit it and start it again.",
+				"folder", folder,
+			),
 		)
 	}
 	return true, nil

@@ -51,7 +51,11 @@ func Serve(c HostConfig) (*Host, error) {
 	host, _, err := net.SplitHostPort(c.Address)
 	if err != nil || (host != "127.0.0.1" && host != "localhost") {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("browser.notLoopback", "“{{.address}}” is not a loopback address. Use 127.0.0.1 and a port, such as 127.0.0.1:7400.", "address", c.Address),
+			fault.Invalid, op,
+			i18n.T(
+				"browser.notLoopback", "“{{.address}}” is not a loopback address. Use 127.0.0.1 and a port, such as 127.0.0.1:7400.",
+				"address", c.Address,
+			),
 		)
 	}
 	listener, err := net.Listen("tcp4", c.Address)
@@ -60,11 +64,21 @@ func Serve(c HostConfig) (*Host, error) {
 			err,
 			fault.PortInUse,
 			op,
-			i18n.T("browser.addressInUse", "Another program is using {{.address}}. Choose another port with --listen, or omit the flag to use any free port.", "address", c.Address),
+			i18n.T(
+				"browser.addressInUse",
+				"Another program is using {{.address}}. Choose another port with --listen, or omit the flag to use any free port.",
+				"address", c.Address,
+			),
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, op, i18n.T("browser.addressUnusable", "The address {{.address}} cannot be used. Choose another port with --listen.", "address", c.Address))
+		return nil, fault.Wrap(
+			err, fault.Unavailable, op,
+			i18n.T(
+				"browser.addressUnusable", "The address {{.address}} cannot be used. Choose another port with --listen.", "address",
+				c.Address,
+			),
+		)
 	}
 	token, err := newToken(c.Random)
 	if err != nil {
@@ -89,7 +103,11 @@ func newToken(random io.Reader) (string, error) {
 	var raw [24]byte
 	if _, err := io.ReadFull(random, raw[:]); err != nil {
 		return "", fault.Wrap(
-			err, fault.Internal, "browser.Serve", i18n.T("browser.noRandomNumbers", "No access token could be generated because the system's random number generator failed. Restart the computer."),
+			err, fault.Internal, "browser.Serve",
+			i18n.T(
+				"browser.noRandomNumbers",
+				"No access token could be generated because the system's random number generator failed. Restart the computer.",
+			),
 		)
 	}
 	return base64.RawURLEncoding.EncodeToString(raw[:]), nil

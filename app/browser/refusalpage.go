@@ -22,7 +22,10 @@ func wantsHTML(r *http.Request) bool {
 
 // writeRefusalPage explains to a person why the page does not open.
 func writeRefusalPage(w http.ResponseWriter, locale i18n.Locale, status int, code string, message i18n.Text) {
-	hint := i18n.T("browser.lostAddress", "If you have lost the address, start Holdfast again on the same data folder. It shows the address and exits.")
+	hint := i18n.T(
+		"browser.lostAddress",
+		"If you have lost the address, start Holdfast again on the same data folder. It shows the address and exits.",
+	)
 	content := struct{ Language, Message, Hint, Code string }{locale.Tag(), locale.Text(message), locale.Text(hint), code}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")

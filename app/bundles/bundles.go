@@ -106,7 +106,8 @@ func (b *Bundles) removeTemporaryFiles() error {
 // folderFault wraps a file error with the advice to check the data folder's permissions and free space. It returns nil for nil.
 func folderFault(err error, op string) error {
 	return fault.Wrap(
-		err, diskfile.Code(err), op, i18n.T("bundles.folderFailed", "The data folder cannot be written. Check its permissions and the free disk space, then try again."),
+		err, diskfile.Code(err), op,
+		i18n.T("bundles.folderFailed", "The data folder cannot be written. Check its permissions and the free disk space, then try again."),
 	)
 }
 
@@ -129,7 +130,9 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.Bundl
 		return api.BundleJob{}, fault.New(
 			fault.Unavailable,
 			"bundles.start",
-			i18n.T("bundles.tooManyJobs", "Several bundles are already being exported or imported. Wait until one has finished, or cancel it."),
+			i18n.T(
+				"bundles.tooManyJobs", "Several bundles are already being exported or imported. Wait until one has finished, or cancel it.",
+			),
 		)
 	}
 	if len(b.jobs) >= jobsMax {
@@ -193,7 +196,10 @@ func (b *Bundles) find(id string) (*job, error) {
 	if j, ok := b.jobs[id]; ok {
 		return j, nil
 	}
-	return nil, fault.New(fault.NotFound, "bundles.find", i18n.T("bundles.unknownJob", "This export or import has ended or was never started. Start it again."))
+	return nil, fault.New(
+		fault.NotFound, "bundles.find",
+		i18n.T("bundles.unknownJob", "This export or import has ended or was never started. Start it again."),
+	)
 }
 
 // Job returns the state and progress of a job.
@@ -229,7 +235,10 @@ func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.
 	const op = "bundles.Write"
 	options := bundle.ExportRequest{Commits: bundle.CommitSelection(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
 	if request.PartBytes != 0 && request.PartBytes < bundle.PartBytesMin {
-		return api.BundleJob{}, fault.New(fault.Invalid, op, i18n.T("bundles.partTooSmall", "A part must have at least {{.min}} bytes (4 MiB).", "min", bundle.PartBytesMin))
+		return api.BundleJob{}, fault.New(
+			fault.Invalid, op,
+			i18n.T("bundles.partTooSmall", "A part must have at least {{.min}} bytes (4 MiB).", "min", bundle.PartBytesMin),
+		)
 	}
 	if request.For != "" {
 		device, err := record.ParseDevice(request.For)
@@ -237,7 +246,9 @@ func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.
 			return api.BundleJob{}, err
 		}
 		if b.config.Bundle.Devices.KeyOf(device) == nil {
-			return api.BundleJob{}, fault.New(fault.NotFound, op, i18n.T("bundles.unknownDevice", "There is no such device. Check the list of devices."))
+			return api.BundleJob{}, fault.New(
+				fault.NotFound, op, i18n.T("bundles.unknownDevice", "There is no such device. Check the list of devices."),
+			)
 		}
 		options.For = device
 	}
@@ -272,7 +283,10 @@ func (b *Bundles) replaceLastExport(j *job) error {
 	defer b.mu.Unlock()
 	before := b.jobs[b.lastExport]
 	if before != nil && before.view.State == "running" {
-		return fault.New(fault.Unavailable, op, i18n.T("bundles.exportRunning", "Another bundle is being exported. Wait until it has finished, or cancel it."))
+		return fault.New(
+			fault.Unavailable, op,
+			i18n.T("bundles.exportRunning", "Another bundle is being exported. Wait until it has finished, or cancel it."),
+		)
 	}
 	b.lastExport = j.view.ID
 	if before == nil {
@@ -293,7 +307,9 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 	}
 	file, err := os.Open(b.path(exportDir, id, bundle.PartName("part", number, 0)))
 	if err != nil {
-		return nil, 0, fault.Wrap(err, fault.NotFound, op, i18n.T("bundles.partsGone", "The parts of this bundle are no longer available. Export it again."))
+		return nil, 0, fault.Wrap(
+			err, fault.NotFound, op, i18n.T("bundles.partsGone", "The parts of this bundle are no longer available. Export it again."),
+		)
 	}
 	return file, view.Written.Parts[number-1], nil
 }

@@ -25,7 +25,8 @@ func (b *Bundles) RegisterUpload(_ context.Context, file api.BundleFile) (api.Bu
 	defer b.mu.Unlock()
 	if len(b.files) >= filesMax {
 		return file, fault.New(
-			fault.Unavailable, "bundles.Announce", i18n.T("bundles.tooManyUploads", "Too many files are being uploaded. Restart Holdfast and import them again."),
+			fault.Unavailable, "bundles.Announce",
+			i18n.T("bundles.tooManyUploads", "Too many files are being uploaded. Restart Holdfast and import them again."),
 		)
 	}
 	b.files[file.ID] = &upload{file: file, path: b.path(uploadDir, file.ID)}
@@ -40,13 +41,20 @@ func (b *Bundles) Chunk(_ context.Context, id string, number int, data []byte) e
 	a := b.files[id]
 	switch {
 	case a == nil || a.claimed:
-		return fault.New(fault.NotFound, op, i18n.T("bundles.unknownUpload", "This upload was never started, or the file has already been imported. Select the file again."))
+		return fault.New(
+			fault.NotFound, op,
+			i18n.T("bundles.unknownUpload", "This upload was never started, or the file has already been imported. Select the file again."),
+		)
 	case number < a.chunks:
 		return nil
 	case number > a.chunks:
-		return fault.New(fault.Conflict, op, i18n.T("bundles.chunkOrder", "The chunks of the file arrived out of order. Select the file again."))
+		return fault.New(
+			fault.Conflict, op, i18n.T("bundles.chunkOrder", "The chunks of the file arrived out of order. Select the file again."),
+		)
 	case a.bytes+int64(len(data)) > a.file.Size:
-		return fault.New(fault.Invalid, op, i18n.T("bundles.largerThanDeclared", "The file is larger than its declared size. Select it again."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("bundles.largerThanDeclared", "The file is larger than its declared size. Select it again."),
+		)
 	}
 	if err := writeAt(a.path, a.bytes, data); err != nil {
 		return folderFault(err, op)
@@ -113,7 +121,10 @@ func (b *Bundles) claim(ids []string) ([]*upload, error) {
 	for _, id := range ids {
 		a := b.files[id]
 		if a == nil || a.claimed {
-			return nil, fault.New(fault.NotFound, "bundles.Read", i18n.T("bundles.fileMissing", "A file is missing or has already been imported. Select the files again."))
+			return nil, fault.New(
+				fault.NotFound, "bundles.Read",
+				i18n.T("bundles.fileMissing", "A file is missing or has already been imported. Select the files again."),
+			)
 		}
 		files = append(files, a)
 	}
@@ -166,7 +177,9 @@ func (i *importer) addToInbox(ctx context.Context, a *upload) error {
 // checkComplete returns an error if the upload is truncated or empty.
 func (u *upload) checkComplete() error {
 	if u.bytes != u.file.Size {
-		return fault.New(bundle.Truncated, "bundles.Read", i18n.T("bundles.uploadIncomplete", "The file was not uploaded completely. Select it again."))
+		return fault.New(
+			bundle.Truncated, "bundles.Read", i18n.T("bundles.uploadIncomplete", "The file was not uploaded completely. Select it again."),
+		)
 	}
 	if u.chunks == 0 {
 		return fault.New(bundle.NotABundle, "bundles.Read", i18n.T("bundles.empty", "This file is empty."))

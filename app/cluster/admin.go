@@ -15,7 +15,12 @@ type Admin struct{ *Service }
 func (a Admin) checkMayManage(op string) error {
 	may, err := a.canManage()
 	if err == nil && !may {
-		err = fault.New(fault.Forbidden, op, i18n.T("cluster.manageForbidden", "Your roles do not allow you to manage nodes, devices and backups. Contact an administrator."))
+		err = fault.New(
+			fault.Forbidden, op,
+			i18n.T(
+				"cluster.manageForbidden", "Your roles do not allow you to manage nodes, devices and backups. Contact an administrator.",
+			),
+		)
 	}
 	return err
 }

@@ -62,7 +62,10 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 }
 
 func errInactiveInvitee(op string) error {
-	return fault.New(desk.PersonInactive, op, i18n.T("cluster.inactiveInvitee", "No device can be enrolled for an inactive person. Reactivate the person first."))
+	return fault.New(
+		desk.PersonInactive, op,
+		i18n.T("cluster.inactiveInvitee", "No device can be enrolled for an inactive person. Reactivate the person first."),
+	)
 }
 
 // AwaitInviteUse waits until it is committed which device an invite admitted. It fails if that is another device, which happens when a
@@ -73,7 +76,11 @@ func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 		used, err := r.Store.Committed(invite)
 		if err == nil && used != nil && used.Shown(identity.FieldDevice).AsText() != device.String() {
 			err = fault.New(
-				enrol.InviteUsed, op, i18n.T("cluster.inviteUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one."),
+				enrol.InviteUsed, op,
+				i18n.T(
+					"cluster.inviteUsed",
+					"This invitation was used by another device. Each invitation is valid for one device; ask for a new one.",
+				),
 			)
 		}
 		return used != nil, err
@@ -83,7 +90,10 @@ func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 			err,
 			fault.Unavailable,
 			op,
-			i18n.T("cluster.admissionTimeout", "No sync node confirmed this device in time. Try again with the same invitation when the nodes are available."),
+			i18n.T(
+				"cluster.admissionTimeout",
+				"No sync node confirmed this device in time. Try again with the same invitation when the nodes are available.",
+			),
 		)
 	}
 	return err
@@ -176,7 +186,10 @@ func (a Admin) checkMayInvite(op string) error {
 		return nil
 	}
 	if may, err := a.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
-		return fault.New(fault.Forbidden, op, i18n.T("cluster.inviteForbidden", "Your roles do not allow you to invite devices. Contact an administrator of your site."))
+		return fault.New(
+			fault.Forbidden, op,
+			i18n.T("cluster.inviteForbidden", "Your roles do not allow you to invite devices. Contact an administrator of your site."),
+		)
 	}
 	return nil
 }
@@ -186,7 +199,10 @@ func (a Admin) WithdrawInvite(ctx context.Context, id string) error {
 	const op = "program.WithdrawInvite"
 	raw, err := hex.DecodeString(id)
 	if err != nil || len(raw) != len(enrol.InviteID{}) || a.ledger == nil {
-		return fault.New(enrol.InviteUnknown, op, i18n.T("cluster.foreignInvite", "This invitation was not created on this device. Withdraw it on the device that created it."))
+		return fault.New(
+			enrol.InviteUnknown, op,
+			i18n.T("cluster.foreignInvite", "This invitation was not created on this device. Withdraw it on the device that created it."),
+		)
 	}
 	if err := a.checkMayInvite(op); err != nil {
 		return err

@@ -53,7 +53,11 @@ func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error
 			return fault.New(
 				store.Trimmed,
 				"program.History",
-				i18n.T("cluster.historyTrimmed", "This device no longer has the complete history of “{{.space}}”. Export the history on a device that has been in the cluster from the start.", "space", f.Space),
+				i18n.T(
+					"cluster.historyTrimmed",
+					"This device no longer has the complete history of “{{.space}}”. Export the history on a device that has been in the cluster from the start.",
+					"space", f.Space,
+				),
 			)
 		}
 		for i := range commits {
@@ -83,7 +87,11 @@ func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.
 		return fault.New(
 			store.Trimmed,
 			"program.History",
-			i18n.T("cluster.historyErased", "The content of entry {{.number}} of “{{.space}}” was erased by a node that no longer had the complete history. Export the history on a device that has been in the cluster from the start.", "number", number, "space", space),
+			i18n.T(
+				"cluster.historyErased",
+				"The content of entry {{.number}} of “{{.space}}” was erased by a node that no longer had the complete history. Export the history on a device that has been in the cluster from the start.",
+				"number", number, "space", space,
+			),
 		)
 	}
 	return h.file.WriteCommit(&audit.Commit{

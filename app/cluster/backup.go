@@ -26,7 +26,9 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return api.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
-		return api.Backup{}, fault.New(fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."))
+		return api.Backup{}, fault.New(
+			fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."),
+		)
 	}
 	recipient, err := desk.BackupRecipient(replica.Store)
 	if err != nil {
@@ -36,11 +38,16 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return api.Backup{}, fault.New(
 			fault.NotFound,
 			op,
-			i18n.T("cluster.backupNeedsKey", "Backups are encrypted with the cluster's recovery key, and none has been created yet. Create one by running holdfast recovery-key on a node."),
+			i18n.T(
+				"cluster.backupNeedsKey",
+				"Backups are encrypted with the cluster's recovery key, and none has been created yet. Create one by running holdfast recovery-key on a node.",
+			),
 		)
 	}
 	if !a.backupMu.TryLock() {
-		return api.Backup{}, fault.New(fault.Unavailable, op, i18n.T("cluster.backupRunning", "A backup is already running. Wait until it has finished."))
+		return api.Backup{}, fault.New(
+			fault.Unavailable, op, i18n.T("cluster.backupRunning", "A backup is already running. Wait until it has finished."),
+		)
 	}
 	defer a.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()

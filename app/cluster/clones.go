@@ -85,14 +85,21 @@ func (a Admin) cloneChecks() ([]api.Check, error) {
 func cloneCheck(device *query.Row, mine bool) api.Check {
 	if mine {
 		return api.Check{
-			Name:     "copied",
-			About:    device.Title,
-			Sentence: i18n.T("cluster.ownClone", "This device's data was copied or restored while another copy of it was in use. No data was lost. Use only one of the two copies."),
+			Name:  "copied",
+			About: device.Title,
+			Sentence: i18n.T(
+				"cluster.ownClone",
+				"This device's data was copied or restored while another copy of it was in use. No data was lost. Use only one of the two copies.",
+			),
 		}
 	}
 	return api.Check{
-		Name:     "device_copied",
-		About:    device.Title,
-		Sentence: i18n.T("cluster.clone", "Two copies of the device {{.device}} saved edits under the same identity. No data was lost. If both are in use, let one of them join again as a new device.", "device", device.Title),
+		Name:  "device_copied",
+		About: device.Title,
+		Sentence: i18n.T(
+			"cluster.clone",
+			"Two copies of the device {{.device}} saved edits under the same identity. No data was lost. If both are in use, let one of them join again as a new device.",
+			"device", device.Title,
+		),
 	}
 }

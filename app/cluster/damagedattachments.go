@@ -18,7 +18,10 @@ func (r *Replica) damagedAttachmentChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name:     checkDamagedAttachments,
-		Sentence: i18n.T("cluster.damagedAttachments", "Some attachments are damaged on this device and are left out of its backups. They are downloaded again as soon as a device that has them is connected. Have the disk checked."),
+		Name: checkDamagedAttachments,
+		Sentence: i18n.T(
+			"cluster.damagedAttachments",
+			"Some attachments are damaged on this device and are left out of its backups. They are downloaded again as soon as a device that has them is connected. Have the disk checked.",
+		),
 	}}
 }

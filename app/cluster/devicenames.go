@@ -50,7 +50,10 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 func ParseDeviceName(typed string) (string, error) {
 	name := strings.TrimSpace(typed)
 	if len(name) > limit.NameBytesMax {
-		return "", fault.New(fault.Invalid, "program.deviceNamed", i18n.T("cluster.nameTooLong", "This name is too long for a device. Choose a shorter one."))
+		return "", fault.New(
+			fault.Invalid, "program.deviceNamed",
+			i18n.T("cluster.nameTooLong", "This name is too long for a device. Choose a shorter one."),
+		)
 	}
 	return name, nil
 }

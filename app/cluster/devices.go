@@ -91,7 +91,10 @@ func (a Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRe
 		return err
 	}
 	if device == a.replica.Trust.Identity().Device {
-		return fault.New(fault.Invalid, op, i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."),
+		)
 	}
 	if err := a.checkMayRevoke(op); err != nil {
 		return err
@@ -124,7 +127,10 @@ func (a Admin) checkMayRevoke(op string) error {
 	if err == nil && !may[policy.DeviceRevoke] {
 		err = fault.New(
 			fault.Forbidden, op,
-			i18n.T("cluster.revokeForbidden", "Your roles do not allow you to revoke or reinstate devices. Contact an administrator of your site."),
+			i18n.T(
+				"cluster.revokeForbidden",
+				"Your roles do not allow you to revoke or reinstate devices. Contact an administrator of your site.",
+			),
 		)
 	}
 	return err

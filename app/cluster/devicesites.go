@@ -44,11 +44,18 @@ func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesR
 	}
 	for _, code := range append([]string{site}, further...) {
 		if !isSiteCode(code) {
-			return fault.New(fault.Invalid, op, i18n.T("cluster.invalidSiteCode", "“{{.code}}” is not a valid site code. Use letters and digits, such as LYO.", "code", code))
+			return fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"cluster.invalidSiteCode", "“{{.code}}” is not a valid site code. Use letters and digits, such as LYO.", "code", code,
+				),
+			)
 		}
 	}
 	if len(further)+1 > maxSitesPerDevice {
-		return fault.New(fault.Invalid, op, i18n.T("cluster.tooManySites", "A device can belong to at most {{.max}} sites.", "max", maxSitesPerDevice))
+		return fault.New(
+			fault.Invalid, op, i18n.T("cluster.tooManySites", "A device can belong to at most {{.max}} sites.", "max", maxSitesPerDevice),
+		)
 	}
 	mutations := siteMutations(state, site, further)
 	if len(mutations) == 0 {
@@ -100,7 +107,13 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	}
 	host, port, err := net.SplitHostPort(address)
 	if number, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || number == 0 || host == "" {
-		return fault.New(fault.Invalid, op, i18n.T("cluster.invalidAddress", "“{{.address}}” is not a valid address. Enter a host and port, such as node2.example.org:7420.", "address", address))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"cluster.invalidAddress", "“{{.address}}” is not a valid address. Enter a host and port, such as node2.example.org:7420.",
+				"address", address,
+			),
+		)
 	}
 	members, err := a.node.Members()
 	if err != nil {
@@ -112,7 +125,11 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	}
 	if member.Self {
 		return fault.New(
-			fault.Invalid, op, i18n.T("cluster.ownAddress", "You are connected to this node, and it announces its own address. To change the address, start it with --listen or --advertise."),
+			fault.Invalid, op,
+			i18n.T(
+				"cluster.ownAddress",
+				"You are connected to this node, and it announces its own address. To change the address, start it with --listen or --advertise.",
+			),
 		)
 	}
 	a.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address

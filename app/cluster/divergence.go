@@ -173,8 +173,12 @@ func (s *Service) divergenceChecks() []api.Check {
 	}
 	return []api.Check{
 		{
-			Name:     checkDiverged,
-			Sentence: i18n.T("cluster.diverged", "This device and {{.devices}} have different committed edits, for example because a node was restored from an old copy. No data is lost, but this will not be repaired automatically. An administrator needs to follow “holdfast runbook nodes-apart”.", "devices", strings.Join(names, ", ")),
+			Name: checkDiverged,
+			Sentence: i18n.T(
+				"cluster.diverged",
+				"This device and {{.devices}} have different committed edits, for example because a node was restored from an old copy. No data is lost, but this will not be repaired automatically. An administrator needs to follow “holdfast runbook nodes-apart”.",
+				"devices", strings.Join(names, ", "),
+			),
 		},
 	}
 }

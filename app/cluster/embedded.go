@@ -22,7 +22,11 @@ func (s *Service) leaveEmbeddedMode() error {
 	aside := filepath.Join(filepath.Dir(log), embeddedLogPrefix+s.wall().UTC().Format("20060102T150405.000"))
 	if err := diskfile.Rename(log, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
-			err, diskfile.Code(err), op, i18n.T("cluster.cannotAddNodes", "Nodes cannot be added to this site yet. Check the permissions of {{.path}}, then restart Holdfast.", "path", log),
+			err, diskfile.Code(err), op,
+			i18n.T(
+				"cluster.cannotAddNodes",
+				"Nodes cannot be added to this site yet. Check the permissions of {{.path}}, then restart Holdfast.", "path", log,
+			),
 		)
 	}
 	s.place.Embedded, s.place.Refounds = false, true

@@ -83,9 +83,18 @@ func (s *Service) followRecoveries(ctx context.Context) {
 func (s *Service) fencedMessage(edits int) i18n.Text {
 	message := i18n.T("cluster.fenced", "The cluster was recovered without this node, so it no longer commits edits.")
 	if edits > 0 {
-		return i18n.Join(" ", message, i18n.N("cluster.fencedHandover", edits, "It is handing over {{.count}} edit that the other nodes do not have.", "It is handing over {{.count}} edits that the other nodes do not have."))
+		return i18n.Join(
+			" ", message,
+			i18n.N(
+				"cluster.fencedHandover", edits, "It is handing over {{.count}} edit that the other nodes do not have.",
+				"It is handing over {{.count}} edits that the other nodes do not have.",
+			),
+		)
 	}
-	return i18n.Join(" ", message, i18n.T("cluster.fencedRejoin", "To make it a node again, stop it and run holdfast rejoin with an invitation for a node."))
+	return i18n.Join(
+		" ", message,
+		i18n.T("cluster.fencedRejoin", "To make it a node again, stop it and run holdfast rejoin with an invitation for a node."),
+	)
 }
 
 // registerFounder records this device as a node if it carried out the latest recovery. The leader calls it; it returns true if it must
@@ -170,7 +179,9 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	const op = "program.RecoveryKey"
 	if a.issuer == nil {
-		return "", fault.New(fault.Forbidden, op, i18n.T("cluster.recoveryKeyNeedsNode", "Only a sync node can create a recovery key. Create it on a node."))
+		return "", fault.New(
+			fault.Forbidden, op, i18n.T("cluster.recoveryKeyNeedsNode", "Only a sync node can create a recovery key. Create it on a node."),
+		)
 	}
 	if err := a.checkMayManage(op); err != nil {
 		return "", err

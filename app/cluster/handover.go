@@ -20,7 +20,10 @@ func (h Handover) Progress() i18n.Text {
 		return i18n.T("cluster.handoverWaiting", "Waiting for a node of the recovered cluster. {{.status}}", "status", h.Status().Sentence)
 	}
 	if waiting := h.replica.Store.PendingCount(); waiting > 0 {
-		return i18n.T("cluster.handoverPending", "Handing over the data that only this node has to the cluster. Pending edits: {{.pending}}.", "pending", waiting)
+		return i18n.T(
+			"cluster.handoverPending", "Handing over the data that only this node has to the cluster. Pending edits: {{.pending}}.",
+			"pending", waiting,
+		)
 	}
 	return i18n.T("cluster.handover", "Handing over the data that only this node has to the cluster.")
 }

@@ -62,11 +62,17 @@ func (s *Service) reportInactive(view *api.SyncStatus) {
 	case view.Revoked || !s.replica.Desk.IsInactive(s.replica.Actor().Person):
 	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
-			Name:     string(desk.PersonInactive),
-			Sentence: i18n.T("cluster.inactiveOnNode", "The user of this device is inactive and cannot edit records. The device continues to serve the site as a sync node."),
+			Name: string(desk.PersonInactive),
+			Sentence: i18n.T(
+				"cluster.inactiveOnNode",
+				"The user of this device is inactive and cannot edit records. The device continues to serve the site as a sync node.",
+			),
 		})
 	default:
 		view.Inactive = true
-		view.Sentence = i18n.T("cluster.inactive", "Your account is inactive, so this device no longer syncs. Work that is not synced yet is held for review. Contact an administrator.")
+		view.Sentence = i18n.T(
+			"cluster.inactive",
+			"Your account is inactive, so this device no longer syncs. Work that is not synced yet is held for review. Contact an administrator.",
+		)
 	}
 }

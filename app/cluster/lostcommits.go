@@ -199,20 +199,35 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 	runbook := i18n.T("cluster.restoredRunbook", "An administrator needs to follow “holdfast runbook restored-node”.")
 	switch status.Alert {
 	case session.AlertUnresolved:
-		return []api.Check{{Name: checkRestoredUnresolved, Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredUnresolved", "Ticket numbers may be issued twice."), runbook)}}
+		return []api.Check{{
+			Name:     checkRestoredUnresolved,
+			Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredUnresolved", "Ticket numbers may be issued twice."), runbook),
+		}}
 	case session.AlertStopped:
 		return []api.Check{{
-			Name: checkRestoredStopped, Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredStopped", "It has stopped issuing ticket numbers. Your work is saved."), runbook),
+			Name: checkRestoredStopped,
+			Sentence: i18n.Join(
+				" ", found, i18n.T("cluster.restoredStopped", "It has stopped issuing ticket numbers. Your work is saved."), runbook,
+			),
 		}}
 	case session.AlertRecovering:
 		return []api.Check{{
-			Name:     checkRestoredRecovering,
-			Sentence: i18n.Join(" ", found, i18n.T("cluster.restoredRecovering", "It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.")),
+			Name: checkRestoredRecovering,
+			Sentence: i18n.Join(
+				" ", found,
+				i18n.T(
+					"cluster.restoredRecovering",
+					"It has stopped issuing ticket numbers while it recovers them. Your work is saved. Keep those devices connected.",
+				),
+			),
 		}}
 	case session.AlertNodesApart:
 		return []api.Check{{
-			Name:     checkDiverged,
-			Sentence: i18n.T("cluster.nodesApart", "The sync nodes have different committed edits, for example after a restore from an old copy. New tickets may have to wait for a number. Your work is saved. An administrator needs to follow “holdfast runbook nodes-apart”."),
+			Name: checkDiverged,
+			Sentence: i18n.T(
+				"cluster.nodesApart",
+				"The sync nodes have different committed edits, for example after a restore from an old copy. New tickets may have to wait for a number. Your work is saved. An administrator needs to follow “holdfast runbook nodes-apart”.",
+			),
 		}}
 	default:
 		return diverged
@@ -222,9 +237,16 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 // restoredNodeMessage reports that a node has lost commits. witnesses names the devices that hold them, and may be empty.
 func restoredNodeMessage(witnesses string) i18n.Text {
 	if witnesses == "" {
-		return i18n.T("cluster.restored", "A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have.")
+		return i18n.T(
+			"cluster.restored",
+			"A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have.",
+		)
 	}
-	return i18n.T("cluster.restoredWitnesses", "A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have ({{.devices}}).", "devices", witnesses)
+	return i18n.T(
+		"cluster.restoredWitnesses",
+		"A sync node appears to have been restored from an old copy: it is missing committed edits that other devices have ({{.devices}}).",
+		"devices", witnesses,
+	)
 }
 
 // witnessNames lists the devices that hold the lost commits. Only the node that has the evidence knows them.
@@ -255,7 +277,10 @@ func (s *Service) recoveredCommitChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name:     checkRestoredRecovered,
-		Sentence: i18n.T("cluster.commitsRecovered", "This node was missing committed edits, for example after a restore from an old copy, and has recovered them from other devices. A ticket that had to be renumbered can still be found by its former number."),
+		Name: checkRestoredRecovered,
+		Sentence: i18n.T(
+			"cluster.commitsRecovered",
+			"This node was missing committed edits, for example after a restore from an old copy, and has recovered them from other devices. A ticket that had to be renumbered can still be found by its former number.",
+		),
 	}}
 }

@@ -229,7 +229,11 @@ func (a Admin) exclusionMessage(members []node.Member) i18n.Text {
 		slices.Contains(here, own.Address) {
 		return i18n.Text{}
 	}
-	return i18n.T("cluster.addressChanged", "The other nodes expect this node at {{.expected}}, but it is reachable at {{.actual}}. Start it at its former address, or run this on the leader: {{.command}}", "expected", own.Address, "actual", here[0], "command", "holdfast members --node "+own.Device.String()+" --address "+here[0])
+	return i18n.T(
+		"cluster.addressChanged",
+		"The other nodes expect this node at {{.expected}}, but it is reachable at {{.actual}}. Start it at its former address, or run this on the leader: {{.command}}",
+		"expected", own.Address, "actual", here[0], "command", "holdfast members --node "+own.Device.String()+" --address "+here[0],
+	)
 }
 
 // isHealthUnknown reports whether this node cannot judge a member's health, because only the leader hears from all members.
@@ -249,11 +253,20 @@ func quorumWarning(members []api.Member) i18n.Text {
 	}
 	switch {
 	case nonVoter != "":
-		return i18n.T("cluster.nonVoter", "The node {{.node}} has no vote yet: it is new or its data was damaged, and it is catching up with the other nodes. It gets its vote automatically.", "node", nonVoter)
+		return i18n.T(
+			"cluster.nonVoter",
+			"The node {{.node}} has no vote yet: it is new or its data was damaged, and it is catching up with the other nodes. It gets its vote automatically.",
+			"node", nonVoter,
+		)
 	case voters == 1:
-		return i18n.T("cluster.oneNode", "There is one node. While it is down, no edits can be committed, but work continues and is saved. Three nodes tolerate the loss of one.")
+		return i18n.T(
+			"cluster.oneNode",
+			"There is one node. While it is down, no edits can be committed, but work continues and is saved. Three nodes tolerate the loss of one.",
+		)
 	case voters == 2:
-		return i18n.T("cluster.twoNodes", "There are two nodes. If either fails, no edits can be committed until it is back. Add a third node.")
+		return i18n.T(
+			"cluster.twoNodes", "There are two nodes. If either fails, no edits can be committed until it is back. Add a third node.",
+		)
 	case voters%2 == 0:
 		return i18n.T("cluster.evenNodes", "An even number of nodes tolerates no more failures than one node fewer. Add or remove a node.")
 	}
@@ -269,7 +282,10 @@ func (a Admin) Promote(ctx context.Context, id string) error {
 	return a.node.Promote(ctx, device, func(space record.Space) uint64 { return a.commitHeldBy(device, space) })
 }
 
-var noLeaderMessage = i18n.T("cluster.removeNeedsLeader", "The cluster has no leader, so no node can be removed. Try again in a minute. If this persists, start the nodes that are not responding. If a majority of them is permanently lost, recover the cluster with holdfast recover.")
+var noLeaderMessage = i18n.T(
+	"cluster.removeNeedsLeader",
+	"The cluster has no leader, so no node can be removed. Try again in a minute. If this persists, start the nodes that are not responding. If a majority of them is permanently lost, recover the cluster with holdfast recover.",
+)
 
 // Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
 // before.
@@ -325,7 +341,9 @@ func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 		return device, err
 	}
 	if a.node == nil {
-		return device, fault.New(fault.Forbidden, op, i18n.T("cluster.membersNeedNode", "Nodes can only be managed on a node of the cluster."))
+		return device, fault.New(
+			fault.Forbidden, op, i18n.T("cluster.membersNeedNode", "Nodes can only be managed on a node of the cluster."),
+		)
 	}
 	return device, a.checkMayManage(op)
 }
@@ -334,7 +352,9 @@ func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 func parseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(strings.TrimSpace(text))
 	if err != nil {
-		return record.ID{}, fault.New(fault.Invalid, "program.parseID", i18n.T("cluster.invalidID", "“{{.id}}” is not a valid record ID.", "id", text))
+		return record.ID{}, fault.New(
+			fault.Invalid, "program.parseID", i18n.T("cluster.invalidID", "“{{.id}}” is not a valid record ID.", "id", text),
+		)
 	}
 	return id, nil
 }

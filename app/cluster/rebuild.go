@@ -30,7 +30,10 @@ type rebuildState struct {
 // checkRebuilding names the health check of a node that is rebuilding its data.
 const checkRebuilding = "rebuilding"
 
-var rebuildingMessage = i18n.T("cluster.rebuilding", "This node's data was damaged. It is rebuilding from the other nodes and does not vote until it has finished. No data is lost.")
+var rebuildingMessage = i18n.T(
+	"cluster.rebuilding",
+	"This node's data was damaged. It is rebuilding from the other nodes and does not vote until it has finished. No data is lost.",
+)
 
 // needsEmptyStore reports whether the store must be opened empty: the Raft cluster has removed this node, and its data is not set aside
 // yet.
@@ -78,7 +81,11 @@ func (r *Replica) SetDamagedLogAside(context.Context) error {
 			err,
 			diskfile.Code(err),
 			"program.beginAnew",
-			i18n.T("cluster.logNotMoved", "This node's damaged log could not be moved aside. Check the permissions of {{.path}}, then restart the node.", "path", r.folder.Path("raft")),
+			i18n.T(
+				"cluster.logNotMoved",
+				"This node's damaged log could not be moved aside. Check the permissions of {{.path}}, then restart the node.", "path",
+				r.folder.Path("raft"),
+			),
 		)
 	}
 	r.rebuild.Begun = true
@@ -176,7 +183,9 @@ func (s *Service) leaveAndRebuild(ctx context.Context) {
 // requestRemoval asks the Raft leader to let this node leave, trying each known node in turn and following redirects. stopped says that
 // this node no longer uses its Raft log. It fails with fault.Unavailable if no leader agrees.
 func (s *Service) requestRemoval(ctx context.Context, stopped bool) error {
-	failed := error(fault.New(fault.Unavailable, "program.askToLeave", i18n.T("cluster.noRebuildSource", "No other node is known to rebuild from.")))
+	failed := error(fault.New(
+		fault.Unavailable, "program.askToLeave", i18n.T("cluster.noRebuildSource", "No other node is known to rebuild from."),
+	))
 	own := s.device.ID()
 	for _, peer := range s.knownPeers() {
 		if peer.Role != enrol.Node || peer.Device == own {

@@ -32,7 +32,11 @@ func (r *Replica) renumberedChecks(ctx context.Context) []api.Check {
 	}
 	return []api.Check{{
 		Name: checkRenumbered, Count: count,
-		Sentence: i18n.T("cluster.renumbered", "Tickets or other records were renumbered after a recovery ({{.total}} in total). A former number may now belong to another ticket as well; search finds both. The Sync screen lists the old and new numbers.", "total", count),
+		Sentence: i18n.T(
+			"cluster.renumbered",
+			"Tickets or other records were renumbered after a recovery ({{.total}} in total). A former number may now belong to another ticket as well; search finds both. The Sync screen lists the old and new numbers.",
+			"total", count,
+		),
 	}}
 }
 

@@ -74,8 +74,11 @@ func (r *Replica) repairedFileChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name:     checkFilesRepaired,
-		Sentence: i18n.T("cluster.filesRepaired", "Some small files in this device's data folder were damaged, for example by a power cut, and have been repaired. No data is missing. This notice is shown for one day. If it comes back, have the disk checked."),
+		Name: checkFilesRepaired,
+		Sentence: i18n.T(
+			"cluster.filesRepaired",
+			"Some small files in this device's data folder were damaged, for example by a power cut, and have been repaired. No data is missing. This notice is shown for one day. If it comes back, have the disk checked.",
+		),
 	}}
 }
 

@@ -131,7 +131,10 @@ func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 			err,
 			fault.Unavailable,
 			"program.agreed",
-			i18n.T("cluster.commitTimeout", "No sync node committed the edit in time. The edit is saved; try again when the nodes are available."),
+			i18n.T(
+				"cluster.commitTimeout",
+				"No sync node committed the edit in time. The edit is saved; try again when the nodes are available.",
+			),
 		)
 	}
 	return err

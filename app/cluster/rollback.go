@@ -21,7 +21,11 @@ func (r *Replica) rollbackChecks() []api.Check {
 		return nil
 	}
 	return []api.Check{{
-		Name:     checkRolledBack,
-		Sentence: i18n.T("cluster.rolledBack", "This device's data was rolled back to {{.at}}. Edits that you synced after that will be recovered from other devices, without duplicates. Edits that were not synced exist only in the data that was replaced. If you still have that data, start Holdfast on it once with --data, wait until it is up to date, then continue here.", "at", found.RestoredTo.Time().Local()),
+		Name: checkRolledBack,
+		Sentence: i18n.T(
+			"cluster.rolledBack",
+			"This device's data was rolled back to {{.at}}. Edits that you synced after that will be recovered from other devices, without duplicates. Edits that were not synced exist only in the data that was replaced. If you still have that data, start Holdfast on it once with --data, wait until it is up to date, then continue here.",
+			"at", found.RestoredTo.Time().Local(),
+		),
 	}}
 }

@@ -75,7 +75,10 @@ func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 		return err
 	}
 	if identity.Device != record.DeviceOf(key) || !key.Equal(ed25519.PublicKey(device.Key)) {
-		return fault.New(enrol.NotEnrolled, op, i18n.T("cluster.foreignCertificate", "Another device sent a certificate for the wrong device. The certificate was rejected."))
+		return fault.New(
+			enrol.NotEnrolled, op,
+			i18n.T("cluster.foreignCertificate", "Another device sent a certificate for the wrong device. The certificate was rejected."),
+		)
 	}
 	return r.store.SetMeta(ctx, certificatePrefix+identity.Device.String(), device.Certificate)
 }

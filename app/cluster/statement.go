@@ -43,7 +43,8 @@ func (g *NewGeneration) Sign(
 	var salt [4]byte
 	if _, err := io.ReadFull(g.Folder.Random, salt[:]); err != nil {
 		return signed, fault.Wrap(
-			err, fault.Internal, "program.Recover", i18n.T("cluster.noRandom", "The system's random number generator failed. Nothing was changed; try again."),
+			err, fault.Internal, "program.Recover",
+			i18n.T("cluster.noRandom", "The system's random number generator failed. Nothing was changed; try again."),
 		)
 	}
 	statement := generation.Statement{

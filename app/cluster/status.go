@@ -107,7 +107,13 @@ func (s *Service) incompleteDataChecks() []api.Check {
 	if aside, err := s.replica.Store.Incomplete(); err != nil || aside == "" || !s.comparedAfterRebuild.Load() {
 		return nil
 	}
-	return []api.Check{{Name: checkIncomplete, Sentence: i18n.T("cluster.incomplete", "This site's only node was damaged, and some committed edits may be missing. If the site has another device, follow “holdfast runbook rebuild-from-a-laptop”. Otherwise follow “holdfast runbook restore”.")}}
+	return []api.Check{{
+		Name: checkIncomplete,
+		Sentence: i18n.T(
+			"cluster.incomplete",
+			"This site's only node was damaged, and some committed edits may be missing. If the site has another device, follow “holdfast runbook rebuild-from-a-laptop”. Otherwise follow “holdfast runbook restore”.",
+		),
+	}}
 }
 
 // knownPeers returns the devices that a joining device should know, this one first.
@@ -144,7 +150,14 @@ func (s *Service) Status() api.SyncStatus {
 		view.Sentence = s.fencedMessage(status.Waiting)
 	}
 	if behind := s.replica.clock.lag(); behind > 0 {
-		view.Clock = api.ClockStatus{Suspicious: true, Sentence: i18n.T("cluster.clockBehind", "This computer's clock is {{.lag}} behind the sync nodes. Your edits are stamped with the nodes' time. Correct the clock.", "lag", behind.Round(time.Minute))}
+		view.Clock = api.ClockStatus{
+			Suspicious: true,
+			Sentence: i18n.T(
+				"cluster.clockBehind",
+				"This computer's clock is {{.lag}} behind the sync nodes. Your edits are stamped with the nodes' time. Correct the clock.",
+				"lag", behind.Round(time.Minute),
+			),
+		}
 	}
 	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
 	// These warnings take precedence over what the sessions report.
@@ -200,9 +213,15 @@ func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 // revokedMessage tells the user that this device was revoked. A desktop can be reinstated; a node must join as a new device.
 func (s *Service) revokedMessage() i18n.Text {
 	if s.replica.IsNode() && !s.place.Embedded {
-		return i18n.T("cluster.nodeRemoved", "This node was removed from the cluster and no longer syncs. To make it a node again, stop it and run holdfast rejoin with an invitation for a node.")
+		return i18n.T(
+			"cluster.nodeRemoved",
+			"This node was removed from the cluster and no longer syncs. To make it a node again, stop it and run holdfast rejoin with an invitation for a node.",
+		)
 	}
-	return i18n.T("cluster.revoked", "An administrator revoked this device, so it no longer syncs. Its data is still saved on it. Contact an administrator.")
+	return i18n.T(
+		"cluster.revoked",
+		"An administrator revoked this device, so it no longer syncs. Its data is still saved on it. Contact an administrator.",
+	)
 }
 
 // isRefusedAsRevoked reports whether this device is offline because it was revoked, which it learns from a peer that refuses it.
@@ -220,9 +239,15 @@ func statusMessage(status *syncer.Status, zone *time.Location) i18n.Text {
 	case syncer.Waiting:
 		return i18n.N("cluster.waiting", status.Waiting, "{{.count}} edit not synced yet.", "{{.count}} edits not synced yet.")
 	case syncer.Offline:
-		return i18n.T("cluster.offline", "Offline since {{.time}}. Your work is saved and will be synced when another device is reachable.", "time", clockTime(status.Since, zone))
+		return i18n.T(
+			"cluster.offline", "Offline since {{.time}}. Your work is saved and will be synced when another device is reachable.", "time",
+			clockTime(status.Since, zone),
+		)
 	case syncer.Paused:
-		return i18n.T("cluster.paused", "Working offline since {{.time}}. Your work is saved and will be synced when you go online again.", "time", clockTime(status.Since, zone))
+		return i18n.T(
+			"cluster.paused", "Working offline since {{.time}}. Your work is saved and will be synced when you go online again.", "time",
+			clockTime(status.Since, zone),
+		)
 	}
 	return i18n.T("cluster.upToDate", "Up to date.")
 }

@@ -91,7 +91,10 @@ func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []api.Check {
 		if peer.Role == enrol.Node && peer.Connected && semver.Compare("v"+s.syncer.VersionOf(peer.Device), own) < 0 {
 			return []api.Check{{
 				Name: "older_node", About: peer.Name,
-				Sentence: i18n.T("cluster.olderNode", "A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost."),
+				Sentence: i18n.T(
+					"cluster.olderNode",
+					"A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost.",
+				),
 			}}
 		}
 	}

@@ -66,8 +66,9 @@ func (e *environment) newCommand() *cobra.Command {
 // committed.
 func (e *environment) changeCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "change NUMBER FIELD=VALUE…", Short: e.text(i18n.T("command.changeShort", "Edit the fields, status, lists or links of a record")),
-		Args: atLeastOneArg,
+		Use:   "change NUMBER FIELD=VALUE…",
+		Short: e.text(i18n.T("command.changeShort", "Edit the fields, status, lists or links of a record")),
+		Args:  atLeastOneArg,
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -173,7 +174,9 @@ func findField(kind *api.KindDetail, word string) int {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
 	if at < 0 && word != "" {
-		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return strings.EqualFold(f.Name, word) || isTranslationOf(f.Label, word) })
+		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool {
+			return strings.EqualFold(f.Name, word) || isTranslationOf(f.Label, word)
+		})
 	}
 	return at
 }
@@ -190,20 +193,37 @@ func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated 
 	}
 	all := strings.Join(names, ", ")
 	if !separated {
-		return fault.New(fault.Invalid, op, i18n.T("command.notAnAssignment", "“{{.argument}}” is not an assignment. Write it as field=value. Fields of “{{.kind}}”: {{.fields}}.", "argument", typed, "kind", i18n.Term(kind.Label), "fields", all))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"command.notAnAssignment",
+				"“{{.argument}}” is not an assignment. Write it as field=value. Fields of “{{.kind}}”: {{.fields}}.", "argument", typed,
+				"kind", i18n.Term(kind.Label), "fields", all,
+			),
+		)
 	}
 	suggestion := finding.Nearest(name, names)
 	if label := finding.Nearest(name, slices.Sorted(maps.Keys(labels))); suggestion == "" && label != "" {
 		suggestion = labels[label]
 	}
 	if suggestion != "" {
-		return fault.New(fault.Invalid, op, i18n.T("command.similarField", "“{{.kind}}” has no field called “{{.name}}”. Did you mean {{.suggestion}}? Available fields: {{.fields}}.", "kind", i18n.Term(kind.Label), "name", name, "suggestion", suggestion, "fields", all))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"command.similarField",
+				"“{{.kind}}” has no field called “{{.name}}”. Did you mean {{.suggestion}}? Available fields: {{.fields}}.", "kind",
+				i18n.Term(kind.Label), "name", name, "suggestion", suggestion, "fields", all,
+			),
+		)
 	}
 	return fault.New(fault.Invalid, op, unknownFieldMessage(kind, name, names))
 }
 
 func unknownFieldMessage(kind *api.KindDetail, name string, available []string) i18n.Text {
-	return i18n.T("command.unknownField", "“{{.kind}}” has no field called “{{.name}}”. Available fields: {{.fields}}.", "kind", i18n.Term(kind.Label), "name", name, "fields", strings.Join(available, ", "))
+	return i18n.T(
+		"command.unknownField", "“{{.kind}}” has no field called “{{.name}}”. Available fields: {{.fields}}.", "kind",
+		i18n.Term(kind.Label), "name", name, "fields", strings.Join(available, ", "),
+	)
 }
 
 // parseInitialFields converts assignments into the field values of a new record.
@@ -313,7 +333,11 @@ func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) er
 		}
 	}
 	return fault.New(
-		fault.Invalid, "command.step", i18n.T("command.unreachableStatus", "There is no transition from “{{.from}}” to {{.to}}. Available transitions: {{.available}}.", "from", i18n.Term(now), "to", step.To, "available", i18n.Join(", ", allowed...)),
+		fault.Invalid, "command.step",
+		i18n.T(
+			"command.unreachableStatus", "There is no transition from “{{.from}}” to {{.to}}. Available transitions: {{.available}}.",
+			"from", i18n.Term(now), "to", step.To, "available", i18n.Join(", ", allowed...),
+		),
 	)
 }
 
@@ -340,7 +364,13 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.
 	if len(typed) == 0 {
 		return err
 	}
-	return fault.New(fault.CodeOf(err), "command.step", i18n.T("command.addAfterStatus", "{{.problem}} Add after the status: {{.arguments}}", "problem", fault.MessageOf(err), "arguments", strings.Join(typed, " ")))
+	return fault.New(
+		fault.CodeOf(err), "command.step",
+		i18n.T(
+			"command.addAfterStatus", "{{.problem}} Add after the status: {{.arguments}}", "problem", fault.MessageOf(err), "arguments",
+			strings.Join(typed, " "),
+		),
+	)
 }
 
 // withRequiredFieldsHint adds example arguments for the missing fields to the error of a refused new record.
@@ -360,7 +390,13 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]a
 	if len(typed) == 0 {
 		return err
 	}
-	return fault.New(workflow.FieldMissing, "command.new", i18n.T("command.addToCommand", "{{.problem}} Add to the command: {{.arguments}}", "problem", fault.MessageOf(err), "arguments", strings.Join(typed, " ")))
+	return fault.New(
+		workflow.FieldMissing, "command.new",
+		i18n.T(
+			"command.addToCommand", "{{.problem}} Add to the command: {{.arguments}}", "problem", fault.MessageOf(err), "arguments",
+			strings.Join(typed, " "),
+		),
+	)
 }
 
 // exampleValues joins up to twelve choice keys with "|". It ends in an ellipsis if there are more, or none.
@@ -407,7 +443,13 @@ func operationFor(a *assignment, value any, found *api.RecordDetail) api.Mutatio
 func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word string) (any, error) {
 	const op = "command.value"
 	if field.ReadOnly {
-		return nil, fault.New(fault.Invalid, op, i18n.T("command.computedField", "“{{.field}}” is calculated from other fields. Edit those fields instead.", "field", i18n.Term(field.Label)))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"command.computedField", "“{{.field}}” is calculated from other fields. Edit those fields instead.", "field",
+				i18n.Term(field.Label),
+			),
+		)
 	}
 	if word == "" {
 		return nil, nil
@@ -425,14 +467,25 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 	case record.TypeInteger:
 		number, err := strconv.ParseInt(word, 10, 64)
 		if err != nil {
-			return nil, fault.New(fault.Invalid, op, i18n.T("command.notAnInteger", "“{{.field}}” must be a whole number, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"command.notAnInteger", "“{{.field}}” must be a whole number, not “{{.value}}”.", "field", i18n.Term(field.Label),
+					"value", word,
+				),
+			)
 		}
 		return number, nil
 	case record.TypeMoney:
 		cents, ok := parseAmount(word, conn.language)
 		if !ok {
 			return nil, fault.New(
-				fault.Invalid, op, i18n.T("command.notAnAmount", "“{{.field}}” must be an amount without thousands separators, such as 1249.50, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word),
+				fault.Invalid, op,
+				i18n.T(
+					"command.notAnAmount",
+					"“{{.field}}” must be an amount without thousands separators, such as 1249.50, not “{{.value}}”.", "field",
+					i18n.Term(field.Label), "value", word,
+				),
 			)
 		}
 		return cents, nil
@@ -443,7 +496,12 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 		case "no", "false", "0":
 			return false, nil
 		}
-		return nil, fault.New(fault.Invalid, op, i18n.T("command.notYesOrNo", "“{{.field}}” must be yes or no, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"command.notYesOrNo", "“{{.field}}” must be yes or no, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word,
+			),
+		)
 	case record.TypeInstant:
 		zone, err := conn.zone(ctx)
 		if err != nil {
@@ -457,12 +515,24 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 // unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
 func unknownReferenceError(field *api.FieldMeta, word string) error {
 	create := fmt.Sprintf("holdfast new %s title=%q", field.Target, word)
-	message := i18n.T("command.unknownReference", "{{.field}}: there is no record called “{{.name}}”. Create it first: {{.command}}", "field", i18n.Term(field.Label), "name", word, "command", create)
+	message := i18n.T(
+		"command.unknownReference", "{{.field}}: there is no record called “{{.name}}”. Create it first: {{.command}}", "field",
+		i18n.Term(field.Label), "name", word, "command", create,
+	)
 	if field.Target == identity.Person {
-		message = i18n.T("command.unknownPersonReference", "{{.field}}: there is no person called “{{.name}}”. Create the person first: {{.command}}", "field", i18n.Term(field.Label), "name", word, "command", create)
+		message = i18n.T(
+			"command.unknownPersonReference", "{{.field}}: there is no person called “{{.name}}”. Create the person first: {{.command}}",
+			"field", i18n.Term(field.Label), "name", word, "command", create,
+		)
 	}
 	if field.Name == trait.FieldCaller {
-		message = i18n.Join("\n", message, i18n.T("command.requesterNameOnly", "Or record only the name: {{.argument}}", "argument", fmt.Sprintf("%s=%q", trait.FieldCallerName, word)))
+		message = i18n.Join(
+			"\n", message,
+			i18n.T(
+				"command.requesterNameOnly", "Or record only the name: {{.argument}}", "argument",
+				fmt.Sprintf("%s=%q", trait.FieldCallerName, word),
+			),
+		)
 	}
 	return fault.New(fault.NotFound, "command.value", message)
 }
@@ -474,7 +544,10 @@ func currentPersonID(ctx context.Context, conn *client) (any, error) {
 		return nil, err
 	}
 	if me.Person == nil {
-		return nil, fault.New(fault.NotFound, "command.value", i18n.T("command.noCurrentUser", "This device has no user, so “me” cannot be used. Enter a name."))
+		return nil, fault.New(
+			fault.NotFound, "command.value",
+			i18n.T("command.noCurrentUser", "This device has no user, so “me” cannot be used. Enter a name."),
+		)
 	}
 	return me.Person.ID, nil
 }
@@ -493,7 +566,11 @@ func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, 
 		}
 	}
 	return nil, fault.New(
-		fault.Invalid, "command.value", i18n.T("command.notADate", "“{{.field}}” must be a date such as 2026-03-10 or 2026-03-10 14:00, not “{{.value}}”.", "field", i18n.Term(field.Label), "value", word),
+		fault.Invalid, "command.value",
+		i18n.T(
+			"command.notADate", "“{{.field}}” must be a date such as 2026-03-10 or 2026-03-10 14:00, not “{{.value}}”.", "field",
+			i18n.Term(field.Label), "value", word,
+		),
 	)
 }
 
@@ -516,7 +593,11 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 		return keys[0], nil
 	}
 	return nil, fault.New(
-		fault.Invalid, "command.value", i18n.T("command.invalidChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Valid values: {{.choices}}.", "field", i18n.Term(field.Label), "value", word, "choices", i18n.Join(", ", choices...)),
+		fault.Invalid, "command.value",
+		i18n.T(
+			"command.invalidChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Valid values: {{.choices}}.", "field",
+			i18n.Term(field.Label), "value", word, "choices", i18n.Join(", ", choices...),
+		),
 	)
 }
 
@@ -543,7 +624,9 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	case len(hits) == 1:
 		return hits[0].ID, nil
 	case len(hits) == 0:
-		return "", fault.New(fault.NotFound, "command.find", i18n.T("command.recordNotFound", "No record matches “{{.name}}”.", "name", word))
+		return "", fault.New(
+			fault.NotFound, "command.find", i18n.T("command.recordNotFound", "No record matches “{{.name}}”.", "name", word),
+		)
 	}
 	names := make([]string, 0, len(hits))
 	for _, hit := range hits[:min(len(hits), 5)] {
@@ -554,7 +637,11 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 		names = append(names, name)
 	}
 	return "", fault.New(
-		fault.Conflict, "command.find", i18n.T("command.ambiguousRecord", "“{{.name}}” matches several records: {{.matches}}. Enter the full number, title or ID.", "name", word, "matches", strings.Join(names, "; ")),
+		fault.Conflict, "command.find",
+		i18n.T(
+			"command.ambiguousRecord", "“{{.name}}” matches several records: {{.matches}}. Enter the full number, title or ID.", "name",
+			word, "matches", strings.Join(names, "; "),
+		),
 	)
 }
 

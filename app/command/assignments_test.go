@@ -157,7 +157,9 @@ func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 		{Name: "channel", Choices: []api.Choice{{Key: "phone"}, {Key: "email"}}},
 		{Name: "own_floor", Required: true, ShownWhen: []api.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
 	}
-	err := withRequiredFieldsHint(fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), kind, map[string]any{"caller_name": "Mia"})
+	err := withRequiredFieldsHint(
+		fault.New(workflow.FieldMissing, "", i18n.Verbatim("It needs more.")), kind, map[string]any{"caller_name": "Mia"},
+	)
 	if want := "It needs more. Add to the command: title=… channel=phone|email"; fault.SentenceOf(err) != want {
 		t.Errorf("it says %q, want %q", fault.SentenceOf(err), want)
 	}

@@ -20,14 +20,20 @@ func (e *environment) auditCommand() *cobra.Command {
 	}
 	c.AddCommand(
 		&cobra.Command{
-			Use: "export FILE", Short: e.text(i18n.T("command.auditExportShort", "Export the committed history with all hashes and signatures (- for standard output)")),
+			Use: "export FILE",
+			Short: e.text(i18n.T(
+				"command.auditExportShort", "Export the committed history with all hashes and signatures (- for standard output)",
+			)),
 			Args: oneArg,
 			RunE: func(c *cobra.Command, args []string) error {
 				return e.withClient(c.Context(), func(conn *client) error { return e.saveResponse(c.Context(), conn, "/audits", args[0]) })
 			},
 		},
 		&cobra.Command{
-			Use: "verify FILE", Short: e.text(i18n.T("command.auditVerifyShort", "Verify all hashes and signatures of an exported history or audit pack (needs no data folder)")),
+			Use: "verify FILE",
+			Short: e.text(i18n.T(
+				"command.auditVerifyShort", "Verify all hashes and signatures of an exported history or audit pack (needs no data folder)",
+			)),
 			Args: oneArg,
 			RunE: func(_ *cobra.Command, args []string) error { return e.verifyAuditFile(args[0]) },
 		})
@@ -38,7 +44,9 @@ func (e *environment) auditCommand() *cobra.Command {
 func (e *environment) verifyAuditFile(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
-		return fault.Wrap(err, fault.NotFound, "command.verify", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
+		return fault.Wrap(
+			err, fault.NotFound, "command.verify", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
+		)
 	}
 	defer file.Close()
 	report, err := verifyHistoryOrPack(bufio.NewReader(file))
@@ -50,17 +58,33 @@ func (e *environment) verifyAuditFile(path string) error {
 		return err
 	}
 	return e.print(report, func(w printer) {
-		w.println(i18n.T("command.auditVerified", "Verified: this is the committed history of cluster {{.cluster}}, exported on {{.at}}.\n", "cluster", report.Head.Cluster, "at", report.Head.Made.Local().Format("2006-01-02 15:04 MST")))
+		w.println(i18n.T(
+			"command.auditVerified", "Verified: this is the committed history of cluster {{.cluster}}, exported on {{.at}}.\n", "cluster",
+			report.Head.Cluster, "at", report.Head.Made.Local().Format("2006-01-02 15:04 MST"),
+		))
 		if report.SealedBy != "" {
-			w.println(i18n.T("command.auditPackIntact", "The audit pack has not been modified since device {{.device}} signed it.", "device", report.SealedBy))
+			w.println(i18n.T(
+				"command.auditPackIntact", "The audit pack has not been modified since device {{.device}} signed it.", "device",
+				report.SealedBy,
+			))
 		}
 		for _, s := range report.Spaces {
-			w.println(i18n.N("command.auditSpace", s.Commits, "{{.space}}: {{.count}} entry verified, up to hash {{.hash}}", "{{.space}}: {{.count}} entries verified, up to hash {{.hash}}", "space", s.Space, "hash", s.Chain))
+			w.println(i18n.N(
+				"command.auditSpace", s.Commits, "{{.space}}: {{.count}} entry verified, up to hash {{.hash}}",
+				"{{.space}}: {{.count}} entries verified, up to hash {{.hash}}", "space", s.Space, "hash", s.Chain,
+			))
 			if s.Redacted > 0 {
-				w.printIndented(i18n.N("command.auditErased", s.Redacted, "The content of {{.count}} entry was erased permanently. The history shows who erased it.", "The content of {{.count}} entries was erased permanently. The history shows who erased what."))
+				w.printIndented(i18n.N(
+					"command.auditErased", s.Redacted,
+					"The content of {{.count}} entry was erased permanently. The history shows who erased it.",
+					"The content of {{.count}} entries was erased permanently. The history shows who erased what.",
+				))
 			}
 			if s.Unsigned > 0 {
-				w.printIndented(i18n.N("command.auditUnsigned", s.Unsigned, "{{.count}} entry at the end belongs to a signed batch that is not complete yet.", "The last {{.count}} entries belong to a signed batch that is not complete yet."))
+				w.printIndented(i18n.N(
+					"command.auditUnsigned", s.Unsigned, "{{.count}} entry at the end belongs to a signed batch that is not complete yet.",
+					"The last {{.count}} entries belong to a signed batch that is not complete yet.",
+				))
 			}
 		}
 	})

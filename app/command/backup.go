@@ -16,12 +16,19 @@ import (
 // backupCommand builds "holdfast backup", which writes an encrypted backup of this device and verifies it with a trial restore.
 func (e *environment) backupCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "backup FILE", Short: e.text(i18n.T("command.backupShort", "Create and verify an encrypted backup of this device")), Args: oneArg,
-		Long: e.text(i18n.T("command.backupLong", "Write a consistent snapshot of all data on this device to an encrypted file, and verify it with a test restore into a temporary folder.\nThe backup is encrypted with the cluster's recovery key. Holdfast can keep running during the backup.")),
+		Use: "backup FILE", Short: e.text(i18n.T("command.backupShort", "Create and verify an encrypted backup of this device")),
+		Args: oneArg,
+		Long: e.text(i18n.T(
+			"command.backupLong",
+			"Write a consistent snapshot of all data on this device to an encrypted file, and verify it with a test restore into a temporary folder.\nThe backup is encrypted with the cluster's recovery key. Holdfast can keep running during the backup.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			file, err := filepath.Abs(args[0])
 			if err != nil {
-				return fault.Wrap(err, fault.Invalid, "command.backup", i18n.T("command.invalidPath", "The path {{.path}} cannot be used.", "path", args[0]))
+				return fault.Wrap(
+					err, fault.Invalid, "command.backup",
+					i18n.T("command.invalidPath", "The path {{.path}} cannot be used.", "path", args[0]),
+				)
 			}
 			return e.withClient(c.Context(), func(conn *client) error {
 				var backup api.Backup
@@ -29,9 +36,18 @@ func (e *environment) backupCommand() *cobra.Command {
 					return err
 				}
 				return e.print(backup, func(w printer) {
-					w.println(i18n.T("command.backupDone", "Backed up all data on this device to {{.file}} ({{.attachments}}, {{.edits}}, {{.size}} MB). The backup was verified with a test restore.", "file", backup.File, "attachments", attachmentCount(backup.Files), "edits", pendingEditCount(backup.Waiting), "size", w.megabytes(int64(backup.Bytes))))
+					w.println(i18n.T(
+						"command.backupDone",
+						"Backed up all data on this device to {{.file}} ({{.attachments}}, {{.edits}}, {{.size}} MB). The backup was verified with a test restore.",
+						"file", backup.File, "attachments", attachmentCount(backup.Files), "edits", pendingEditCount(backup.Waiting),
+						"size", w.megabytes(int64(backup.Bytes)),
+					))
 					if backup.DamagedFiles > 0 {
-						w.println(i18n.N("command.backupDamaged", backup.DamagedFiles, "Warning: {{.count}} damaged attachment was left out. Back up again once another device has supplied an intact copy.", "Warning: {{.count}} damaged attachments were left out. Back up again once another device has supplied intact copies."))
+						w.println(i18n.N(
+							"command.backupDamaged", backup.DamagedFiles,
+							"Warning: {{.count}} damaged attachment was left out. Back up again once another device has supplied an intact copy.",
+							"Warning: {{.count}} damaged attachments were left out. Back up again once another device has supplied intact copies.",
+						))
 					}
 				})
 			})
@@ -44,8 +60,12 @@ func (e *environment) restoreCommand() *cobra.Command {
 	var key, device string
 	var encrypt, anyway bool
 	c := &cobra.Command{
-		Use: "restore FILE", Short: e.text(i18n.T("command.restoreShort", "Restore the cluster from a backup into an empty data folder")), Args: oneArg,
-		Long: e.text(i18n.T("command.restoreLong", "Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.")),
+		Use: "restore FILE", Short: e.text(i18n.T("command.restoreShort", "Restore the cluster from a backup into an empty data folder")),
+		Args: oneArg,
+		Long: e.text(i18n.T(
+			"command.restoreLong",
+			"Restore the cluster from a backup into an empty data folder.\n\nThe folder becomes a new device: the first node of a new generation, with all data from the backup. Newer data on other devices is added when they sync.\nThe new folder is only encrypted if you add --encrypt, even if the original folder was encrypted.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			text, err := readRecoveryKey(key)
 			if err != nil {
@@ -61,8 +81,13 @@ func (e *environment) restoreCommand() *cobra.Command {
 			}
 			return e.print(done, func(w printer) {
 				printRecovered(w, &done)
-				w.println(i18n.T("command.restoreUser", "Work on this device is recorded under the name of the person who made the backup."))
-				w.println(i18n.T("command.restoreNumbers", "Numbers assigned after the backup will be reused. Newer tickets that sync from other devices get new numbers."))
+				w.println(i18n.T(
+					"command.restoreUser", "Work on this device is recorded under the name of the person who made the backup.",
+				))
+				w.println(i18n.T(
+					"command.restoreNumbers",
+					"Numbers assigned after the backup will be reused. Newer tickets that sync from other devices get new numbers.",
+				))
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
@@ -71,7 +96,12 @@ func (e *environment) restoreCommand() *cobra.Command {
 	addDeviceNameFlag(e.locale(), c, &device)
 	addAnywayFlag(e.locale(), c, &anyway)
 	c.Flags().StringVar(
-		&key, "recovery-key", "", e.text(i18n.T("command.restoreKeyFlag", "recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})", "variable", recoveryKeyVariable)),
+		&key, "recovery-key", "",
+		e.text(i18n.T(
+			"command.restoreKeyFlag",
+			"recovery key that was valid when the backup was made, or a file that contains it (or set {{.variable}})", "variable",
+			recoveryKeyVariable,
+		)),
 	)
 	return c
 }

@@ -27,7 +27,10 @@ import (
 func (e *environment) bundleCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "bundle", Short: e.text(i18n.T("command.bundleShort", "Sync with unreachable devices through offline bundles")), Args: noArgs,
-		Long: e.text(i18n.T("command.bundleLong", "Sync with unreachable devices through offline bundles, for example on a USB drive.\nA bundle is signed by this device and encrypted so that only the devices of its organisation can read it. It is safe to import a bundle twice.")),
+		Long: e.text(i18n.T(
+			"command.bundleLong",
+			"Sync with unreachable devices through offline bundles, for example on a USB drive.\nA bundle is signed by this device and encrypted so that only the devices of its organisation can read it. It is safe to import a bundle twice.",
+		)),
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(e.bundleExportCommand(), e.bundleImportCommand(), e.bundleInspectCommand(), e.bundleWaitingCommand())
@@ -44,8 +47,12 @@ type bundleFlags struct {
 func (e *environment) bundleExportCommand() *cobra.Command {
 	var flags bundleFlags
 	c := &cobra.Command{
-		Use: "export FILE", Short: e.text(i18n.T("command.bundleExportShort", "Export pending and committed edits to an offline bundle")), Args: oneArg,
-		Long: e.text(i18n.T("command.bundleExportLong", "Export all pending edits, whoever made them, and the committed edits that the recipients are not known to have.\nWith --part-size, the bundle may be split into FILE.001, FILE.002 and so on. If FILE is a folder, the bundle is named automatically.")),
+		Use: "export FILE", Short: e.text(i18n.T("command.bundleExportShort", "Export pending and committed edits to an offline bundle")),
+		Args: oneArg,
+		Long: e.text(i18n.T(
+			"command.bundleExportLong",
+			"Export all pending edits, whoever made them, and the committed edits that the recipients are not known to have.\nWith --part-size, the bundle may be split into FILE.001, FILE.002 and so on. If FILE is a folder, the bundle is named automatically.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			size, err := parseBytes(flags.partSize)
 			if err != nil {
@@ -55,21 +62,31 @@ func (e *environment) bundleExportCommand() *cobra.Command {
 				return usageError{i18n.T("command.partSizeTooSmall", "--part-size must be at least 4MiB.")}
 			}
 			if !slices.Contains([]string{"lacking", "all", "none"}, flags.request.Commits) {
-				return usageError{i18n.T("command.invalidCommits", "--commits must be lacking, all or none, not “{{.value}}”.", "value", flags.request.Commits)}
+				return usageError{
+					i18n.T(
+						"command.invalidCommits", "--commits must be lacking, all or none, not “{{.value}}”.", "value",
+						flags.request.Commits,
+					),
+				}
 			}
 			flags.request.PartBytes = size
 			return e.withClient(c.Context(), func(conn *client) error { return e.exportBundle(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().StringVar(
-		&flags.device, "for", "", e.text(i18n.T("command.bundleForFlag", "name or ID of the receiving device; the bundle starts at that device's last known state")),
+		&flags.device, "for", "",
+		e.text(i18n.T("command.bundleForFlag", "name or ID of the receiving device; the bundle starts at that device's last known state")),
 	)
 	c.Flags().StringVar(
-		&flags.request.Commits, "commits", "lacking", e.text(i18n.T("command.bundleCommitsFlag", "committed edits to include: lacking (those the recipients are not known to have), all or none")),
+		&flags.request.Commits, "commits", "lacking",
+		e.text(i18n.T(
+			"command.bundleCommitsFlag", "committed edits to include: lacking (those the recipients are not known to have), all or none",
+		)),
 	)
 	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, e.text(i18n.T("command.bundleNoFilesFlag", "leave out attachments")))
 	c.Flags().StringVar(
-		&flags.partSize, "part-size", "", e.text(i18n.T("command.bundlePartSizeFlag", "maximum size of each part, such as 32MB (default: one file of any size)")),
+		&flags.partSize, "part-size", "",
+		e.text(i18n.T("command.bundlePartSizeFlag", "maximum size of each part, such as 32MB (default: one file of any size)")),
 	)
 	return c
 }
@@ -129,7 +146,12 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 	for i := range paths {
 		paths[i] = bundle.PartName(path, i+1, len(paths))
 		if _, err := os.Lstat(paths[i]); err == nil {
-			return fault.New(fault.Conflict, "command.bundle", i18n.T("command.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", paths[i]))
+			return fault.New(
+				fault.Conflict, "command.bundle",
+				i18n.T(
+					"command.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", paths[i],
+				),
+			)
 		}
 	}
 	for i, target := range paths {
@@ -173,7 +195,11 @@ func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id str
 			return j, fault.New(fault.Code(j.Problem.Code), j.Problem.Op, i18n.Verbatim(j.Problem.Detail))
 		case "cancelled":
 			return j, fault.New(
-				fault.Unavailable, "command.bundle", i18n.T("command.bundleCancelled", "The bundle operation was cancelled. Data imported so far is kept; nothing else was changed."),
+				fault.Unavailable, "command.bundle",
+				i18n.T(
+					"command.bundleCancelled",
+					"The bundle operation was cancelled. Data imported so far is kept; nothing else was changed.",
+				),
 			)
 		}
 		select {
@@ -206,15 +232,23 @@ func savePart(ctx context.Context, conn *client, id string, number int, path str
 		err,
 		diskfile.Code(err),
 		"command.bundle",
-		i18n.T("command.partNotWritten", "The part {{.path}} could not be written: the disk is full or access was denied. Choose another location or a smaller part size.", "path", path),
+		i18n.T(
+			"command.partNotWritten",
+			"The part {{.path}} could not be written: the disk is full or access was denied. Choose another location or a smaller part size.",
+			"path", path,
+		),
 	)
 }
 
 // bundleImportCommand builds "holdfast bundle import", which imports bundles or their parts in any order.
 func (e *environment) bundleImportCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "import FILE…", Short: e.text(i18n.T("command.bundleImportShort", "Import offline bundles or their parts, in any order")), Args: atLeastOneArg,
-		Long: e.text(i18n.T("command.bundleImportLong", "Import offline bundles or their parts, in any order. FILE also matches FILE.001, FILE.002 and so on. For a folder, the bundles that were exported to it are imported.\nIf earlier parts are missing, later ones are kept until the rest is imported. A damaged part is rejected entirely; the other parts are kept.")),
+		Use: "import FILE…", Short: e.text(i18n.T("command.bundleImportShort", "Import offline bundles or their parts, in any order")),
+		Args: atLeastOneArg,
+		Long: e.text(i18n.T(
+			"command.bundleImportLong",
+			"Import offline bundles or their parts, in any order. FILE also matches FILE.001, FILE.002 and so on. For a folder, the bundles that were exported to it are imported.\nIf earlier parts are missing, later ones are kept until the rest is imported. A damaged part is rejected entirely; the other parts are kept.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error { return e.readBundles(c.Context(), conn, args, false) })
 		},
@@ -225,8 +259,13 @@ func (e *environment) bundleImportCommand() *cobra.Command {
 // only their unencrypted headers.
 func (e *environment) bundleInspectCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "inspect FILE…", Short: e.text(i18n.T("command.bundleInspectShort", "Show the contents of an offline bundle without importing it")), Args: atLeastOneArg,
-		Long: e.text(i18n.T("command.bundleInspectLong", "Show the contents of an offline bundle without importing it. Only devices of the organisation that it is encrypted for can see its author and contents.\nOther devices can only check that it is intact, and when and in which cluster it was created.")),
+		Use:   "inspect FILE…",
+		Short: e.text(i18n.T("command.bundleInspectShort", "Show the contents of an offline bundle without importing it")),
+		Args:  atLeastOneArg,
+		Long: e.text(i18n.T(
+			"command.bundleInspectLong",
+			"Show the contents of an offline bundle without importing it. Only devices of the organisation that it is encrypted for can see its author and contents.\nOther devices can only check that it is intact, and when and in which cluster it was created.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			if _, err := os.Stat(filepath.Join(e.data, "device", "membership.json")); errors.Is(err, fs.ErrNotExist) {
 				return e.inspectHeaders(c.Context(), args)
@@ -254,7 +293,11 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 				return e.print(waiting, func(w printer) {
 					for i := range waiting.Bundles {
 						info := &waiting.Bundles[i]
-						w.println(i18n.T("command.incompleteBundle", "{{.bundle}} from {{.origin}}: missing {{.missing}} of {{.parts}}", "bundle", info.Bundle, "origin", describeOrigin(info), "missing", bundle.FormatPartNumbers(info.Missing), "parts", info.Parts))
+						w.println(i18n.T(
+							"command.incompleteBundle", "{{.bundle}} from {{.origin}}: missing {{.missing}} of {{.parts}}", "bundle",
+							info.Bundle, "origin", describeOrigin(info), "missing", bundle.FormatPartNumbers(info.Missing), "parts",
+							info.Parts,
+						))
 					}
 					if len(waiting.Bundles) == 0 {
 						w.println(i18n.T("command.noIncompleteBundles", "There are no incomplete bundles."))
@@ -263,6 +306,8 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&forget, "forget", "", e.text(i18n.T("command.bundleForgetFlag", "ID of an incomplete bundle whose parts to discard")))
+	c.Flags().StringVar(
+		&forget, "forget", "", e.text(i18n.T("command.bundleForgetFlag", "ID of an incomplete bundle whose parts to discard")),
+	)
 	return c
 }

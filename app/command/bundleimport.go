@@ -34,7 +34,12 @@ func expandPartFiles(args []string) ([]string, error) {
 			inside, err := filepath.Glob(filepath.Join(escapeGlob(arg), "*"+bundleExtension+"*"))
 			if err != nil || len(inside) == 0 {
 				return nil, fault.New(
-					fault.NotFound, "command.bundle", i18n.T("command.noBundleInFolder", "The folder {{.folder}} contains no offline bundle. If the file was renamed, specify the file itself.", "folder", arg),
+					fault.NotFound, "command.bundle",
+					i18n.T(
+						"command.noBundleInFolder",
+						"The folder {{.folder}} contains no offline bundle. If the file was renamed, specify the file itself.", "folder",
+						arg,
+					),
 				)
 			}
 			files = append(files, inside...)
@@ -43,7 +48,8 @@ func expandPartFiles(args []string) ([]string, error) {
 		parts, err := filepath.Glob(escapeGlob(arg) + ".[0-9]*[0-9][0-9]")
 		if err != nil || len(parts) == 0 {
 			return nil, fault.New(
-				fault.NotFound, "command.bundle", i18n.T("command.bundleNotFound", "Neither the file {{.path}} nor parts such as {{.path}}.001 exist.", "path", arg),
+				fault.NotFound, "command.bundle",
+				i18n.T("command.bundleNotFound", "Neither the file {{.path}} nor parts such as {{.path}}.001 exist.", "path", arg),
 			)
 		}
 		files = append(files, parts...)
@@ -105,7 +111,9 @@ func firstReadError(read *api.BundleReadResult, inspect bool) error {
 func uploadBundleFile(ctx context.Context, conn *client, path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return "", fault.Wrap(err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
+		return "", fault.Wrap(
+			err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
+		)
 	}
 	defer file.Close()
 	info, err := file.Stat()
@@ -130,7 +138,11 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 		}
 		if err != nil {
 			return "", fault.Wrap(
-				err, fault.Unavailable, "command.bundle", i18n.T("command.readInterrupted", "The file {{.path}} could not be read completely. Check that the USB drive is still connected.", "path", path),
+				err, fault.Unavailable, "command.bundle",
+				i18n.T(
+					"command.readInterrupted",
+					"The file {{.path}} could not be read completely. Check that the USB drive is still connected.", "path", path,
+				),
 			)
 		}
 	}
@@ -165,10 +177,17 @@ func (e *environment) inspectHeaders(ctx context.Context, args []string) error {
 	printErr := e.print(map[string]any{"files": views}, func(w printer) {
 		for _, v := range views {
 			if v.Trouble == nil {
-				w.println(i18n.T("command.partIntact", "{{.file}}: part {{.number}} of {{.parts}} of a bundle created {{.at}} by device {{.device}} of cluster {{.cluster}}. The part is intact.", "file", v.Name, "number", v.Number, "parts", v.Parts, "at", v.Made, "device", v.Device, "cluster", v.Cluster))
+				w.println(i18n.T(
+					"command.partIntact",
+					"{{.file}}: part {{.number}} of {{.parts}} of a bundle created {{.at}} by device {{.device}} of cluster {{.cluster}}. The part is intact.",
+					"file", v.Name, "number", v.Number, "parts", v.Parts, "at", v.Made, "device", v.Device, "cluster", v.Cluster,
+				))
 			}
 		}
-		w.println(i18n.T("command.bundleContentsHidden", "The contents cannot be shown, because the bundle is encrypted and this device belongs to no organisation."))
+		w.println(i18n.T(
+			"command.bundleContentsHidden",
+			"The contents cannot be shown, because the bundle is encrypted and this device belongs to no organisation.",
+		))
 	})
 	return errors.Join(failure, printErr)
 }
@@ -179,7 +198,9 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	view := partHeader{Name: filepath.Base(path)}
 	file, err := os.Open(path)
 	if err != nil {
-		return view, fault.Wrap(err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
+		return view, fault.Wrap(
+			err, fault.NotFound, "command.bundle", i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path),
+		)
 	}
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)
@@ -204,12 +225,21 @@ func printExportResult(w printer, written *api.BundleWriteResult, paths []string
 	if len(paths) > 1 {
 		where = i18n.T("command.partRange", "{{.first}} to {{.last}}", "first", paths[0], "last", filepath.Base(paths[len(paths)-1]))
 	}
-	w.println(i18n.N("command.bundleWritten", len(paths), "Wrote {{.path}} ({{.count}} part, {{.size}} MB).", "Wrote {{.path}} ({{.count}} parts, {{.size}} MB).", "path", where, "size", w.megabytes(size)))
+	w.println(i18n.N(
+		"command.bundleWritten", len(paths), "Wrote {{.path}} ({{.count}} part, {{.size}} MB).",
+		"Wrote {{.path}} ({{.count}} parts, {{.size}} MB).", "path", where, "size", w.megabytes(size),
+	))
 	printSpaces(w, written.Spaces, written.Files)
 	if written.FilesAbsent > 0 {
-		w.println(i18n.N("command.attachmentsAbsent", written.FilesAbsent, "{{.count}} attachment is not on this device and was not included.", "{{.count}} attachments are not on this device and were not included."))
+		w.println(i18n.N(
+			"command.attachmentsAbsent", written.FilesAbsent, "{{.count}} attachment is not on this device and was not included.",
+			"{{.count}} attachments are not on this device and were not included.",
+		))
 	}
-	w.println(i18n.N("command.bundleReaders", written.Readers, "{{.count}} other device can read the bundle; nobody else can.", "{{.count}} other devices can read the bundle; nobody else can."))
+	w.println(i18n.N(
+		"command.bundleReaders", written.Readers, "{{.count}} other device can read the bundle; nobody else can.",
+		"{{.count}} other devices can read the bundle; nobody else can.",
+	))
 }
 
 // printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
@@ -220,11 +250,19 @@ func printSpaces(w printer, spaces []api.BundleSpace, files int) {
 		case s.Snapshot:
 			committed = i18n.T("command.bundleSnapshotUpTo", "all committed data (up to {{.last}})", "last", s.To)
 		case s.Committed > 0:
-			committed = i18n.N("command.bundleCommitted", s.Committed, "{{.count}} committed edit ({{.first}} to {{.last}})", "{{.count}} committed edits ({{.first}} to {{.last}})", "first", s.From, "last", s.To)
+			committed = i18n.N(
+				"command.bundleCommitted", s.Committed, "{{.count}} committed edit ({{.first}} to {{.last}})",
+				"{{.count}} committed edits ({{.first}} to {{.last}})", "first", s.From, "last", s.To,
+			)
 		}
-		printSpaceLine(w, s.Space, pendingEditCount(s.Tentative), committed, i18n.T("command.bundleGeneration", "generation {{.generation}}", "generation", s.Generation))
+		printSpaceLine(
+			w, s.Space, pendingEditCount(s.Tentative), committed,
+			i18n.T("command.bundleGeneration", "generation {{.generation}}", "generation", s.Generation),
+		)
 		if s.Incomplete {
-			printSpaceLine(w, "", i18n.T("command.bundleCompacted", "older committed edits are no longer stored individually and are not included"))
+			printSpaceLine(
+				w, "", i18n.T("command.bundleCompacted", "older committed edits are no longer stored individually and are not included"),
+			)
 		}
 	}
 	if files > 0 {
@@ -246,19 +284,26 @@ func describeOrigin(info *api.BundleInfo) i18n.Text {
 	if info.Person != nil && info.Person.Title != "" {
 		author = i18n.T("command.personOnDevice", "{{.person}} ({{.device}})", "person", info.Person.Title, "device", author)
 	}
-	return i18n.T("command.bundleOrigin", "{{.author}}, created {{.at}}", "author", author, "at", info.Made.Local().Format("2006-01-02 15:04 MST"))
+	return i18n.T(
+		"command.bundleOrigin", "{{.author}}, created {{.at}}", "author", author, "at", info.Made.Local().Format("2006-01-02 15:04 MST"),
+	)
 }
 
 // printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
 func printReadResult(w printer, read *api.BundleReadResult, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected: {{.reason}}", "file", file.Name, "reason", file.Trouble.Sentence))
+			w.println(i18n.T(
+				"command.fileRejected", "{{.file}} was rejected: {{.reason}}", "file", file.Name, "reason", file.Trouble.Sentence,
+			))
 		}
 	}
 	for i := range read.Bundles {
 		info := &read.Bundles[i]
-		w.println(i18n.N("command.bundleHeading", info.Parts, "Bundle from {{.origin}}, {{.count}} part.", "Bundle from {{.origin}}, {{.count}} parts.", "origin", describeOrigin(info)))
+		w.println(i18n.N(
+			"command.bundleHeading", info.Parts, "Bundle from {{.origin}}, {{.count}} part.", "Bundle from {{.origin}}, {{.count}} parts.",
+			"origin", describeOrigin(info),
+		))
 		if inspect {
 			printInspection(w, info)
 			continue
@@ -275,7 +320,10 @@ func printInspection(w printer, info *api.BundleInfo) {
 		printSpaces(w, info.Spaces, info.Files)
 	}
 	if info.Closed > 0 {
-		w.printIndented(i18n.N("command.closedSections", info.Closed, "{{.count}} section is encrypted for other devices", "{{.count}} sections are encrypted for other devices"))
+		w.printIndented(i18n.N(
+			"command.closedSections", info.Closed, "{{.count}} section is encrypted for other devices",
+			"{{.count}} sections are encrypted for other devices",
+		))
 	}
 	printMissingParts(w, info)
 }
@@ -285,7 +333,10 @@ func printMissingParts(w printer, info *api.BundleInfo) {
 	if len(info.Missing) == 0 {
 		return
 	}
-	line := i18n.N("command.missingParts", len(info.Missing), "Missing: part {{.parts}}.", "Missing: parts {{.parts}}.", "parts", bundle.FormatPartNumbers(info.Missing))
+	line := i18n.N(
+		"command.missingParts", len(info.Missing), "Missing: part {{.parts}}.", "Missing: parts {{.parts}}.", "parts",
+		bundle.FormatPartNumbers(info.Missing),
+	)
 	if present := slices.Clone(info.Here); len(present) > 0 {
 		line = i18n.Join(" ", line, i18n.T("command.presentParts", "Received: {{.parts}}.", "parts", bundle.FormatPartNumbers(present)))
 	}
@@ -304,7 +355,10 @@ func printImported(w printer, info *api.BundleInfo) {
 			facts = append(facts, i18n.T("command.bundleSnapshot", "all committed data"))
 		}
 		if t.CommittedNew > 0 {
-			facts = append(facts, i18n.N("command.newCommittedEdits", t.CommittedNew, "{{.count}} new committed edit", "{{.count}} new committed edits"))
+			facts = append(
+				facts,
+				i18n.N("command.newCommittedEdits", t.CommittedNew, "{{.count}} new committed edit", "{{.count}} new committed edits"),
+			)
 		}
 		if t.Parked > 0 {
 			facts = append(facts, i18n.T("command.bundleNotApplied", "{{.number}} not applied and kept for review", "number", t.Parked))

@@ -64,7 +64,11 @@ func noSiteError(dataFolder string) error {
 	return fault.New(
 		api.CodeNotSetUp,
 		"command.connect",
-		i18n.T("command.noSite", "The data folder {{.folder}} contains no site. If your data is in another folder, specify it with --data. On a new device, first create a site or join one with an invitation.", "folder", dataFolder),
+		i18n.T(
+			"command.noSite",
+			"The data folder {{.folder}} contains no site. If your data is in another folder, specify it with --data. On a new device, first create a site or join one with an invitation.",
+			"folder", dataFolder,
+		),
 	)
 }
 
@@ -101,7 +105,12 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 		return fault.New(desk.PersonInactive, "command.settled", result.Sentence)
 	}
 	if !result.Committed {
-		e.stderr().println(i18n.N("command.savedLocally", result.Waiting, "Saved on this device. {{.count}} edit is not synced yet; new records get their numbers after syncing. {{.status}}", "Saved on this device. {{.count}} edits are not synced yet; new records get their numbers after syncing. {{.status}}", "status", result.Sentence))
+		e.stderr().println(i18n.N(
+			"command.savedLocally", result.Waiting,
+			"Saved on this device. {{.count}} edit is not synced yet; new records get their numbers after syncing. {{.status}}",
+			"Saved on this device. {{.count}} edits are not synced yet; new records get their numbers after syncing. {{.status}}", "status",
+			result.Sentence,
+		))
 	}
 	return nil
 }
@@ -130,7 +139,9 @@ func (c *client) call(ctx context.Context, method, path string, in, out any) err
 		return nil
 	}
 	if err := json.NewDecoder(response.Body).Decode(out); err != nil {
-		return fault.Wrap(err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."))
+		return fault.Wrap(
+			err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."),
+		)
 	}
 	return nil
 }
@@ -163,7 +174,10 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, ctx.Err()
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, "command.call", i18n.T("command.notResponding", "Holdfast stopped responding. Restart it and run the command again."))
+		return nil, fault.Wrap(
+			err, fault.Unavailable, "command.call",
+			i18n.T("command.notResponding", "Holdfast stopped responding. Restart it and run the command again."),
+		)
 	}
 	if response.StatusCode < http.StatusBadRequest {
 		return response, nil
@@ -173,11 +187,17 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	err = json.NewDecoder(response.Body).Decode(&problem)
 	if err != nil && response.StatusCode == http.StatusNotFound {
 		return nil, fault.Wrap(
-			err, fault.Unavailable, "command.call", i18n.T("command.olderVersionRunning", "An older version of Holdfast is still running on this data folder. Quit it and start it again."),
+			err, fault.Unavailable, "command.call",
+			i18n.T(
+				"command.olderVersionRunning",
+				"An older version of Holdfast is still running on this data folder. Quit it and start it again.",
+			),
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."))
+		return nil, fault.Wrap(
+			err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."),
+		)
 	}
 	for _, detail := range problem.Errors {
 		_, name, _ := strings.Cut(detail.Location, ".")

@@ -41,16 +41,25 @@ func (e *environment) inviteCommand() *cobra.Command {
 					return err
 				}
 				return e.print(invite, func(w printer) {
-					w.println(i18n.T("command.invitation", "{{.invitation}}\n\nValid for one device with the role {{.role}}, until {{.expires}}.", "invitation", invite.Text, "role", invite.Role, "expires", formatWithZone(invite.Expires, zone)))
+					w.println(i18n.T(
+						"command.invitation", "{{.invitation}}\n\nValid for one device with the role {{.role}}, until {{.expires}}.",
+						"invitation", invite.Text, "role", invite.Role, "expires", formatWithZone(invite.Expires, zone),
+					))
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&request.Role, "role", "desktop", e.text(i18n.T("command.inviteRoleFlag", "role of the new device: desktop or node")))
-	c.Flags().StringVar(&request.Site, "site", "", e.text(i18n.T("command.inviteSiteFlag", "site code of the new device (default: this device's site)")))
+	c.Flags().StringVar(
+		&request.Role, "role", "desktop", e.text(i18n.T("command.inviteRoleFlag", "role of the new device: desktop or node")),
+	)
+	c.Flags().StringVar(
+		&request.Site, "site", "", e.text(i18n.T("command.inviteSiteFlag", "site code of the new device (default: this device's site)")),
+	)
 	c.Flags().StringVar(
 		&request.Person, "person", "",
-		e.text(i18n.T("command.invitePersonFlag", "name or ID of the device's user (default: a new person, who enters their name when joining)")),
+		e.text(i18n.T(
+			"command.invitePersonFlag", "name or ID of the device's user (default: a new person, who enters their name when joining)",
+		)),
 	)
 	c.Flags().IntVar(&request.Hours, "hours", 24, e.text(i18n.T("command.inviteHoursFlag", "hours until the invitation expires")))
 	return c
@@ -85,14 +94,29 @@ func (c *client) personID(ctx context.Context, nameOrID string) (string, error) 
 		return "", fault.New(
 			fault.NotFound,
 			op,
-			i18n.T("command.similarPerson", "There is no person called “{{.name}}”. Did you mean {{.similar}}? To invite a new person, omit --person.", "name", nameOrID, "similar", i18n.Or(i18n.Each(i18n.Verbatim, similar)...)),
+			i18n.T(
+				"command.similarPerson",
+				"There is no person called “{{.name}}”. Did you mean {{.similar}}? To invite a new person, omit --person.", "name",
+				nameOrID, "similar", i18n.Or(i18n.Each(i18n.Verbatim, similar)...),
+			),
 		)
 	case len(found) == 0:
-		return "", fault.New(fault.NotFound, op, i18n.T("command.unknownPerson", "There is no person called “{{.name}}”. To invite a new person, omit --person.", "name", nameOrID))
+		return "", fault.New(
+			fault.NotFound, op,
+			i18n.T(
+				"command.unknownPerson", "There is no person called “{{.name}}”. To invite a new person, omit --person.", "name", nameOrID,
+			),
+		)
 	case len(found) == 1:
 		return found[0], nil
 	}
-	return "", fault.New(fault.Conflict, op, i18n.T("command.ambiguousPerson", "Several people are called “{{.name}}”. Specify one by ID: {{.ids}}.", "name", nameOrID, "ids", strings.Join(found, ", ")))
+	return "", fault.New(
+		fault.Conflict, op,
+		i18n.T(
+			"command.ambiguousPerson", "Several people are called “{{.name}}”. Specify one by ID: {{.ids}}.", "name", nameOrID, "ids",
+			strings.Join(found, ", "),
+		),
+	)
 }
 
 // membersCommand builds "holdfast members", which lists the nodes of the Raft cluster, after promoting, removing or readdressing one if
@@ -100,7 +124,8 @@ func (c *client) personID(ctx context.Context, nameOrID string) (string, error) 
 func (e *environment) membersCommand() *cobra.Command {
 	var promote, remove, move, address string
 	c := &cobra.Command{
-		Use: "members", Short: e.text(i18n.T("command.membersShort", "List, promote, move or remove the cluster's sync nodes")), Args: noArgs,
+		Use: "members", Short: e.text(i18n.T("command.membersShort", "List, promote, move or remove the cluster's sync nodes")),
+		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if (move == "") != (address == "") {
 				return usageError{i18n.T("command.nodeNeedsAddress", "--node and --address must be used together.")}
@@ -126,8 +151,12 @@ func (e *environment) membersCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&promote, "promote", "", e.text(i18n.T("command.promoteFlag", "name or ID of a node to promote to a voting member")))
-	c.Flags().StringVar(&move, "node", "", e.text(i18n.T("command.membersNodeFlag", "name or ID of the node whose address to change with --address")))
+	c.Flags().StringVar(
+		&promote, "promote", "", e.text(i18n.T("command.promoteFlag", "name or ID of a node to promote to a voting member")),
+	)
+	c.Flags().StringVar(
+		&move, "node", "", e.text(i18n.T("command.membersNodeFlag", "name or ID of the node whose address to change with --address")),
+	)
 	c.Flags().StringVar(&address, "address", "", e.text(i18n.T("command.addressFlag", "new address of the node, as host:port")))
 	c.Flags().StringVar(&remove, "remove", "", e.text(i18n.T("command.removeNodeFlag", "name or ID of a node to remove from the cluster")))
 	return c
@@ -146,7 +175,8 @@ func printMembers(w printer, members api.Members) {
 	))
 	for _, m := range members.Members {
 		fmt.Fprintf(
-			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, w.text(yesNo(m.Voter)), w.text(leaderCell(&m, members.ObservedOnly)),
+			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, w.text(yesNo(m.Voter)),
+			w.text(leaderCell(&m, members.ObservedOnly)),
 			w.text(reachedCell(&m, members.ObservedOnly)),
 		)
 	}
@@ -156,9 +186,15 @@ func printMembers(w printer, members api.Members) {
 	case !members.Outside.IsZero():
 		fmt.Fprintln(w, members.Outside)
 	case members.ObservedOnly:
-		w.println(i18n.T("command.membersFromDesktop", "This device is a desktop, which connects to one node at a time. Run this command on a node for details."))
+		w.println(i18n.T(
+			"command.membersFromDesktop",
+			"This device is a desktop, which connects to one node at a time. Run this command on a node for details.",
+		))
 	case !slices.ContainsFunc(members.Members, func(m api.Member) bool { return m.Leader }):
-		w.println(i18n.T("command.noLeader", "The cluster has no leader at the moment. If this lasts for a minute, a majority of the nodes is unreachable and no edits can be committed."))
+		w.println(i18n.T(
+			"command.noLeader",
+			"The cluster has no leader at the moment. If this lasts for a minute, a majority of the nodes is unreachable and no edits can be committed.",
+		))
 	}
 	if !members.Warning.IsZero() {
 		fmt.Fprintln(w, members.Warning)
@@ -206,10 +242,19 @@ func (e *environment) statusCommand() *cobra.Command {
 
 // printStatus prints the sync summary, the last backup and the failing health checks, then tables of spaces, peers and record counts.
 func printStatus(w printer, status *api.Status, zone *time.Location) {
-	w.println(i18n.T("command.statusDevice", "Device {{.device}}, cluster {{.cluster}}, site {{.site}}.", "device", status.Device.Name, "cluster", status.Cluster.Name, "site", status.Device.Site))
-	w.println(i18n.T("command.statusSummary", "{{.status}}\nEdits not synced yet: {{.pending}}. Sync conflicts: {{.conflicts}}.", "status", status.Sentence, "pending", status.Waiting, "conflicts", status.Decisions))
+	w.println(i18n.T(
+		"command.statusDevice", "Device {{.device}}, cluster {{.cluster}}, site {{.site}}.", "device", status.Device.Name, "cluster",
+		status.Cluster.Name, "site", status.Device.Site,
+	))
+	w.println(i18n.T(
+		"command.statusSummary", "{{.status}}\nEdits not synced yet: {{.pending}}. Sync conflicts: {{.conflicts}}.", "status",
+		status.Sentence, "pending", status.Waiting, "conflicts", status.Decisions,
+	))
 	if status.Backup != nil { // on a node, a health check reports a missing backup
-		w.println(i18n.T("command.lastBackup", "Last verified backup of this device: {{.at}}, {{.file}}", "at", formatWithZone(status.Backup.At, zone), "file", status.Backup.File))
+		w.println(i18n.T(
+			"command.lastBackup", "Last verified backup of this device: {{.at}}, {{.file}}", "at", formatWithZone(status.Backup.At, zone),
+			"file", status.Backup.File,
+		))
 	}
 	for _, check := range status.Checks {
 		if !check.OK {

@@ -39,15 +39,19 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 	}
 	for _, field := range kind.Fields {
 		if field.Rule != string(record.RuleList) {
-			add(column{name: field.Name, label: i18n.Term(field.Label), choice: hasLabelValues(field.Type, field.Rule), dateOnly: field.Day})
+			add(column{
+				name: field.Name, label: i18n.Term(field.Label), choice: hasLabelValues(field.Type, field.Rule), dateOnly: field.Day,
+			})
 		}
 	}
 	if findColumn(known, columnDue) == nil { // some kinds have a due date field of their own
 		add(column{name: columnDue, label: i18n.T("command.columnDue", "Due")})
 	}
 	for _, c := range []column{
-		{name: columnCreated, label: i18n.T("command.columnCreated", "Created")}, {name: columnChanged, label: i18n.T("command.columnChanged", "Changed")},
-		{name: columnKind, label: i18n.T("command.columnKind", "Record type")}, {name: columnSite, label: i18n.T("command.columnSite", "Site")},
+		{name: columnCreated, label: i18n.T("command.columnCreated", "Created")},
+		{name: columnChanged, label: i18n.T("command.columnChanged", "Changed")},
+		{name: columnKind, label: i18n.T("command.columnKind", "Record type")},
+		{name: columnSite, label: i18n.T("command.columnSite", "Site")},
 	} {
 		add(c)
 	}

@@ -18,8 +18,9 @@ import (
 // coverageCommand builds "holdfast coverage", which lists the entries of ITIL, COBIT or ISO 27001 with what covers each.
 func (e *environment) coverageCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "coverage itil|cobit|iso27001", Short: e.text(i18n.T("command.coverageShort", "Show how each entry of a framework is covered")),
-		Args: oneArg,
+		Use:   "coverage itil|cobit|iso27001",
+		Short: e.text(i18n.T("command.coverageShort", "Show how each entry of a framework is covered")),
+		Args:  oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				var coverage governanceapi.FrameworkCoverage
@@ -50,7 +51,8 @@ func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
 			coveredBy = append(coveredBy, entry.Proof.Label+": "+entry.Proof.Text)
 		}
 		fmt.Fprintf(
-			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, cmp.Or(tierLabels[entry.Tier], entry.Tier), w.text(lightLabel(entry.Light)), entry.Title,
+			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, cmp.Or(tierLabels[entry.Tier], entry.Tier), w.text(lightLabel(entry.Light)),
+			entry.Title,
 			cmp.Or(strings.Join(coveredBy, "; "), w.text(i18n.T("command.noControl", "no control yet"))),
 		)
 	}

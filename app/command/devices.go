@@ -33,18 +33,30 @@ func (e *environment) devicesCommand() *cobra.Command {
 				return usageError{i18n.T("command.revokeNeedsReason", "--shut-out requires a reason. Add --why.")}
 			}
 			if !slices.Contains([]string{identity.Left, identity.Compromised}, revocation.As) {
-				return usageError{i18n.T("command.invalidRevocation", "--as must be left (also for a mislaid device) or compromised, not “{{.value}}”.", "value", revocation.As)}
+				return usageError{
+					i18n.T(
+						"command.invalidRevocation", "--as must be left (also for a mislaid device) or compromised, not “{{.value}}”.",
+						"value", revocation.As,
+					),
+				}
 			}
 			if (change == "") != (name == "" && len(sites) == 0) || change != "" && revoke != "" {
 				return usageError{
-					i18n.T("command.deviceFlagUsage", "Use --device with either --name or --sites. --sites lists the device's own site first, then the other sites whose data it receives."),
+					i18n.T(
+						"command.deviceFlagUsage",
+						"Use --device with either --name or --sites. --sites lists the device's own site first, then the other sites whose data it receives.",
+					),
 				}
 			}
 			if name != "" && len(sites) > 0 {
 				return usageError{i18n.T("command.nameWithSites", "--name and --sites cannot be combined. Run the command once for each.")}
 			}
 			if reinstate != "" && (revoke != "" || change != "") {
-				return usageError{i18n.T("command.reinstateAlone", "--let-in cannot be combined with --shut-out or --device. Run the command once for each.")}
+				return usageError{
+					i18n.T(
+						"command.reinstateAlone", "--let-in cannot be combined with --shut-out or --device. Run the command once for each.",
+					),
+				}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
 				if err := conn.resolveDevices(c.Context(), &revoke, &change); err != nil {
@@ -85,16 +97,27 @@ func (e *environment) devicesCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&revoke, "shut-out", "", e.text(i18n.T("command.revokeFlag", "name or ID of a device to revoke")))
 	c.Flags().StringVar(
-		&reinstate, "let-in", "", e.text(i18n.T("command.reinstateFlag", "name or ID of a revoked device to reinstate, such as a mislaid one that was found")),
+		&reinstate, "let-in", "",
+		e.text(i18n.T("command.reinstateFlag", "name or ID of a revoked device to reinstate, such as a mislaid one that was found")),
 	)
-	c.Flags().StringVar(&change, "device", "", e.text(i18n.T("command.devicesDeviceFlag", "name or ID of the device to edit with --name or --sites")))
-	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.devicesNameFlag", "new name of the device")))
-	c.Flags().StringSliceVar(&sites, "sites", nil, e.text(i18n.T("command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first")))
 	c.Flags().StringVar(
-		&revocation.As, "as", "left", e.text(i18n.T("command.revokeAsFlag", "left: the device's uncommitted edits are held for review; compromised: they are quarantined")),
+		&change, "device", "", e.text(i18n.T("command.devicesDeviceFlag", "name or ID of the device to edit with --name or --sites")),
+	)
+	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.devicesNameFlag", "new name of the device")))
+	c.Flags().StringSliceVar(
+		&sites, "sites", nil,
+		e.text(i18n.T("command.devicesSitesFlag", "codes of the sites whose data the device receives, its own site first")),
+	)
+	c.Flags().StringVar(
+		&revocation.As, "as", "left",
+		e.text(i18n.T(
+			"command.revokeAsFlag", "left: the device's uncommitted edits are held for review; compromised: they are quarantined",
+		)),
 	)
 	c.Flags().StringVar(&revocation.Why, "why", "", e.text(i18n.T("command.revokeWhyFlag", "reason for revoking the device")))
-	c.Flags().BoolVar(&revocation.Wipe, "wipe", false, e.text(i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node")))
+	c.Flags().BoolVar(
+		&revocation.Wipe, "wipe", false, e.text(i18n.T("command.wipeFlag", "wipe the device's data the next time it connects to a node")),
+	)
 	return c
 }
 
@@ -183,11 +206,25 @@ func (c *client) deviceID(ctx context.Context, nameOrID string, revoked bool) (s
 	}
 	switch found := append(preferred, others...); {
 	case len(found) == 0:
-		return "", fault.New(fault.NotFound, op, i18n.Join(" ", i18n.T("command.unknownDevice", "There is no device called “{{.name}}”. Run “holdfast devices” to list names and IDs.", "name", nameOrID), hint))
+		return "", fault.New(
+			fault.NotFound, op,
+			i18n.Join(
+				" ",
+				i18n.T(
+					"command.unknownDevice", "There is no device called “{{.name}}”. Run “holdfast devices” to list names and IDs.", "name",
+					nameOrID,
+				),
+				hint,
+			),
+		)
 	case len(preferred) == 1 || len(found) == 1:
 		return found[0], nil
 	}
 	return "", fault.New(
-		fault.Conflict, op, i18n.T("command.ambiguousDevice", "Several devices are called “{{.name}}”. Specify the ID instead, which “holdfast devices” shows.", "name", nameOrID),
+		fault.Conflict, op,
+		i18n.T(
+			"command.ambiguousDevice", "Several devices are called “{{.name}}”. Specify the ID instead, which “holdfast devices” shows.",
+			"name", nameOrID,
+		),
 	)
 }

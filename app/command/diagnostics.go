@@ -14,8 +14,9 @@ import (
 // be opened.
 func (e *environment) diagnosticsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "diagnostics", Short: e.text(i18n.T("command.diagnosticsShort", "Print diagnostics without personal data, to review and send to support")),
-		Args: noArgs,
+		Use:   "diagnostics",
+		Short: e.text(i18n.T("command.diagnosticsShort", "Print diagnostics without personal data, to review and send to support")),
+		Args:  noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
 				return noSiteError(e.data)

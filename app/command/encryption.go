@@ -21,7 +21,11 @@ const (
 )
 
 // recoveryCodeOnlyNotice warns that a folder that was opened with its recovery code will need the code again.
-var recoveryCodeOnlyNotice = i18n.T("command.recoveryCodeOnly", "This computer has no keyring that Holdfast can use, so the data folder will need its recovery code again at the next start. To use a passphrase instead, set it in both {{.variable}} and {{.confirmation}} when you enter the code.", "variable", passphraseVariable, "confirmation", passphraseAgainVariable)
+var recoveryCodeOnlyNotice = i18n.T(
+	"command.recoveryCodeOnly",
+	"This computer has no keyring that Holdfast can use, so the data folder will need its recovery code again at the next start. To use a passphrase instead, set it in both {{.variable}} and {{.confirmation}} when you enter the code.",
+	"variable", passphraseVariable, "confirmation", passphraseAgainVariable,
+)
 
 // keys collects what may unlock the data folder: the keyring, the passphrase variables, and the recovery code from its flag or else its
 // variable.
@@ -38,7 +42,11 @@ func (e *environment) keys() datafolder.Keys {
 // addEncryptFlag defines --encrypt, which encrypts a new data folder.
 func addEncryptFlag(locale i18n.Locale, c *cobra.Command, encrypt *bool) {
 	c.Flags().BoolVar(
-		encrypt, "encrypt", false, locale.Text(i18n.T("command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable", passphraseVariable)),
+		encrypt, "encrypt", false,
+		locale.Text(i18n.T(
+			"command.encryptFlag", "encrypt the data folder, using this computer's keyring or the passphrase in {{.variable}}", "variable",
+			passphraseVariable,
+		)),
 	)
 }
 
@@ -47,14 +55,21 @@ func printRecoveryCode(w printer, code string) {
 	if code == "" {
 		return
 	}
-	w.println(i18n.T("command.recoveryCode", "The data folder is encrypted. Its recovery code is\n\n    {{.code}}\n\nWrite it down and keep it away from this computer. It is not shown again, and it is the only way to unlock the folder if the keyring or passphrase is lost.", "code", code))
+	w.println(i18n.T(
+		"command.recoveryCode",
+		"The data folder is encrypted. Its recovery code is\n\n    {{.code}}\n\nWrite it down and keep it away from this computer. It is not shown again, and it is the only way to unlock the folder if the keyring or passphrase is lost.",
+		"code", code,
+	))
 }
 
 // recoveryCommand builds "holdfast recovery", which replaces the recovery code of an encrypted data folder and prints the new one.
 func (e *environment) recoveryCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "recovery", Short: e.text(i18n.T("command.recoveryShort", "Create a new recovery code for an encrypted data folder")), Args: noArgs,
-		Long: e.text(i18n.T("command.recoveryLong", "Create a new recovery code for an encrypted data folder. The previous code stops working.")),
+		Use: "recovery", Short: e.text(i18n.T("command.recoveryShort", "Create a new recovery code for an encrypted data folder")),
+		Args: noArgs,
+		Long: e.text(i18n.T(
+			"command.recoveryLong", "Create a new recovery code for an encrypted data folder. The previous code stops working.",
+		)),
 		RunE: func(*cobra.Command, []string) error {
 			exists, err := vault.Exists(e.data)
 			if err != nil {
@@ -64,7 +79,11 @@ func (e *environment) recoveryCommand() *cobra.Command {
 				return fault.New(
 					fault.NotFound,
 					"command.recovery",
-					i18n.T("command.notEncrypted", "The data folder {{.folder}} is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.", "folder", e.data),
+					i18n.T(
+						"command.notEncrypted",
+						"The data folder {{.folder}} is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.",
+						"folder", e.data,
+					),
 				)
 			}
 			keys := e.keys()

@@ -26,7 +26,9 @@ var gatewayEndpoints = []struct {
 	purpose i18n.Text
 	serve   func(*program.Program) http.Handler
 }{
-	{"inventory", i18n.T("command.gatewayInventory", "Inventory agents:"), func(p *program.Program) http.Handler { return gateway.Agents(p.ImportInventories) }},
+	{"inventory", i18n.T("command.gatewayInventory", "Inventory agents:"), func(p *program.Program) http.Handler {
+		return gateway.Agents(p.ImportInventories)
+	}},
 	{"changes.ics", i18n.T("command.gatewayChanges", "Change calendar feed:"), func(p *program.Program) http.Handler {
 		return gateway.ChangeCalendar(p.Handler())
 	}},
@@ -39,12 +41,19 @@ var gatewayEndpoints = []struct {
 func addGatewayFlags(locale i18n.Locale, c *cobra.Command, g *gatewayFlags) {
 	c.Flags().StringVar(
 		&g.address, "gateway", "",
-		locale.Text(i18n.T("command.gatewayFlag", "host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup")),
+		locale.Text(i18n.T(
+			"command.gatewayFlag",
+			"host:port on which other programs, such as the GLPI agent, reach this device; the URLs are printed at startup",
+		)),
 	)
 	c.Flags().StringVar(
-		&g.certificate, "gateway-certificate", "", locale.Text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
+		&g.certificate, "gateway-certificate", "",
+		locale.Text(i18n.T("command.gatewayCertificateFlag", "PEM file with the certificate and key for serving the gateway over HTTPS")),
 	)
-	c.Flags().StringVar(&g.inventories, "inventories", "", locale.Text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")))
+	c.Flags().StringVar(
+		&g.inventories, "inventories", "",
+		locale.Text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")),
+	)
 }
 
 // serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts and the portal.

@@ -95,7 +95,10 @@ func describeFlagError(err error) i18n.Text {
 		return i18n.T("command.flagNeedsValue", "--{{.flag}} needs a value.", "flag", missing.GetFlag().Name)
 	}
 	if invalid, is := errors.AsType[*pflag.InvalidValueError](err); is {
-		return i18n.T("command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}} ({{.cause}}).", "value", invalid.GetValue(), "flag", invalid.GetFlag().Name, "cause", invalid.Unwrap())
+		return i18n.T(
+			"command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}} ({{.cause}}).", "value", invalid.GetValue(),
+			"flag", invalid.GetFlag().Name, "cause", invalid.Unwrap(),
+		)
 	}
 	return i18n.T("command.invalidFlags", "The flags could not be read ({{.cause}}).", "cause", err)
 }

@@ -22,7 +22,8 @@ func (e *environment) impactCommand() *cobra.Command {
 	var needs bool
 	var depth int
 	c := &cobra.Command{
-		Use: "impact NUMBER", Short: e.text(i18n.T("command.impactShort", "Show what is affected if an asset or service fails, or what it depends on")),
+		Use:     "impact NUMBER",
+		Short:   e.text(i18n.T("command.impactShort", "Show what is affected if an asset or service fails, or what it depends on")),
 		Args:    oneArg,
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -35,8 +36,15 @@ func (e *environment) impactCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&needs, "needs", false, e.text(i18n.T("command.needsFlag", "show what the record depends on, instead of what depends on it")))
-	c.Flags().IntVar(&depth, "depth", 5, e.text(i18n.T("command.depthFlag", "number of dependency levels to follow, at most {{.maximum}}", "maximum", strconv.Itoa(impact.DepthMax))))
+	c.Flags().BoolVar(
+		&needs, "needs", false, e.text(i18n.T("command.needsFlag", "show what the record depends on, instead of what depends on it")),
+	)
+	c.Flags().IntVar(
+		&depth, "depth", 5,
+		e.text(i18n.T(
+			"command.depthFlag", "number of dependency levels to follow, at most {{.maximum}}", "maximum", strconv.Itoa(impact.DepthMax),
+		)),
+	)
 	return c
 }
 

@@ -36,7 +36,8 @@ type importFlags struct {
 func (e *environment) importCommand() *cobra.Command {
 	var flags importFlags
 	c := &cobra.Command{
-		Use: "import FILE", Short: e.text(i18n.T("command.importShort", "Import records from a table, an incident log or a full export")), Args: oneArg,
+		Use: "import FILE", Short: e.text(i18n.T("command.importShort", "Import records from a table, an incident log or a full export")),
+		Args: oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error { return e.importFile(c.Context(), conn, args[0], flags) })
 		},
@@ -44,19 +45,33 @@ func (e *environment) importCommand() *cobra.Command {
 	c.Flags().
 		StringVar(
 			&flags.as, "as", api.ImportAuto,
-			e.text(i18n.T("command.importAsFlag", "format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row) or servicenow-log (an incident event log)")),
+			e.text(i18n.T(
+				"command.importAsFlag",
+				"format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row) or servicenow-log (an incident event log)",
+			)),
 		)
 	c.Flags().StringVar(
-		&flags.kind, "kind", "", e.text(i18n.T("command.importKindFlag", "record type of the rows, if the headings do not show it: incident, problem, service, person…")),
+		&flags.kind, "kind", "",
+		e.text(i18n.T(
+			"command.importKindFlag", "record type of the rows, if the headings do not show it: incident, problem, service, person…",
+		)),
 	)
-	c.Flags().StringVar(&flags.mapping, "mapping", "", e.text(i18n.T("command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)")))
+	c.Flags().StringVar(
+		&flags.mapping, "mapping", "",
+		e.text(i18n.T("command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)")),
+	)
 	c.Flags().StringToStringVar(
-		&flags.answers, "answer", nil, e.text(i18n.T("command.importAnswerFlag", "answer to a question from the dry run, such as dates=day-first or zone=Europe/Berlin")),
+		&flags.answers, "answer", nil,
+		e.text(i18n.T("command.importAnswerFlag", "answer to a question from the dry run, such as dates=day-first or zone=Europe/Berlin")),
 	)
 	c.Flags().StringToStringVar(
-		&flags.columns, "column", nil, e.text(i18n.T("command.importColumnFlag", "map a column to a field, such as 'Ticket subject=title'; 'Colour=' skips the column")),
+		&flags.columns, "column", nil,
+		e.text(i18n.T("command.importColumnFlag", "map a column to a field, such as 'Ticket subject=title'; 'Colour=' skips the column")),
 	)
-	c.Flags().StringToStringVar(&flags.words, "word", nil, e.text(i18n.T("command.importWordFlag", "map a value in the file to a field's choice, such as status:parked=on_hold")))
+	c.Flags().StringToStringVar(
+		&flags.words, "word", nil,
+		e.text(i18n.T("command.importWordFlag", "map a value in the file to a field's choice, such as status:parked=on_hold")),
+	)
 	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, e.text(i18n.T("command.dryRunFlag", "preview the import without changing anything")))
 	return c
 }
@@ -72,7 +87,9 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if flags.mapping != "" {
 		raw, err := os.ReadFile(flags.mapping)
 		if err != nil {
-			return fault.Wrap(err, fault.NotFound, "command.import", i18n.T("command.mappingUnreadable", "The mapping file cannot be read."))
+			return fault.Wrap(
+				err, fault.NotFound, "command.import", i18n.T("command.mappingUnreadable", "The mapping file cannot be read."),
+			)
 		}
 		mapping = string(raw)
 	}
@@ -127,7 +144,11 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 		field, word, found := strings.Cut(fieldAndWord, ":")
 		if !found {
 			return nil, usageError{
-				i18n.T("command.invalidWordFlag", "--word must have the form field:word=key, such as status:parked=on_hold, not {{.word}}={{.key}}.", "word", fieldAndWord, "key", key),
+				i18n.T(
+					"command.invalidWordFlag",
+					"--word must have the form field:word=key, such as status:parked=on_hold, not {{.word}}={{.key}}.", "word",
+					fieldAndWord, "key", key,
+				),
 			}
 		}
 		if words[field] == nil {
@@ -144,7 +165,11 @@ func withTitleHint(err error, table *api.ImportTable) error {
 	if !fault.Is(err, fault.Invalid) || table == nil || len(table.Columns) == 0 || slices.ContainsFunc(table.Columns, isTitle) {
 		return err
 	}
-	help := i18n.T("command.titleHint", "To map a column to the title, use for example --column '{{.column}}=title'. If each row is a service, use --kind service.", "column", table.Columns[0].Name)
+	help := i18n.T(
+		"command.titleHint",
+		"To map a column to the title, use for example --column '{{.column}}=title'. If each row is a service, use --kind service.",
+		"column", table.Columns[0].Name,
+	)
 	return fault.New(fault.CodeOf(err), "command.import", i18n.Join(" ", fault.MessageOf(err), help))
 }
 
@@ -156,7 +181,11 @@ func failedLinesError(plan *api.ImportPlan) error {
 	return fault.New(
 		fault.Invalid,
 		"command.import",
-		i18n.T("command.failedLines", "Lines that cannot be imported: {{.lines}}. The reasons are listed above. Correct the lines and import the file again; existing records are skipped.", "lines", plan.Failed),
+		i18n.T(
+			"command.failedLines",
+			"Lines that cannot be imported: {{.lines}}. The reasons are listed above. Correct the lines and import the file again; existing records are skipped.",
+			"lines", plan.Failed,
+		),
 	)
 }
 
@@ -184,7 +213,13 @@ func uploadImport(ctx context.Context, conn *client, path string, flags importFl
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return x, nil
 		}
-		line.show(time.Now(), i18n.T("command.uploadProgress", "Reading {{.file}}: {{.done}} of {{.total}} MB", "file", request.Name, "done", (int64(number)*chunkBytes)>>20, "total", info.Size()>>20))
+		line.show(
+			time.Now(),
+			i18n.T(
+				"command.uploadProgress", "Reading {{.file}}: {{.done}} of {{.total}} MB", "file", request.Name, "done",
+				(int64(number)*chunkBytes)>>20, "total", info.Size()>>20,
+			),
+		)
 		if err != nil {
 			return x, err
 		}
@@ -212,7 +247,10 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 		case "cancelled":
 			return x, fault.New(
 				fault.Unavailable, "command.import",
-				i18n.T("command.importCancelled", "The import was cancelled. Records imported so far are kept. Run the import again to complete it."),
+				i18n.T(
+					"command.importCancelled",
+					"The import was cancelled. Records imported so far are kept. Run the import again to complete it.",
+				),
 			)
 		}
 		line.show(time.Now(), describeProgress(&x))
@@ -229,11 +267,19 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 func describeProgress(x *api.Import) i18n.Text {
 	switch {
 	case x.Total > 0 && x.State == "planning":
-		return i18n.T("command.checkProgress", "Checking {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done", min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate))
+		return i18n.T(
+			"command.checkProgress", "Checking {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done",
+			min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate),
+		)
 	case x.Total > 0:
-		return i18n.T("command.importProgress", "Importing {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done", min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate))
+		return i18n.T(
+			"command.importProgress", "Importing {{.file}}: {{.done}} of {{.total}} ({{.rate}} per second)", "file", x.Name, "done",
+			min(x.Done, x.Total), "total", x.Total, "rate", int(x.Rate),
+		)
 	case x.Done > 0:
-		return i18n.N("command.readProgress", x.Done, "Reading {{.file}}: {{.count}} row", "Reading {{.file}}: {{.count}} rows", "file", x.Name)
+		return i18n.N(
+			"command.readProgress", x.Done, "Reading {{.file}}: {{.count}} row", "Reading {{.file}}: {{.count}} rows", "file", x.Name,
+		)
 	}
 	return i18n.T("command.reading", "Reading {{.file}}", "file", x.Name)
 }
@@ -254,21 +300,34 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
 		fmt.Fprintf(w, "%s: %d %s\n", w.text(verb), plan.Create[kind], kind)
 	}
-	w.println(i18n.T("command.importCounts", "Changed: {{.changed}}, skipped: {{.skipped}}, history entries: {{.history}}", "changed", plan.Change, "skipped", plan.Skip, "history", plan.Steps))
+	w.println(i18n.T(
+		"command.importCounts", "Changed: {{.changed}}, skipped: {{.skipped}}, history entries: {{.history}}", "changed", plan.Change,
+		"skipped", plan.Skip, "history", plan.Steps,
+	))
 	for _, reason := range slices.Sorted(maps.Keys(plan.Reasons)) {
-		w.println(i18n.T("command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", label(reason)))
+		w.println(i18n.T(
+			"command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", label(reason),
+		))
 	}
 	printMatches(w, plan.Matches)
 	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
-		w.println(i18n.T("command.importMissingField", "Without {{.field}}: {{.number}}", "field", label(field), "number", plan.MissingFields[field]))
+		w.println(i18n.T(
+			"command.importMissingField", "Without {{.field}}: {{.number}}", "field", label(field), "number", plan.MissingFields[field],
+		))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.LeftOut)) {
 		for _, what := range slices.Sorted(maps.Keys(plan.LeftOut[kind])) {
-			w.println(i18n.T("command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind", kind, "what", label(what)))
+			w.println(i18n.T(
+				"command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind",
+				kind, "what", label(what),
+			))
 		}
 	}
 	for _, field := range slices.Sorted(maps.Keys(plan.Kept)) {
-		w.println(i18n.T("command.importKept", "Edited in Holdfast and not overwritten, {{.field}}: {{.number}}", "field", label(field), "number", plan.Kept[field]))
+		w.println(i18n.T(
+			"command.importKept", "Edited in Holdfast and not overwritten, {{.field}}: {{.number}}", "field", label(field), "number",
+			plan.Kept[field],
+		))
 	}
 	for _, difference := range plan.Differences {
 		if difference.Day {
@@ -276,9 +335,15 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 			difference.There, _, _ = strings.Cut(difference.There, "T")
 		}
 		if difference.Kept {
-			w.println(i18n.T("command.differenceKept", "{{.record}}, {{.field}}: “{{.current}}” is kept, the file has “{{.imported}}”", "record", difference.Record.Title, "field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There))
+			w.println(i18n.T(
+				"command.differenceKept", "{{.record}}, {{.field}}: “{{.current}}” is kept, the file has “{{.imported}}”", "record",
+				difference.Record.Title, "field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There,
+			))
 		} else {
-			w.println(i18n.T("command.difference", "{{.record}}, {{.field}}: from “{{.current}}” to “{{.imported}}”", "record", difference.Record.Title, "field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There))
+			w.println(i18n.T(
+				"command.difference", "{{.record}}, {{.field}}: from “{{.current}}” to “{{.imported}}”", "record", difference.Record.Title,
+				"field", i18n.Term(difference.Label), "current", difference.Here, "imported", difference.There,
+			))
 		}
 	}
 	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {
@@ -298,7 +363,10 @@ func printMatches(w printer, matches []api.ImportMatch) {
 			same[match.Kind]++
 			continue
 		}
-		w.println(i18n.T("command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing {{.kind}} {{.title}}", "line", match.Line, "kind", match.Kind, "name", match.Name, "title", match.Title))
+		w.println(i18n.T(
+			"command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing {{.kind}} {{.title}}", "line", match.Line, "kind",
+			match.Kind, "name", match.Name, "title", match.Title,
+		))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(same)) {
 		w.println(i18n.T("command.importMatchedByName", "Matched by name: {{.number}} {{.kind}}", "number", same[kind], "kind", kind))
@@ -309,14 +377,19 @@ func printMatches(w printer, matches []api.ImportMatch) {
 func (e *environment) exportCommand() *cobra.Command {
 	var files bool
 	c := &cobra.Command{
-		Use: "export FILE", Short: e.text(i18n.T("command.exportShort", "Export all records and attachments as JSON Lines (- for standard output)")), Args: oneArg,
+		Use:   "export FILE",
+		Short: e.text(i18n.T("command.exportShort", "Export all records and attachments as JSON Lines (- for standard output)")),
+		Args:  oneArg,
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0])
 			})
 		},
 	}
-	c.Flags().BoolVar(&files, "files", true, e.text(i18n.T("command.exportFilesFlag", "include the content of attachments; --files=false exports only the records")))
+	c.Flags().BoolVar(
+		&files, "files", true,
+		e.text(i18n.T("command.exportFilesFlag", "include the content of attachments; --files=false exports only the records")),
+	)
 	return c
 }
 
@@ -332,7 +405,9 @@ func (e *environment) saveResponse(ctx context.Context, conn *client, operation,
 	if path != "-" {
 		file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 		if err != nil {
-			return fault.Wrap(err, fault.ReadOnly, op, i18n.T("command.unwritableFile", "The file {{.path}} cannot be written.", "path", path))
+			return fault.Wrap(
+				err, fault.ReadOnly, op, i18n.T("command.unwritableFile", "The file {{.path}} cannot be written.", "path", path),
+			)
 		}
 		defer closeInto(file.Close, &err)
 		out = file
@@ -343,11 +418,16 @@ func (e *environment) saveResponse(ctx context.Context, conn *client, operation,
 				err,
 				fault.DiskFull,
 				op,
-				i18n.T("command.exportDiskFull", "The file {{.path}} is incomplete because the disk is full. Free up space or choose another location, and try again.", "path", path),
+				i18n.T(
+					"command.exportDiskFull",
+					"The file {{.path}} is incomplete because the disk is full. Free up space or choose another location, and try again.",
+					"path", path,
+				),
 			)
 		}
 		return fault.Wrap(
-			err, fault.Unavailable, op, i18n.T("command.exportIncomplete", "The file is incomplete: writing failed, or Holdfast stopped. Try again."),
+			err, fault.Unavailable, op,
+			i18n.T("command.exportIncomplete", "The file is incomplete: writing failed, or Holdfast stopped. Try again."),
 		)
 	}
 	if path != "-" && !e.asJSON {

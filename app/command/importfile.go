@@ -28,11 +28,20 @@ func openImport(path string) (*os.File, os.FileInfo, error) {
 	case err != nil:
 		return nil, nil, err
 	case info.IsDir():
-		return nil, nil, fault.New(fault.Invalid, op, i18n.Join(" ", i18n.T("command.isFolder", "{{.path}} is a folder. Specify a file in it.", "path", path), exampleFileHint(path)))
+		return nil, nil, fault.New(
+			fault.Invalid, op,
+			i18n.Join(" ", i18n.T("command.isFolder", "{{.path}} is a folder. Specify a file in it.", "path", path), exampleFileHint(path)),
+		)
 	case info.Mode().IsRegular():
-		return nil, nil, fault.New(fault.Invalid, op, i18n.T("command.emptyFile", "The file {{.path}} is empty. Save the list again, or choose another file.", "path", path))
+		return nil, nil, fault.New(
+			fault.Invalid, op,
+			i18n.T("command.emptyFile", "The file {{.path}} is empty. Save the list again, or choose another file.", "path", path),
+		)
 	}
-	return nil, nil, fault.New(fault.Invalid, op, i18n.T("command.notRegularFile", "{{.path}} is not a regular file. Save the list to a file and import that.", "path", path))
+	return nil, nil, fault.New(
+		fault.Invalid, op,
+		i18n.T("command.notRegularFile", "{{.path}} is not a regular file. Save the list to a file and import that.", "path", path),
+	)
 }
 
 // openError explains why a file cannot be opened, and suggests a similar name if it does not exist.
@@ -45,11 +54,29 @@ func openError(path string, err error) error {
 			folder = whole
 		}
 		if meant := finding.Nearest(filepath.Base(path), listFiles(folder)); meant != "" {
-			return fault.New(fault.NotFound, op, i18n.T("command.similarFile", "There is no file {{.name}} in {{.folder}}. Did you mean {{.suggestion}}?", "name", filepath.Base(path), "folder", folder, "suggestion", meant))
+			return fault.New(
+				fault.NotFound, op,
+				i18n.T(
+					"command.similarFile", "There is no file {{.name}} in {{.folder}}. Did you mean {{.suggestion}}?", "name",
+					filepath.Base(path), "folder", folder, "suggestion", meant,
+				),
+			)
 		}
-		return fault.New(fault.NotFound, op, i18n.T("command.fileNotFound", "There is no file {{.name}} in {{.folder}}. Check the name and the folder.", "name", filepath.Base(path), "folder", folder))
+		return fault.New(
+			fault.NotFound, op,
+			i18n.T(
+				"command.fileNotFound", "There is no file {{.name}} in {{.folder}}. Check the name and the folder.", "name",
+				filepath.Base(path), "folder", folder,
+			),
+		)
 	case errors.Is(err, fs.ErrPermission):
-		return fault.Wrap(err, fault.Forbidden, op, i18n.T("command.fileForbidden", "You do not have permission to read the file {{.path}}. Ask its owner for access or for a copy.", "path", path))
+		return fault.Wrap(
+			err, fault.Forbidden, op,
+			i18n.T(
+				"command.fileForbidden", "You do not have permission to read the file {{.path}}. Ask its owner for access or for a copy.",
+				"path", path,
+			),
+		)
 	}
 	return fault.Wrap(err, fault.NotFound, op, i18n.T("command.unreadableFile", "The file {{.path}} cannot be read.", "path", path))
 }

@@ -18,13 +18,21 @@ func unansweredQuestionError(table *api.ImportTable) error {
 	for _, question := range table.Questions {
 		if question.Answer == "" && question.About == "kind" {
 			return fault.New(fault.Invalid, "command.import",
-				i18n.T("command.importKindUnclear", "The headings do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind", question.Choices[0].Key))
+				i18n.T(
+					"command.importKindUnclear",
+					"The headings do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind",
+					question.Choices[0].Key,
+				))
 		}
 		if question.Answer == "" {
 			return fault.New(
 				fault.Invalid,
 				"command.import",
-				i18n.T("command.importAmbiguous", "The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.", "question", question.About, "answer", question.Choices[0].Key),
+				i18n.T(
+					"command.importAmbiguous",
+					"The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.",
+					"question", question.About, "answer", question.Choices[0].Key,
+				),
 			)
 		}
 	}
@@ -54,14 +62,18 @@ func printProposal(w printer, table *api.ImportTable) {
 	}
 	for _, word := range table.Words {
 		fmt.Fprintf(
-			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(table, &word)), word.Count,
+			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(table, &word)),
+			word.Count,
 		)
 	}
 	for _, question := range table.Questions {
 		if question.Answer == "" {
 			w.println(i18n.T("command.question", "Question: {{.question}}", "question", question.About))
 		} else {
-			w.println(i18n.T("command.answeredQuestion", "Question: {{.question}} (using {{.answer}})", "question", question.About, "answer", question.Answer))
+			w.println(i18n.T(
+				"command.answeredQuestion", "Question: {{.question}} (using {{.answer}})", "question", question.About, "answer",
+				question.Answer,
+			))
 		}
 		for _, choice := range question.Choices {
 			fmt.Fprintf(w, "  --answer '%s=%s'   %s\n", question.About, choice.Key, w.locale.Text(choice.Sample))
@@ -81,7 +93,10 @@ func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) 
 	case word.Field == "ticket_kind":
 		return i18n.T("command.valueDefaultKind", "{{.kind}} (the value names no other record type)", "kind", table.Kind)
 	case word.Field == "status":
-		return i18n.T("command.valueUnknownStatus", "unknown, so these rows are rejected; map it with --word '{{.field}}:{{.word}}=…'", "field", word.Field, "word", word.Word)
+		return i18n.T(
+			"command.valueUnknownStatus", "unknown, so these rows are rejected; map it with --word '{{.field}}:{{.word}}=…'", "field",
+			word.Field, "word", word.Word,
+		)
 	}
 	return i18n.T("command.valueUnknown", "unknown, not imported")
 }
@@ -90,22 +105,45 @@ func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) 
 func describeWarning(warning api.ImportWarning) i18n.Text {
 	switch warning.Cause {
 	case "unused_text":
-		return i18n.T("command.warningUnusedText", "The column “{{.column}}” contains text that is not imported (rows: {{.rows}}). To keep it, map it to a field with --column.", "column", warning.Column, "rows", warning.Count)
+		return i18n.T(
+			"command.warningUnusedText",
+			"The column “{{.column}}” contains text that is not imported (rows: {{.rows}}). To keep it, map it to a field with --column.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case "unreadable":
-		return i18n.T("command.warningUnreadable", "The column “{{.column}}” has values that could not be read and are not imported (rows: {{.rows}}). Correct them, or map them with --word.", "column", warning.Column, "rows", warning.Count)
+		return i18n.T(
+			"command.warningUnreadable",
+			"The column “{{.column}}” has values that could not be read and are not imported (rows: {{.rows}}). Correct them, or map them with --word.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case "placeholder":
-		return i18n.T("command.warningPlaceholder", "The column “{{.column}}” has placeholders, which identify no device and are not imported (rows: {{.rows}}).", "column", warning.Column, "rows", warning.Count)
+		return i18n.T(
+			"command.warningPlaceholder",
+			"The column “{{.column}}” has placeholders, which identify no device and are not imported (rows: {{.rows}}).", "column",
+			warning.Column, "rows", warning.Count,
+		)
 	case "shared_tag":
-		return i18n.T("command.warningSharedTag", "The value of “{{.column}}” already belongs to another device and is not imported (rows: {{.rows}}). Check the asset tag in the BIOS.", "column", warning.Column, "rows", warning.Count)
+		return i18n.T(
+			"command.warningSharedTag",
+			"The value of “{{.column}}” already belongs to another device and is not imported (rows: {{.rows}}). Check the asset tag in the BIOS.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case "duplicate_name":
-		return i18n.T("command.warningDuplicateName", "The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that differ in no imported column are skipped. Give different records different names.", "column", warning.Column, "rows", warning.Count)
+		return i18n.T(
+			"command.warningDuplicateName",
+			"The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that differ in no imported column are skipped. Give different records different names.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	}
 	return withSubject(warning.Column, i18n.Verbatim(warning.Cause))
 }
 
 func printWarnings(w printer, warnings []api.ImportWarning) {
 	for _, warning := range warnings {
-		w.println(i18n.T("command.importWarning", "Warning: {{.warning}} First in line {{.line}}: “{{.sample}}”", "warning", describeWarning(warning), "line", warning.Line, "sample", warning.Sample))
+		w.println(i18n.T(
+			"command.importWarning", "Warning: {{.warning}} First in line {{.line}}: “{{.sample}}”", "warning", describeWarning(warning),
+			"line", warning.Line, "sample", warning.Sample,
+		))
 	}
 }
 
@@ -128,6 +166,10 @@ func printUnmappedColumns(w printer, table *api.ImportTable) {
 		w.println(i18n.T("command.columnsSkipped", "Columns not imported: {{.columns}}", "columns", strings.Join(names, ", ")))
 	}
 	if len(due) > 0 {
-		w.println(i18n.T("command.dueColumnsSkipped", "Not imported: {{.columns}}. Holdfast calculates due dates from each ticket's priority and service.", "columns", strings.Join(due, ", ")))
+		w.println(i18n.T(
+			"command.dueColumnsSkipped",
+			"Not imported: {{.columns}}. Holdfast calculates due dates from each ticket's priority and service.", "columns",
+			strings.Join(due, ", "),
+		))
 	}
 }

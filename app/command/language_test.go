@@ -39,7 +39,9 @@ func TestRequestsCarryTheLanguageExceptForScripts(t *testing.T) {
 		_, _ = io.WriteString(w, `"`+r.Header.Get("Accept-Language")+`"`)
 	})
 	german := Program{Language: i18n.For("de")}
-	for e, want := range map[*environment]string{{Program: german}: "de", {Program: german, asJSON: true}: "", {Program: german, asCSV: true}: ""} {
+	for e, want := range map[*environment]string{
+		{Program: german}: "de", {Program: german, asJSON: true}: "", {Program: german, asCSV: true}: "",
+	} {
 		var got string
 		if err := e.newClient(inProcessTransport{echo}, nil).call(t.Context(), http.MethodGet, "/", nil, &got); err != nil || got != want {
 			t.Errorf("with --json=%t --csv=%t the language is %q, %v; want %q", e.asJSON, e.asCSV, got, err, want)

@@ -66,7 +66,9 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 		}
 	}
 	if len(removals) == 0 {
-		return nil, fault.New(fault.NotFound, "command.link", i18n.T("command.linkNotFound", "The record has no such link to {{.other}}.", "other", word))
+		return nil, fault.New(
+			fault.NotFound, "command.link", i18n.T("command.linkNotFound", "The record has no such link to {{.other}}.", "other", word),
+		)
 	}
 	return removals, nil
 }

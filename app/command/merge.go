@@ -17,7 +17,8 @@ func (e *environment) mergeCommand() *cobra.Command {
 	var into string
 	var undo bool
 	c := &cobra.Command{
-		Use: "merge NUMBER… --into NUMBER", Short: e.text(i18n.T("command.mergeShort", "Merge tickets into another ticket, or undo a merge")),
+		Use:     "merge NUMBER… --into NUMBER",
+		Short:   e.text(i18n.T("command.mergeShort", "Merge tickets into another ticket, or undo a merge")),
 		Args:    atLeastOneArg,
 		Example: "  holdfast merge INC-LYO-00042 INC-LYO-00043 --into INC-LYO-00040\n  holdfast merge INC-LYO-00042 --undo",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -28,7 +29,9 @@ func (e *environment) mergeCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&into, "into", "", e.text(i18n.T("command.mergeIntoFlag", "ticket to merge into")))
-	c.Flags().BoolVar(&undo, "undo", false, e.text(i18n.T("command.mergeUndoFlag", "separate the tickets from the ticket that they were merged into")))
+	c.Flags().BoolVar(
+		&undo, "undo", false, e.text(i18n.T("command.mergeUndoFlag", "separate the tickets from the ticket that they were merged into")),
+	)
 	return c
 }
 

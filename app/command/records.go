@@ -42,7 +42,8 @@ type listFlags struct {
 func (e *environment) listCommand() *cobra.Command {
 	var flags listFlags
 	c := &cobra.Command{
-		Use: "list KIND", Short: e.text(i18n.T("command.listShort", "List records of one type, such as incident, request, service or person")), Args: oneArg,
+		Use:   "list KIND",
+		Short: e.text(i18n.T("command.listShort", "List records of one type, such as incident, request, service or person")), Args: oneArg,
 		Example: "  holdfast list incident --filter status:open --filter assignee:me\n  holdfast list service --csv --columns title,stage,owner",
 		RunE: func(c *cobra.Command, args []string) error {
 			if !c.Flags().Changed("limit") && !e.asCSV && !e.asJSON {
@@ -52,13 +53,17 @@ func (e *environment) listCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringArrayVar(
-		&flags.filters, "filter", nil, e.text(i18n.T("command.filterFlag", "filter as field:value, such as status:open, assignee:me or team:Network; can be repeated")),
+		&flags.filters, "filter", nil,
+		e.text(i18n.T("command.filterFlag", "filter as field:value, such as status:open, assignee:me or team:Network; can be repeated")),
 	)
 	c.Flags().StringSliceVar(&flags.columns, "columns", nil, e.text(i18n.T("command.columnsFlag", "fields to print, separated by commas")))
 	c.Flags().StringVar(&flags.text, "search", "", e.text(i18n.T("command.searchFlag", "only list records that match this search")))
-	c.Flags().StringVar(&flags.sort, "sort", "-changedAt", e.text(i18n.T("command.sortFlag", "field to sort by; prefix it with - for descending order")))
+	c.Flags().StringVar(
+		&flags.sort, "sort", "-changedAt", e.text(i18n.T("command.sortFlag", "field to sort by; prefix it with - for descending order")),
+	)
 	c.Flags().IntVar(
-		&flags.limit, "limit", 0, e.text(i18n.T("command.limitFlag", "maximum number of records, or 0 for all (default: 50; all with --csv or --json)")),
+		&flags.limit, "limit", 0,
+		e.text(i18n.T("command.limitFlag", "maximum number of records, or 0 for all (default: 50; all with --csv or --json)")),
 	)
 	c.Flags().BoolVar(&e.asCSV, "csv", false, e.text(i18n.T("command.csvFlag", "print CSV")))
 	return c
@@ -92,7 +97,8 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 	}
 	if e.asCSV {
 		if len(flags.columns) == 0 && kind.Prefix == "" {
-			columns = append(columns, column{name: columnKind, label: i18n.T("command.columnKind", "Record type")}) // without numbers, an import could not tell the kind
+			// without numbers, an import could not tell the kind
+			columns = append(columns, column{name: columnKind, label: i18n.T("command.columnKind", "Record type")})
 		}
 		return writeCSV(e.Stdout, columns, list.Records, zone)
 	}
@@ -100,7 +106,10 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 		return err
 	}
 	if left := list.Total - len(list.Records); left > 0 {
-		e.stderr().println(i18n.T("command.listTruncated", "Showing {{.shown}} of {{.total}}. Use --limit 0 to show all.", "shown", len(list.Records), "total", list.Total))
+		e.stderr().println(i18n.T(
+			"command.listTruncated", "Showing {{.shown}} of {{.total}}. Use --limit 0 to show all.", "shown", len(list.Records), "total",
+			list.Total,
+		))
 	}
 	return nil
 }
@@ -145,7 +154,8 @@ func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, 
 	names := make([]string, 0, len(all.Kinds))
 	for i := range all.Kinds {
 		kind := &all.Kinds[i]
-		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) || strings.EqualFold(word, pluralKindName(kind.Name)) ||
+		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) ||
+			strings.EqualFold(word, pluralKindName(kind.Name)) ||
 			formerlabel.Contains(formerlabel.OfKind(kind.Name), word) {
 			return kind, nil
 		}
@@ -155,7 +165,11 @@ func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, 
 		return &all.Kinds[at], nil
 	}
 	return nil, fault.New(
-		fault.Invalid, "command.kind", i18n.T("command.unknownKind", "There is no record type called “{{.name}}”. Available types: {{.kinds}}.", "name", word, "kinds", strings.Join(names, ", ")),
+		fault.Invalid, "command.kind",
+		i18n.T(
+			"command.unknownKind", "There is no record type called “{{.name}}”. Available types: {{.kinds}}.", "name", word, "kinds",
+			strings.Join(names, ", "),
+		),
 	)
 }
 
@@ -306,7 +320,10 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 	for _, at := range []struct {
 		label  i18n.Text
 		moment string
-	}{{i18n.T("command.recordOpened", "Opened"), opened}, {i18n.T("command.columnChanged", "Changed"), formatMinute(&found.ChangedAt, zone)}} {
+	}{
+		{i18n.T("command.recordOpened", "Opened"), opened},
+		{i18n.T("command.columnChanged", "Changed"), formatMinute(&found.ChangedAt, zone)},
+	} {
 		if at.moment != "" {
 			fmt.Fprintf(out, "  %s\t%s\n", w.text(at.label), at.moment)
 		}
@@ -344,7 +361,10 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 		)
 	}
 	for _, other := range found.DuplicateOf {
-		fmt.Fprintf(out, "  %s\t%s\n", w.text(i18n.T("command.recordDuplicateOf", "Possible duplicate of")), strings.TrimSpace(other.Number+" "+other.Title))
+		fmt.Fprintf(
+			out, "  %s\t%s\n", w.text(i18n.T("command.recordDuplicateOf", "Possible duplicate of")),
+			strings.TrimSpace(other.Number+" "+other.Title),
+		)
 	}
 	fmt.Fprintf(out, "  %s\t%s\n", w.text(i18n.T("command.recordZone", "Time zone")), zone)
 	out.Flush()
@@ -364,7 +384,9 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 	}
 	for _, step := range found.Next {
 		if step.Allowed {
-			w.printIndented(i18n.T("command.nextTransition", "next: {{.label}} ({{.status}})", "label", i18n.Term(step.Label), "status", step.To))
+			w.printIndented(i18n.T(
+				"command.nextTransition", "next: {{.label}} ({{.status}})", "label", i18n.Term(step.Label), "status", step.To,
+			))
 		}
 	}
 }

@@ -30,8 +30,15 @@ func (e *environment) recoverCommand() *cobra.Command {
 	var key string
 	var incomplete, anyway bool
 	c := &cobra.Command{
-		Use: "recover", Short: e.text(i18n.T("command.recoverShort", "Recover the cluster on this device after permanently losing a majority of its nodes")), Args: noArgs,
-		Long: e.text(i18n.T("command.recoverLong", "Recover the cluster on this device after permanently losing a majority of its nodes.\n\nThis device becomes the first node of a new generation, with all its data. Former nodes that come back are no longer members.\nNewer data on them and on other devices is added when they sync. Quit Holdfast on this data folder first.")),
+		Use: "recover",
+		Short: e.text(i18n.T(
+			"command.recoverShort", "Recover the cluster on this device after permanently losing a majority of its nodes",
+		)),
+		Args: noArgs,
+		Long: e.text(i18n.T(
+			"command.recoverLong",
+			"Recover the cluster on this device after permanently losing a majority of its nodes.\n\nThis device becomes the first node of a new generation, with all its data. Former nodes that come back are no longer members.\nNewer data on them and on other devices is added when they sync. Quit Holdfast on this data folder first.",
+		)),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
 				return noSiteError(e.data)
@@ -51,9 +58,18 @@ func (e *environment) recoverCommand() *cobra.Command {
 			return e.print(done, func(w printer) { printRecovered(w, &done) })
 		},
 	}
-	c.Flags().StringVar(&key, "recovery-key", "", e.text(i18n.T("command.recoverKeyFlag", "the cluster's recovery key, or a file that contains it (or set {{.variable}})", "variable", recoveryKeyVariable)))
+	c.Flags().StringVar(
+		&key, "recovery-key", "",
+		e.text(i18n.T(
+			"command.recoverKeyFlag", "the cluster's recovery key, or a file that contains it (or set {{.variable}})", "variable",
+			recoveryKeyVariable,
+		)),
+	)
 	c.Flags().BoolVar(
-		&incomplete, "incomplete", false, e.text(i18n.T("command.incompleteFlag", "continue even if this folder's database was damaged and may lack data that other devices have")),
+		&incomplete, "incomplete", false,
+		e.text(i18n.T(
+			"command.incompleteFlag", "continue even if this folder's database was damaged and may lack data that other devices have",
+		)),
 	)
 	addAnywayFlag(e.locale(), c, &anyway)
 	return c
@@ -61,7 +77,12 @@ func (e *environment) recoverCommand() *cobra.Command {
 
 // addAnywayFlag defines --anyway, which lets a recovery continue although other nodes answer.
 func addAnywayFlag(locale i18n.Locale, c *cobra.Command, anyway *bool) {
-	c.Flags().BoolVar(anyway, "anyway", false, locale.Text(i18n.T("command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one")))
+	c.Flags().BoolVar(
+		anyway, "anyway", false,
+		locale.Text(i18n.T(
+			"command.anywayFlag", "continue even if other nodes respond; they step down as soon as they connect to this one",
+		)),
+	)
 }
 
 // rejoinCommand builds "holdfast rejoin", with which a damaged or left-behind node hands over its edits, sets its data aside and joins
@@ -70,9 +91,13 @@ func (e *environment) rejoinCommand() *cobra.Command {
 	var listen string
 	var advertise []string
 	c := &cobra.Command{
-		Use: "rejoin INVITE", Short: e.text(i18n.T("command.rejoinShort", "Rejoin a node that was left out of a recovery or whose data is damaged")),
-		Args: oneArg,
-		Long: e.text(i18n.T("command.rejoinLong", "Rejoin a node that was left out of a recovery or whose data is damaged.\n\nThe command waits until a node of the cluster has all data that only this node had. Until then, Ctrl+C cancels without changing anything.\nThe old data is then moved to a subfolder of the data folder, and the node joins as a new device.\nQuit Holdfast on this data folder first. If the command is interrupted, run it again, with a new invitation if the first one was used.")),
+		Use:   "rejoin INVITE",
+		Short: e.text(i18n.T("command.rejoinShort", "Rejoin a node that was left out of a recovery or whose data is damaged")),
+		Args:  oneArg,
+		Long: e.text(i18n.T(
+			"command.rejoinLong",
+			"Rejoin a node that was left out of a recovery or whose data is damaged.\n\nThe command waits until a node of the cluster has all data that only this node had. Until then, Ctrl+C cancels without changing anything.\nThe old data is then moved to a subfolder of the data folder, and the node joins as a new device.\nQuit Holdfast on this data folder first. If the command is interrupted, run it again, with a new invitation if the first one was used.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			if !hasSite(e.data) {
 				return noSiteError(e.data)
@@ -85,13 +110,26 @@ func (e *environment) rejoinCommand() *cobra.Command {
 				return err
 			}
 			return e.print(done, func(w printer) {
-				w.println(i18n.T("command.rejoined", "This device has rejoined {{.cluster}} as a new node in generation {{.generation}}. Start the node on this folder now.", "cluster", done.Cluster, "generation", done.Generation))
-				w.println(i18n.T("command.rejoinedOldData", "Its previous data is in {{.folder}}. Delete that folder once you are sure that you no longer need it.", "folder", done.Aside))
+				w.println(i18n.T(
+					"command.rejoined",
+					"This device has rejoined {{.cluster}} as a new node in generation {{.generation}}. Start the node on this folder now.",
+					"cluster", done.Cluster, "generation", done.Generation,
+				))
+				w.println(i18n.T(
+					"command.rejoinedOldData",
+					"Its previous data is in {{.folder}}. Delete that folder once you are sure that you no longer need it.", "folder",
+					done.Aside,
+				))
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.rejoinListenFlag", "address on which to listen for other devices; if omitted, the node keeps its previous address")))
+	c.Flags().StringVar(
+		&listen, "listen", cluster.DefaultListen,
+		e.text(i18n.T(
+			"command.rejoinListenFlag", "address on which to listen for other devices; if omitted, the node keeps its previous address",
+		)),
+	)
 	addAdvertiseFlag(e.locale(), c, &advertise)
 	return c
 }
@@ -105,7 +143,10 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(keyOrPath, `/\.`) {
 		return "", fault.New(
 			fault.NotFound, "command.recover",
-			i18n.T("command.keyFileNotFound", "The recovery key file {{.path}} does not exist. Correct the name, or enter the key itself.", "path", keyOrPath),
+			i18n.T(
+				"command.keyFileNotFound", "The recovery key file {{.path}} does not exist. Correct the name, or enter the key itself.",
+				"path", keyOrPath,
+			),
 		)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
@@ -113,7 +154,8 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 	}
 	if err != nil {
 		return "", fault.Wrap(
-			err, diskfile.Code(err), "command.recover", i18n.T("command.keyFileUnreadable", "The file {{.path}} could not be read. Give this user read access.", "path", keyOrPath),
+			err, diskfile.Code(err), "command.recover",
+			i18n.T("command.keyFileUnreadable", "The file {{.path}} could not be read. Give this user read access.", "path", keyOrPath),
 		)
 	}
 	return strings.TrimSpace(string(raw)), nil
@@ -121,7 +163,10 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 
 // printRecovered prints the new generation, each space's commit and digest, the pending edits and former nodes, and what to do next.
 func printRecovered(w printer, done *recovery.Recovered) {
-	w.println(i18n.T("command.recovered", "{{.cluster}} was recovered on this device, in generation {{.generation}}.\n", "cluster", done.Cluster, "generation", done.Generation))
+	w.println(i18n.T(
+		"command.recovered", "{{.cluster}} was recovered on this device, in generation {{.generation}}.\n", "cluster", done.Cluster,
+		"generation", done.Generation,
+	))
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, w.headings(
 		i18n.T("command.columnSpace", "Space"),
@@ -135,10 +180,17 @@ func printRecovered(w printer, done *recovery.Recovered) {
 	_ = table.Flush()
 	fmt.Fprintln(w)
 	if done.Pending > 0 {
-		w.println(i18n.N("command.recoveredPending", done.Pending, "{{.count}} pending edit will be committed at the next start.", "{{.count}} pending edits will be committed at the next start."))
+		w.println(i18n.N(
+			"command.recoveredPending", done.Pending, "{{.count}} pending edit will be committed at the next start.",
+			"{{.count}} pending edits will be committed at the next start.",
+		))
 	}
 	if done.Former > 0 {
-		w.println(i18n.N("command.recoveredFormerNodes", done.Former, "{{.count}} former node is no longer a member. If it comes back, it hands over any data that only it has.", "{{.count}} former nodes are no longer members. If they come back, they hand over any data that only they have."))
+		w.println(i18n.N(
+			"command.recoveredFormerNodes", done.Former,
+			"{{.count}} former node is no longer a member. If it comes back, it hands over any data that only it has.",
+			"{{.count}} former nodes are no longer members. If they come back, they hand over any data that only they have.",
+		))
 	}
 	w.println(i18n.T("command.recoveredNext", "Start Holdfast on this folder now, then invite more nodes."))
 }
@@ -148,7 +200,10 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 	var file string
 	c := &cobra.Command{
 		Use: "recovery-key", Short: e.text(i18n.T("command.recoveryKeyShort", "Create a new recovery key for the cluster")), Args: noArgs,
-		Long: e.text(i18n.T("command.recoveryKeyLong", "Create a new key for recovering the cluster after losing a majority of its nodes. The previous key stops working. Run this command on a node.")),
+		Long: e.text(i18n.T(
+			"command.recoveryKeyLong",
+			"Create a new key for recovering the cluster after losing a majority of its nodes. The previous key stops working. Run this command on a node.",
+		)),
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
 		},
@@ -159,7 +214,10 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 
 // addRecoveryKeyFileFlag defines --recovery-key as the file to which a new recovery key is written instead of being printed.
 func addRecoveryKeyFileFlag(locale i18n.Locale, c *cobra.Command, file *string) {
-	c.Flags().StringVar(file, "recovery-key", "", locale.Text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")))
+	c.Flags().StringVar(
+		file, "recovery-key", "",
+		locale.Text(i18n.T("command.recoveryKeyFileFlag", "file to write the cluster's recovery key to, instead of showing it")),
+	)
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.
@@ -183,17 +241,28 @@ func writeRecoveryKeyFile(file, key string) error {
 			err,
 			fault.Conflict,
 			"command.recovery-key",
-			i18n.T("command.keyFileExists", "The file {{.path}} already exists and was not overwritten. The new key is lost. Create another with “holdfast recovery-key”.", "path", file),
+			i18n.T(
+				"command.keyFileExists",
+				"The file {{.path}} already exists and was not overwritten. The new key is lost. Create another with “holdfast recovery-key”.",
+				"path", file,
+			),
 		)
 	}
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
 		"command.recovery-key",
-		i18n.T("command.keyFileNotWritten", "The recovery key could not be written to {{.path}} and is lost. Create another with “holdfast recovery-key”.", "path", file),
+		i18n.T(
+			"command.keyFileNotWritten",
+			"The recovery key could not be written to {{.path}} and is lost. Create another with “holdfast recovery-key”.", "path", file,
+		),
 	)
 }
 
 func printRecoveryKey(w printer, key string) {
-	w.println(i18n.T("command.recoveryKey", "The cluster's recovery key is\n\n    {{.key}}\n\nWrite it down and keep it in a safe place, away from the nodes. It is not shown again. If the nodes are lost, this key and any one device are enough to recover the cluster.", "key", key))
+	w.println(i18n.T(
+		"command.recoveryKey",
+		"The cluster's recovery key is\n\n    {{.key}}\n\nWrite it down and keep it in a safe place, away from the nodes. It is not shown again. If the nodes are lost, this key and any one device are enough to recover the cluster.",
+		"key", key,
+	))
 }

@@ -16,12 +16,21 @@ func (e *environment) redactCommand() *cobra.Command {
 	var request api.EraseRequest
 	var confirmed bool
 	c := &cobra.Command{
-		Use: "redact RECORD", Short: e.text(i18n.T("command.redactShort", "Permanently erase a field's text, or a list entry and its file")), Args: oneArg,
-		Long: e.text(i18n.T("command.redactLong", "Permanently erase a field's text, or a list entry and its file, such as a password pasted into a ticket or personal data that must be deleted.\n\nOnce the erasure is committed, every device that syncs removes the content from the record, its history, the log and the disk. Who erased it, when and why is kept.\nEarlier bundles, backups and exports, devices that never connect again, and copies made by people are not affected. Change any exposed secret anyway.")),
+		Use:   "redact RECORD",
+		Short: e.text(i18n.T("command.redactShort", "Permanently erase a field's text, or a list entry and its file")), Args: oneArg,
+		Long: e.text(i18n.T(
+			"command.redactLong",
+			"Permanently erase a field's text, or a list entry and its file, such as a password pasted into a ticket or personal data that must be deleted.\n\nOnce the erasure is committed, every device that syncs removes the content from the record, its history, the log and the disk. Who erased it, when and why is kept.\nEarlier bundles, backups and exports, devices that never connect again, and copies made by people are not affected. Change any exposed secret anyway.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			switch {
 			case request.Field == "" || request.Why == "":
-				return usageError{i18n.T("command.redactUsage", "--field and --why are required. The reason is kept, so it must not repeat the erased content.")}
+				return usageError{
+					i18n.T(
+						"command.redactUsage",
+						"--field and --why are required. The reason is kept, so it must not repeat the erased content.",
+					),
+				}
 			case !confirmed:
 				return usageError{i18n.T("command.redactUnconfirmed", "Erasing cannot be undone. Add --for-good to confirm.")}
 			}
@@ -33,14 +42,22 @@ func (e *environment) redactCommand() *cobra.Command {
 					return err
 				}
 				return e.print(view, func(w printer) {
-					w.println(i18n.T("command.redacted", "The content is erased once the edit is committed, and then on every device that syncs. Earlier bundles, backups and exports still contain it."))
+					w.println(i18n.T(
+						"command.redacted",
+						"The content is erased once the edit is committed, and then on every device that syncs. Earlier bundles, backups and exports still contain it.",
+					))
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&request.Field, "field", "", e.text(i18n.T("command.redactFieldFlag", "name of the field: title, description, notes, attachments…")))
+	c.Flags().StringVar(
+		&request.Field, "field", "",
+		e.text(i18n.T("command.redactFieldFlag", "name of the field: title, description, notes, attachments…")),
+	)
 	c.Flags().StringVar(&request.Item, "item", "", e.text(i18n.T("command.redactItemFlag", "ID of the entry, if the field is a list")))
 	c.Flags().StringVar(&request.Why, "why", "", e.text(i18n.T("command.redactWhyFlag", "reason for erasing the content")))
-	c.Flags().BoolVar(&confirmed, "for-good", false, e.text(i18n.T("command.redactConfirmFlag", "confirm that the content is erased permanently")))
+	c.Flags().BoolVar(
+		&confirmed, "for-good", false, e.text(i18n.T("command.redactConfirmFlag", "confirm that the content is erased permanently")),
+	)
 	return c
 }

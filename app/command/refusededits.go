@@ -30,6 +30,10 @@ func (c *client) refusedEditsError(refused []api.RefusedEdit) error {
 	}
 	reason := refused[0].Reason
 	return fault.New(
-		fault.Code(reason.Code), "command.settled", i18n.N("command.editsNotApplied", len(refused), "{{.count}} edit was not applied and is kept for review. {{.reason}}", "{{.count}} edits were not applied and are kept for review. {{.reason}}", "reason", reason.Sentence),
+		fault.Code(reason.Code), "command.settled",
+		i18n.N(
+			"command.editsNotApplied", len(refused), "{{.count}} edit was not applied and is kept for review. {{.reason}}",
+			"{{.count}} edits were not applied and are kept for review. {{.reason}}", "reason", reason.Sentence,
+		),
 	)
 }

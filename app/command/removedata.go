@@ -24,8 +24,12 @@ const removeDataOp = "command.removeData"
 func (e *environment) removeDataCommand() *cobra.Command {
 	var yes, lose bool
 	c := &cobra.Command{
-		Use: "remove-data", Short: e.text(i18n.T("command.removeDataShort", "Delete this device's data before uninstalling Holdfast")), Args: noArgs,
-		Long: e.text(i18n.T("command.removeDataLong", "Delete this device's data before uninstalling Holdfast. Without --yes, the command only lists what it would delete and warns about data that may exist nowhere else.\n\nOther files in the data folder are kept, as are backups, bundles and emergency packs stored elsewhere. Other devices keep their data.")),
+		Use: "remove-data", Short: e.text(i18n.T("command.removeDataShort", "Delete this device's data before uninstalling Holdfast")),
+		Args: noArgs,
+		Long: e.text(i18n.T(
+			"command.removeDataLong",
+			"Delete this device's data before uninstalling Holdfast. Without --yes, the command only lists what it would delete and warns about data that may exist nowhere else.\n\nOther files in the data folder are kept, as are backups, bundles and emergency packs stored elsewhere. Other devices keep their data.",
+		)),
 		RunE: func(c *cobra.Command, _ []string) error {
 			planned, err := e.planRemoval(c.Context(), !c.Flags().Changed("data"))
 			if err != nil {
@@ -33,7 +37,11 @@ func (e *environment) removeDataCommand() *cobra.Command {
 			}
 			if yes && !planned.Unshared.IsZero() && !lose {
 				return fault.New(
-					fault.Conflict, removeDataOp, i18n.T("command.removeDataUnsynced", "{{.warning}} Nothing was deleted. To delete the data anyway, add --lose-changes.", "warning", planned.Unshared),
+					fault.Conflict, removeDataOp,
+					i18n.T(
+						"command.removeDataUnsynced", "{{.warning}} Nothing was deleted. To delete the data anyway, add --lose-changes.",
+						"warning", planned.Unshared,
+					),
 				)
 			}
 			if yes {
@@ -45,7 +53,10 @@ func (e *environment) removeDataCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, e.text(i18n.T("command.removeDataYesFlag", "delete the data permanently")))
-	c.Flags().BoolVar(&lose, "lose-changes", false, e.text(i18n.T("command.removeDataLoseFlag", "with --yes: delete even if some data may not be on other devices")))
+	c.Flags().BoolVar(
+		&lose, "lose-changes", false,
+		e.text(i18n.T("command.removeDataLoseFlag", "with --yes: delete even if some data may not be on other devices")),
+	)
 	return c
 }
 
@@ -64,7 +75,11 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	folder, err := filepath.Abs(e.data)
 	if err != nil || !isDataFolder(folder) {
 		return nil, fault.New(fault.NotFound, removeDataOp,
-			i18n.T("command.notDataFolder", "{{.folder}} is not a readable Holdfast data folder, so nothing was deleted. If the data is in another folder, specify it with --data.", "folder", e.data))
+			i18n.T(
+				"command.notDataFolder",
+				"{{.folder}} is not a readable Holdfast data folder, so nothing was deleted. If the data is in another folder, specify it with --data.",
+				"folder", e.data,
+			))
 	}
 	release, err := lockIdleFolder(ctx, folder)
 	if err != nil {
@@ -75,7 +90,11 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	planned := &removal{Folder: folder, Unshared: e.unsyncedWarning(ctx)}
 	if planned.Paths, planned.Stays, err = classifyEntries(folder); err != nil {
 		return nil, fault.Wrap(
-			err, fault.ReadOnly, removeDataOp, i18n.T("command.removeDataUnreadable", "The folder {{.folder}} cannot be read, so nothing was deleted. Check its permissions.", "folder", folder),
+			err, fault.ReadOnly, removeDataOp,
+			i18n.T(
+				"command.removeDataUnreadable", "The folder {{.folder}} cannot be read, so nothing was deleted. Check its permissions.",
+				"folder", folder,
+			),
 		)
 	}
 	if withWebView {
@@ -88,7 +107,11 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 // site has no store to lock.
 func lockIdleFolder(ctx context.Context, folder string) (release func(), err error) {
 	running := fault.New(
-		fault.InUse, removeDataOp, i18n.T("command.removeDataRunning", "Holdfast is running on {{.folder}}, so nothing was deleted. Quit it and run the command again.", "folder", folder),
+		fault.InUse, removeDataOp,
+		i18n.T(
+			"command.removeDataRunning", "Holdfast is running on {{.folder}}, so nothing was deleted. Quit it and run the command again.",
+			"folder", folder,
+		),
 	)
 	if _, answers := browser.DialControl(ctx, folder); answers {
 		return nil, running
@@ -125,7 +148,10 @@ func (r *removal) execute(ctx context.Context) error {
 		if err := remove(path); err != nil {
 			return fault.Wrap(
 				err, fault.ReadOnly, removeDataOp,
-				i18n.T("command.removeDataFailed", "{{.path}} cannot be deleted. Check its permissions and run the command again, or delete it manually.", "path", path),
+				i18n.T(
+					"command.removeDataFailed",
+					"{{.path}} cannot be deleted. Check its permissions and run the command again, or delete it manually.", "path", path,
+				),
 			)
 		}
 	}
@@ -149,8 +175,13 @@ func (r *removal) print(w printer) {
 		w.println(i18n.T("command.warning", "Warning: {{.warning}}", "warning", r.Unshared))
 		flags += " --lose-changes"
 	}
-	w.println(i18n.T("command.removeDataLocalOnly", "Drafts, unpublished configuration and attachments that are not synced yet exist only on this device."))
-	w.println(i18n.T("command.removeDataConfirm", "Nothing was deleted. To delete the data, run the command again with {{.flags}}.", "flags", flags))
+	w.println(i18n.T(
+		"command.removeDataLocalOnly",
+		"Drafts, unpublished configuration and attachments that are not synced yet exist only on this device.",
+	))
+	w.println(i18n.T(
+		"command.removeDataConfirm", "Nothing was deleted. To delete the data, run the command again with {{.flags}}.", "flags", flags,
+	))
 }
 
 // printPaths prints a heading and the indented paths, or nothing if there are none.

@@ -131,7 +131,9 @@ func TestRemovingDataKeepsOtherFiles(t *testing.T) {
 		stays = append(stays, link, createFile(t, home, "disk", "file"))
 	}
 	aside := createFile(t, data, "rolled-back-20260101T120000", "store", "FORMAT")
-	expectOutput(t, command.ExitDone, "Kept, because Holdfast did not create them", "remove-data", "--yes", "--lose-changes", "--data", data)
+	expectOutput(
+		t, command.ExitDone, "Kept, because Holdfast did not create them", "remove-data", "--yes", "--lose-changes", "--data", data,
+	)
 	for _, path := range stays {
 		if !exists(path) {
 			t.Errorf("%s is gone", path)
@@ -147,7 +149,9 @@ func TestRemovingDataRefusesOtherFoldersAndThoseInUse(t *testing.T) {
 	letter := createFile(t, home, "papers", "drafts", "letter")
 	createFile(t, home, "papers", "device", "key")
 	for _, folder := range []string{filepath.Join(home, "papers"), letter, data} {
-		expectOutput(t, command.ExitFailed, "is not a readable Holdfast data folder", "remove-data", "--yes", "--lose-changes", "--data", folder)
+		expectOutput(
+			t, command.ExitFailed, "is not a readable Holdfast data folder", "remove-data", "--yes", "--lose-changes", "--data", folder,
+		)
 	}
 	running := createSite(t, data)
 	expectOutput(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--lose-changes")

@@ -61,7 +61,10 @@ func (e *environment) reportCommand() *cobra.Command {
 				}
 				if args[0] == "service" {
 					return fault.New(
-						fault.Invalid, "command.report", i18n.T("command.serviceReportNeedsFile", "The service report is a document. Specify a file, such as --out report.pdf."),
+						fault.Invalid, "command.report",
+						i18n.T(
+							"command.serviceReportNeedsFile", "The service report is a document. Specify a file, such as --out report.pdf.",
+						),
 					)
 				}
 				return e.printMetric(c.Context(), conn, path+"?"+query.Encode())
@@ -81,9 +84,14 @@ func (e *environment) reportCommand() *cobra.Command {
 		queryFlags[name] = c.Flags().String(name, "", e.text(usage))
 	}
 	c.Flags().StringArrayVar(&where, "where", nil, e.text(i18n.T("command.reportWhereFlag", "filter as FIELD=VALUE; can be repeated")))
-	c.Flags().BoolVar(&explain, "explain", false, e.text(i18n.T("command.reportExplainFlag", "add the metric's definition and the underlying records")))
+	c.Flags().BoolVar(
+		&explain, "explain", false, e.text(i18n.T("command.reportExplainFlag", "add the metric's definition and the underlying records")),
+	)
 	c.Flags().BoolVar(&e.asCSV, "csv", false,
-		e.text(i18n.T("command.reportCSVFlag", "print CSV: the rows, the total if there are none, or the records with --explain; filters and warnings go to standard error")))
+		e.text(i18n.T(
+			"command.reportCSVFlag",
+			"print CSV: the rows, the total if there are none, or the records with --explain; filters and warnings go to standard error",
+		)))
 	c.Flags().StringVar(&file, "out", "", e.text(i18n.T("command.reportOutFlag", "write a .pdf, .xlsx or .csv file")))
 	return c
 }
@@ -107,9 +115,18 @@ func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool
 		switch {
 		case !c.Flags().Changed(name):
 		case named:
-			return fault.New(fault.Invalid, op, i18n.T("command.flagWithOut", "--{{.flag}} cannot be combined with --out. Omit one of them.", "flag", name))
+			return fault.New(
+				fault.Invalid, op,
+				i18n.T("command.flagWithOut", "--{{.flag}} cannot be combined with --out. Omit one of them.", "flag", name),
+			)
 		default:
-			return fault.New(fault.Invalid, op, i18n.T("command.flagNeedsReport", "--{{.flag}} needs the name of a report. Run “holdfast report” without flags to list them.", "flag", name))
+			return fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"command.flagNeedsReport", "--{{.flag}} needs the name of a report. Run “holdfast report” without flags to list them.",
+					"flag", name,
+				),
+			)
 		}
 	}
 	return nil

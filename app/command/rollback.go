@@ -14,22 +14,32 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-var nodeAfterRollback = i18n.T("command.nodeAfterRollback", "A node that is rolled back loses track of the edits that it committed. Before starting it again, use the older version as follows:\n  if there are other nodes: remove this node from the cluster and run “holdfast rejoin”\n  if all other devices are desktops: run “holdfast recover” with the recovery key\n  if this is the only device: no action is needed")
+var nodeAfterRollback = i18n.T(
+	"command.nodeAfterRollback",
+	"A node that is rolled back loses track of the edits that it committed. Before starting it again, use the older version as follows:\n  if there are other nodes: remove this node from the cluster and run “holdfast rejoin”\n  if all other devices are desktops: run “holdfast recover” with the recovery key\n  if this is the only device: no action is needed",
+)
 
 // rollbackCommand builds "holdfast rollback", which restores the copy from before the last upgrade and sets the current data aside with
 // sync paused. It requires --node on a node, and --lose-changes if edits are pending.
 func (e *environment) rollbackCommand() *cobra.Command {
 	var node, lose bool
 	c := &cobra.Command{
-		Use: "rollback", Short: e.text(i18n.T("command.rollbackShort", "Roll the data back to its state before the last upgrade")), Args: noArgs,
-		Long: e.text(i18n.T("command.rollbackLong", "Roll the data back to its state before the last upgrade. The current data is moved aside, not deleted.\n\nThis is only needed if the older version cannot open the data. Otherwise, install the older version, which keeps all work.")),
+		Use: "rollback", Short: e.text(i18n.T("command.rollbackShort", "Roll the data back to its state before the last upgrade")),
+		Args: noArgs,
+		Long: e.text(i18n.T(
+			"command.rollbackLong",
+			"Roll the data back to its state before the last upgrade. The current data is moved aside, not deleted.\n\nThis is only needed if the older version cannot open the data. Otherwise, install the older version, which keeps all work.",
+		)),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			kept, is := upgrade.FindCopy(e.data)
 			_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
 			if is && raftErr == nil && !node {
 				return fault.New(
 					fault.Conflict, "command.rollback",
-					i18n.T("command.rollbackOnNode", "This device is a node or created its site. {{.instructions}}\nTo continue, add --node.", "instructions", nodeAfterRollback),
+					i18n.T(
+						"command.rollbackOnNode", "This device is a node or created its site. {{.instructions}}\nTo continue, add --node.",
+						"instructions", nodeAfterRollback,
+					),
 				)
 			}
 			if is && !lose {
@@ -48,9 +58,19 @@ func (e *environment) rollbackCommand() *cobra.Command {
 				return err
 			}
 			return e.print(done, func(w printer) {
-				w.println(i18n.T("command.rolledBack", "The data was rolled back to Holdfast {{.version}}, as of {{.at}}. Install that version now.", "version", kept.Release, "at", kept.Made.Format("2006-01-02, 15:04")))
-				w.println(i18n.T("command.rolledBackWork", "Later work syncs back from devices that were not rolled back. If there are none, new tickets reuse numbers that were already assigned."))
-				w.println(i18n.T("command.rolledBackAside", "The replaced data is in {{.folder}}, with sync paused. To retrieve it, run “holdfast export” with that folder as --data.", "folder", done.Aside))
+				w.println(i18n.T(
+					"command.rolledBack", "The data was rolled back to Holdfast {{.version}}, as of {{.at}}. Install that version now.",
+					"version", kept.Release, "at", kept.Made.Format("2006-01-02, 15:04"),
+				))
+				w.println(i18n.T(
+					"command.rolledBackWork",
+					"Later work syncs back from devices that were not rolled back. If there are none, new tickets reuse numbers that were already assigned.",
+				))
+				w.println(i18n.T(
+					"command.rolledBackAside",
+					"The replaced data is in {{.folder}}, with sync paused. To retrieve it, run “holdfast export” with that folder as --data.",
+					"folder", done.Aside,
+				))
 				if raftErr == nil {
 					w.println(nodeAfterRollback)
 				}
@@ -58,7 +78,9 @@ func (e *environment) rollbackCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&node, "node", false, e.text(i18n.T("command.rollbackNodeFlag", "roll back even if this device is a node")))
-	c.Flags().BoolVar(&lose, "lose-changes", false, e.text(i18n.T("command.rollbackLoseFlag", "roll back even if some edits are not synced yet")))
+	c.Flags().BoolVar(
+		&lose, "lose-changes", false, e.text(i18n.T("command.rollbackLoseFlag", "roll back even if some edits are not synced yet")),
+	)
 	return c
 }
 
@@ -69,7 +91,14 @@ func (e *environment) checkNoPendingEdits(ctx context.Context) error {
 	if err != nil || status.Waiting == 0 {
 		return ctx.Err()
 	}
-	return fault.New(fault.Conflict, "command.rollback", i18n.T("command.rollbackUnsynced", "{{.warning}} Nothing was rolled back. Start Holdfast and let it sync first. To continue anyway, add --lose-changes.", "warning", pendingEditsWarning(status.Waiting)))
+	return fault.New(
+		fault.Conflict, "command.rollback",
+		i18n.T(
+			"command.rollbackUnsynced",
+			"{{.warning}} Nothing was rolled back. Start Holdfast and let it sync first. To continue anyway, add --lose-changes.",
+			"warning", pendingEditsWarning(status.Waiting),
+		),
+	)
 }
 
 // pauseSync keeps a folder that was set aside from syncing when somebody opens it: it has the same device identity, and may be damaged.

@@ -137,9 +137,12 @@ func technicalCause(err error) string {
 func (e *environment) rootCommand() *cobra.Command {
 	var ready string
 	root := &cobra.Command{
-		Use:           "holdfast",
-		Short:         e.text(i18n.T("command.rootShort", "IT service management that keeps working without a network")),
-		Long:          e.text(i18n.T("command.rootLong", "Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is always in English.")),
+		Use:   "holdfast",
+		Short: e.text(i18n.T("command.rootShort", "IT service management that keeps working without a network")),
+		Long: e.text(i18n.T(
+			"command.rootLong",
+			"Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is always in English.",
+		)),
 		SilenceErrors: true, SilenceUsage: true,
 		Args: func(_ *cobra.Command, args []string) error {
 			for i, argument := range args {
@@ -164,7 +167,11 @@ func (e *environment) rootCommand() *cobra.Command {
 	root.PersistentFlags().
 		StringVar(
 			&e.recovery, "recovery-code", "",
-			e.text(i18n.T("command.recoveryCodeFlag", "recovery code of an encrypted data folder that cannot be unlocked otherwise (or set {{.variable}}); to choose a new passphrase, also set {{.passphrase}} and {{.confirmation}}", "variable", recoveryVariable, "confirmation", passphraseAgainVariable, "passphrase", passphraseVariable)),
+			e.text(i18n.T(
+				"command.recoveryCodeFlag",
+				"recovery code of an encrypted data folder that cannot be unlocked otherwise (or set {{.variable}}); to choose a new passphrase, also set {{.passphrase}} and {{.confirmation}}",
+				"variable", recoveryVariable, "confirmation", passphraseAgainVariable, "passphrase", passphraseVariable,
+			)),
 		)
 	root.PersistentFlags().
 		DurationVar(
@@ -172,7 +179,9 @@ func (e *environment) rootCommand() *cobra.Command {
 			e.text(i18n.T("command.waitFlag", "how long to wait for the command's edits to be committed, at most 10m; 0 does not wait")),
 		)
 	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, e.text(i18n.T("command.jsonFlag", "print JSON")))
-	root.PersistentFlags().BoolVarP(&e.verbose, "verbose", "v", false, e.text(i18n.T("command.verboseFlag", "print detailed logs and errors")))
+	root.PersistentFlags().BoolVarP(
+		&e.verbose, "verbose", "v", false, e.text(i18n.T("command.verboseFlag", "print detailed logs and errors")),
+	)
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.AddCommand(
 		e.initCommand(),

@@ -16,7 +16,9 @@ import (
 func (e *environment) runbookCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "runbook [PAGE]", Short: e.text(i18n.T("command.runbookShort", "Show step-by-step instructions for an emergency")),
-		Long: e.text(i18n.T("command.runbookLong", "Show step-by-step instructions for an emergency. Without PAGE, an overview helps you choose a runbook.")),
+		Long: e.text(i18n.T(
+			"command.runbookLong", "Show step-by-step instructions for an emergency. Without PAGE, an overview helps you choose a runbook.",
+		)),
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				return usageError{unexpectedArgumentMessage(c, args[1])}
@@ -46,7 +48,10 @@ func runbookPage(name string) (string, error) {
 	}
 	message := i18n.T("command.unknownRunbook", "There is no runbook “{{.name}}”. Run “holdfast runbook” to list them.", "name", name)
 	if meant := finding.Nearest(name, docs.RunbookNames()); meant != "" {
-		message = i18n.T("command.similarRunbook", "There is no runbook “{{.name}}”. Did you mean “holdfast runbook {{.suggestion}}”?", "name", name, "suggestion", meant)
+		message = i18n.T(
+			"command.similarRunbook", "There is no runbook “{{.name}}”. Did you mean “holdfast runbook {{.suggestion}}”?", "name", name,
+			"suggestion", meant,
+		)
 	}
 	return "", fault.New(fault.NotFound, "command.runbook", message)
 }

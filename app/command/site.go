@@ -31,7 +31,10 @@ func noArgs(c *cobra.Command, args []string) error {
 }
 
 func unexpectedArgumentMessage(c *cobra.Command, argument string) i18n.Text {
-	return i18n.T("command.unexpectedArgument", "Unexpected argument “{{.argument}}” for “{{.command}}”.", "command", c.CommandPath(), "argument", argument)
+	return i18n.T(
+		"command.unexpectedArgument", "Unexpected argument “{{.argument}}” for “{{.command}}”.", "command", c.CommandPath(), "argument",
+		argument,
+	)
 }
 
 // oneArg returns a usage error unless a command has exactly one positional argument.
@@ -105,13 +108,21 @@ func (e *environment) initCommand() *cobra.Command {
 					return err
 				}
 				err = e.print(setup, func(w printer) {
-					w.println(i18n.T("command.siteReady", "Site {{.name}} ({{.code}}) is ready in {{.folder}}.", "name", setup.Site.Name, "code", setup.Site.Code, "folder", setup.DataFolder))
+					w.println(i18n.T(
+						"command.siteReady", "Site {{.name}} ({{.code}}) is ready in {{.folder}}.", "name", setup.Site.Name, "code",
+						setup.Site.Code, "folder", setup.DataFolder,
+					))
 					w.println(i18n.T("command.siteZone", "Its time zone is {{.zone}}.", "zone", setup.Zone))
 					if !berlin {
-						w.println(i18n.T("command.siteNoHolidays", "Its office calendar has no public holidays yet. Import them from an .ics file under Configuration."))
+						w.println(i18n.T(
+							"command.siteNoHolidays",
+							"Its office calendar has no public holidays yet. Import them from an .ics file under Configuration.",
+						))
 					}
 					if sample && !starter {
-						w.println(i18n.T("command.siteStarterAdded", "The starter pack was added too, because the sample data uses its services."))
+						w.println(i18n.T(
+							"command.siteStarterAdded", "The starter pack was added too, because the sample data uses its services.",
+						))
 					}
 					printRecoveryCode(w, setup.Recovery)
 				})
@@ -125,23 +136,41 @@ func (e *environment) initCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers")))
+	c.Flags().StringVar(
+		&site, "site", "", e.text(i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers")),
+	)
 	c.Flags().StringVar(&name, "name", "", e.text(i18n.T("command.initNameFlag", "site name")))
 	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.initPersonFlag", "your name")))
 	addDeviceNameFlag(e.locale(), c, &device)
-	addLanguageFlag(e.locale(), c, &language, i18n.T("command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages", languageChoices()))
+	addLanguageFlag(
+		e.locale(), c, &language,
+		i18n.T(
+			"command.initLanguageFlag", "language of the site's configuration, starter pack and sample data: {{.languages}}", "languages",
+			languageChoices(),
+		),
+	)
 	addZoneFlags(e.locale(), c, &zone, &berlin)
-	c.Flags().BoolVar(&starter, "starter", false, e.text(i18n.T("command.starterFlag", "add the starter pack of services, teams and articles")))
+	c.Flags().BoolVar(
+		&starter, "starter", false, e.text(i18n.T("command.starterFlag", "add the starter pack of services, teams and articles")),
+	)
 	c.Flags().
 		BoolVar(
 			&sample, "sample", false,
-			e.text(i18n.T("command.sampleFlag", "add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack")),
+			e.text(i18n.T(
+				"command.sampleFlag",
+				"add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack",
+			)),
 		)
 	c.Flags().Uint32Var(
 		&tickets, "tickets", 0,
-		e.text(i18n.T("command.ticketsFlag", "add sample data with three sites, 120 people and this many tickets over three years, up to 1000000")),
+		e.text(i18n.T(
+			"command.ticketsFlag", "add sample data with three sites, 120 people and this many tickets over three years, up to 1000000",
+		)),
 	)
-	c.Flags().Uint32Var(&seed, "seed", 0, e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")))
+	c.Flags().Uint32Var(
+		&seed, "seed", 0,
+		e.text(i18n.T("command.seedFlag", "with --tickets: random seed; the same seed generates the same people and tickets")),
+	)
 	addEncryptFlag(e.locale(), c, &encrypt)
 	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
 	return c
@@ -154,7 +183,10 @@ func (e *environment) joinCommand() *cobra.Command {
 	var encrypt, someoneNew bool
 	c := &cobra.Command{
 		Use: "join INVITE", Short: e.text(i18n.T("command.joinShort", "Join a site with an invitation")), Args: oneArg,
-		Long: e.text(i18n.T("command.joinLong", "Join a site with an invitation.\n\nA device that already belongs to the cluster only connects to the addresses in the invitation, which stays unused. Use this to find a cluster that was recovered at a new address.")),
+		Long: e.text(i18n.T(
+			"command.joinLong",
+			"Join a site with an invitation.\n\nA device that already belongs to the cluster only connects to the addresses in the invitation, which stays unused. Use this to find a cluster that was recovered at a new address.",
+		)),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withSetupClient(c.Context(), func(conn *client) error {
 				var before, setup api.Setup
@@ -165,7 +197,13 @@ func (e *environment) joinCommand() *cobra.Command {
 					}, &setup)
 				}
 				if fault.Is(err, enrol.PersonKnown) {
-					return fault.Wrap(err, enrol.PersonKnown, "command.join", i18n.T("command.joinAsNewPerson", "{{.problem}} To join as a new person, add --new-person.", "problem", fault.MessageOf(err)))
+					return fault.Wrap(
+						err, enrol.PersonKnown, "command.join",
+						i18n.T(
+							"command.joinAsNewPerson", "{{.problem}} To join as a new person, add --new-person.", "problem",
+							fault.MessageOf(err),
+						),
+					)
 				}
 				if err != nil {
 					return err
@@ -176,15 +214,30 @@ func (e *environment) joinCommand() *cobra.Command {
 				}
 				return e.print(setup, func(w printer) {
 					if before.Ready {
-						w.println(i18n.T("command.alreadyJoined", "This device already belongs to site {{.site}} and has reached it at an address from the invitation. The invitation was not used up.", "site", setup.Site.Code))
+						w.println(i18n.T(
+							"command.alreadyJoined",
+							"This device already belongs to site {{.site}} and has reached it at an address from the invitation. The invitation was not used up.",
+							"site", setup.Site.Code,
+						))
 						if user := status.Device.Person; user != nil {
-							w.println(i18n.T("command.alreadyJoinedUser", "Its user is {{.person}}. To join as somebody else, use a separate data folder with --data.", "person", user.Title))
+							w.println(i18n.T(
+								"command.alreadyJoinedUser",
+								"Its user is {{.person}}. To join as somebody else, use a separate data folder with --data.", "person",
+								user.Title,
+							))
 						}
 						return
 					}
-					w.println(i18n.T("command.joined", "This device has joined site {{.site}}. Its data is in {{.folder}}.", "site", setup.Site.Code, "folder", setup.DataFolder))
+					w.println(i18n.T(
+						"command.joined", "This device has joined site {{.site}}. Its data is in {{.folder}}.", "site", setup.Site.Code,
+						"folder", setup.DataFolder,
+					))
 					if user := status.Device.Person; user != nil && person == "" && user.Title == status.Device.Name {
-						w.println(i18n.T("command.joinedWithoutName", "No name was given, so the device name is used as your name. To change it: holdfast change {{.id}} title=\"Your name\"", "id", user.ID))
+						w.println(i18n.T(
+							"command.joinedWithoutName",
+							"No name was given, so the device name is used as your name. To change it: holdfast change {{.id}} title=\"Your name\"",
+							"id", user.ID,
+						))
 					}
 					printRecoveryCode(w, setup.Recovery)
 				})
@@ -192,7 +245,10 @@ func (e *environment) joinCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&person, "person", "", e.text(i18n.T("command.joinPersonFlag", "your name, if the invitation does not include it")))
-	c.Flags().BoolVar(&someoneNew, "new-person", false, e.text(i18n.T("command.newPersonFlag", "join as a new person, even if somebody with a similar name exists")))
+	c.Flags().BoolVar(
+		&someoneNew, "new-person", false,
+		e.text(i18n.T("command.newPersonFlag", "join as a new person, even if somebody with a similar name exists")),
+	)
 	addDeviceNameFlag(e.locale(), c, &device)
 	addEncryptFlag(e.locale(), c, &encrypt)
 	return c
@@ -205,7 +261,10 @@ func addLanguageFlag(locale i18n.Locale, c *cobra.Command, language *string, usa
 
 // addDeviceNameFlag defines --device, the name under which others see this device.
 func addDeviceNameFlag(locale i18n.Locale, c *cobra.Command, name *string) {
-	c.Flags().StringVar(name, "device", "", locale.Text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")))
+	c.Flags().StringVar(
+		name, "device", "",
+		locale.Text(i18n.T("command.deviceNameFlag", "name of this device, as others see it (default: the computer's name)")),
+	)
 }
 
 // readyInfo is what serve and node write into the --ready file.
@@ -234,11 +293,20 @@ func (e *environment) serveCommand() *cobra.Command {
 			return e.serveUntilDone(c.Context(), p, listen, ready, gatewayOptions)
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", e.text(i18n.T("command.serveListenFlag", "address on which to serve the interface")))
-	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
+	c.Flags().StringVar(
+		&listen, "listen", "127.0.0.1:0", e.text(i18n.T("command.serveListenFlag", "address on which to serve the interface")),
+	)
+	c.Flags().StringVar(
+		&peers, "peers", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
+	)
 	addAdvertiseFlag(e.locale(), c, &advertise)
 	addGatewayFlags(e.locale(), c, &gatewayOptions)
-	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid")))
+	c.Flags().StringVar(
+		&ready, "ready", "",
+		e.text(i18n.T(
+			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid",
+		)),
+	)
 	return c
 }
 
@@ -293,7 +361,10 @@ func (e *environment) withRunningAddress(ctx context.Context, err error) error {
 	}
 	return fault.Wrap(
 		err, fault.InUse, "command.openThere",
-		i18n.T("command.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Open {{.url}} in a browser to see it.", "folder", e.data, "url", url),
+		i18n.T(
+			"command.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Open {{.url}} in a browser to see it.",
+			"folder", e.data, "url", url,
+		),
 	)
 }
 
@@ -328,7 +399,10 @@ func (e *environment) announceReady(info readyInfo, url, file string) error {
 		if address := info.Gateway[gateway.AlertsName]; address != "" {
 			w.println(i18n.T("command.gatewayAlerts", "Monitoring tools: {{.url}}SOURCE", "url", address))
 			fmt.Fprintln(w, w.text(i18n.T("command.gatewayScripts", "Scripts with an API token:")), info.Gateway[gateway.ScriptsName])
-			fmt.Fprintln(w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")), info.Gateway[gateway.PortalName])
+			fmt.Fprintln(
+				w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")),
+				info.Gateway[gateway.PortalName],
+			)
 		}
 		w.println(i18n.T("command.pressToStop", "Press Ctrl+C to stop."))
 	})
@@ -368,27 +442,45 @@ func (e *environment) nodeCommand() *cobra.Command {
 			return e.serveUntilDone(c.Context(), p, console, ready, gatewayOptions)
 		},
 	}
-	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")))
+	c.Flags().StringVar(
+		&listen, "listen", cluster.DefaultListen, e.text(i18n.T("command.peerAddressFlag", "address on which to listen for other devices")),
+	)
 	addAdvertiseFlag(e.locale(), c, &advertise)
 	addGatewayFlags(e.locale(), c, &gatewayOptions)
-	c.Flags().StringVar(&console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")))
+	c.Flags().StringVar(
+		&console, "console", "127.0.0.1:0", e.text(i18n.T("command.consoleFlag", "local address for the interface and scripts")),
+	)
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, e.text(i18n.T("command.bootstrapFlag", "create a new cluster with this node")))
 	c.Flags().StringVar(&clusterName, "cluster", "", e.text(i18n.T("command.nodeClusterFlag", "with --bootstrap: cluster name")))
 	c.Flags().StringVar(&site, "site", "", e.text(i18n.T("command.nodeSiteFlag", "with --bootstrap: site code of the node")))
-	addLanguageFlag(e.locale(), c, &language, i18n.T("command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages", languageChoices()))
+	addLanguageFlag(
+		e.locale(), c, &language,
+		i18n.T(
+			"command.nodeLanguageFlag", "with --bootstrap: language of the cluster's configuration: {{.languages}}", "languages",
+			languageChoices(),
+		),
+	)
 	addZoneFlags(e.locale(), c, &zone, &berlin)
 	c.Flags().StringVar(&invite, "join", "", e.text(i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster")))
 	addDeviceNameFlag(e.locale(), c, &device)
 	addEncryptFlag(e.locale(), c, &encrypt)
 	addRecoveryKeyFileFlag(e.locale(), c, &keyFile)
-	c.Flags().StringVar(&ready, "ready", "", e.text(i18n.T("command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address")))
+	c.Flags().StringVar(
+		&ready, "ready", "",
+		e.text(i18n.T(
+			"command.readyFlag", "JSON file to write once Holdfast is ready, with the keys {{.keys}}", "keys", "url, token, pid, address",
+		)),
+	)
 	return c
 }
 
 // addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
 func addAdvertiseFlag(locale i18n.Locale, c *cobra.Command, into *[]string) {
 	c.Flags().StringSliceVar(
-		into, "advertise", nil, locale.Text(i18n.T("command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address")),
+		into, "advertise", nil,
+		locale.Text(i18n.T(
+			"command.advertiseFlag", "host:port that other devices use to reach this one, if it differs from the listen address",
+		)),
 	)
 }
 
@@ -413,14 +505,23 @@ func createOrJoinCluster(
 			return "", err
 		}
 		if !slices.Contains(languageTags(), f.Language) {
-			return "", usageError{i18n.T("command.unsupportedLanguage", "--language must be {{.languages}}, not “{{.value}}”.", "value", f.Language, "languages", languageChoices())}
+			return "", usageError{
+				i18n.T(
+					"command.unsupportedLanguage", "--language must be {{.languages}}, not “{{.value}}”.", "value", f.Language, "languages",
+					languageChoices(),
+				),
+			}
 		}
 		return p.CreateSite(ctx, f)
 	case j.Invite != "":
 		return p.Join(ctx, j)
 	}
 	return "", usageError{
-		i18n.T("command.noNode", "There is no node in {{.folder}} yet. Create one with --bootstrap or --join INVITE, or specify an existing node's folder with --data.", "folder", p.DataFolder()),
+		i18n.T(
+			"command.noNode",
+			"There is no node in {{.folder}} yet. Create one with --bootstrap or --join INVITE, or specify an existing node's folder with --data.",
+			"folder", p.DataFolder(),
+		),
 	}
 }
 
@@ -435,7 +536,11 @@ func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string,
 			return fault.New(
 				fault.Conflict,
 				"command.node",
-				i18n.T("command.otherCluster", "This data folder already belongs to {{.cluster}}, but the invitation is for {{.other}}. To join, specify an empty folder with --data. To stay in {{.cluster}}, omit --join.", "cluster", own.Name, "other", invite.ClusterName),
+				i18n.T(
+					"command.otherCluster",
+					"This data folder already belongs to {{.cluster}}, but the invitation is for {{.other}}. To join, specify an empty folder with --data. To stay in {{.cluster}}, omit --join.",
+					"cluster", own.Name, "other", invite.ClusterName,
+				),
 			)
 		}
 	}

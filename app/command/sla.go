@@ -44,8 +44,11 @@ func (e *environment) explainCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "explain --config DIR --calendar NAME --start TIME --target 4h",
 		Short: e.text(i18n.T("command.explainShort", "Calculate and explain the due date of an SLA target (needs no data folder)")),
-		Long:  e.text(i18n.T("command.explainLong", "Calculate the due date of an SLA target from a calendar, and explain the result.\nThe first line is the due date in the calendar's time zone, or \"paused\" during a pause.\nEnter times as 2026-03-10T10:00 in the calendar's time zone, or with an offset: 2026-03-10T10:00+01:00.")),
-		Args:  noArgs,
+		Long: e.text(i18n.T(
+			"command.explainLong",
+			"Calculate the due date of an SLA target from a calendar, and explain the result.\nThe first line is the due date in the calendar's time zone, or \"paused\" during a pause.\nEnter times as 2026-03-10T10:00 in the calendar's time zone, or with an offset: 2026-03-10T10:00+01:00.",
+		)),
+		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			for _, name := range []string{"config", "calendar", "start", "target"} {
 				if value, err := c.Flags().GetString(name); err != nil || value == "" {
@@ -55,19 +58,32 @@ func (e *environment) explainCommand() *cobra.Command {
 			return e.explain(c.Context(), flags)
 		},
 	}
-	c.Flags().StringVar(&flags.config, "config", "", e.text(i18n.T("command.explainConfigFlag", "folder with the configuration files, or a Holdfast data folder")))
-	c.Flags().StringVar(&flags.calendar, "calendar", "", e.text(i18n.T("command.explainCalendarFlag", "calendar: its file name without .yaml, or its label")))
+	c.Flags().StringVar(
+		&flags.config, "config", "",
+		e.text(i18n.T("command.explainConfigFlag", "folder with the configuration files, or a Holdfast data folder")),
+	)
+	c.Flags().StringVar(
+		&flags.calendar, "calendar", "",
+		e.text(i18n.T("command.explainCalendarFlag", "calendar: its file name without .yaml, or its label")),
+	)
 	c.Flags().StringVar(&flags.start, "start", "", e.text(i18n.T("command.explainStartFlag", "time at which the SLA starts")))
 	c.Flags().
 		StringVar(
 			&flags.target, "target", "",
-			e.text(i18n.T("command.explainTargetFlag", "SLA target, such as 4h, 30m, 1h30m or 2d, or as in an SLA policy: \"1 working day, end of day\"")),
+			e.text(i18n.T(
+				"command.explainTargetFlag",
+				"SLA target, such as 4h, 30m, 1h30m or 2d, or as in an SLA policy: \"1 working day, end of day\"",
+			)),
 		)
 	c.Flags().StringVar(
-		&flags.unit, "target-unit", "", e.text(i18n.T("command.explainUnitFlag", "unit of the target: open (business hours, where a day is 24 of them) or working-days")),
+		&flags.unit, "target-unit", "",
+		e.text(i18n.T("command.explainUnitFlag", "unit of the target: open (business hours, where a day is 24 of them) or working-days")),
 	)
 	c.Flags().StringArrayVar(
-		&flags.pauses, "pause", nil, e.text(i18n.T("command.explainPauseFlag", "period in which the SLA is paused, as FROM/TO; omit TO for an ongoing pause; can be repeated")),
+		&flags.pauses, "pause", nil,
+		e.text(i18n.T(
+			"command.explainPauseFlag", "period in which the SLA is paused, as FROM/TO; omit TO for an ongoing pause; can be repeated",
+		)),
 	)
 	return c
 }
@@ -141,7 +157,12 @@ func (p *timeParser) parsePauses(texts []string) []sla.Span {
 			pause.To = p.parse(to)
 		}
 		if p.err == nil && (!cut || (to != "" && pause.To.Before(pause.From))) {
-			p.err = usageError{i18n.T("command.invalidPause", "“{{.value}}” is not a valid pause. Enter FROM/TO, with the end after the start.", "value", text)}
+			p.err = usageError{
+				i18n.T(
+					"command.invalidPause", "“{{.value}}” is not a valid pause. Enter FROM/TO, with the end after the start.", "value",
+					text,
+				),
+			}
 		}
 		pauses = append(pauses, pause)
 	}
@@ -152,11 +173,21 @@ func (p *timeParser) parsePauses(texts []string) []sla.Span {
 // guesses whether days are working days or 24 business hours.
 func parseTarget(text, unit string) (sla.Target, error) {
 	if unit != "" && unit != unitOpen && unit != unitWorkingDays {
-		return sla.Target{}, usageError{i18n.T("command.invalidTargetUnit", "--target-unit must be {{.first}} or {{.second}}, not “{{.value}}”.", "value", unit, "first", unitOpen, "second", unitWorkingDays)}
+		return sla.Target{}, usageError{
+			i18n.T(
+				"command.invalidTargetUnit", "--target-unit must be {{.first}} or {{.second}}, not “{{.value}}”.", "value", unit, "first",
+				unitOpen, "second", unitWorkingDays,
+			),
+		}
 	}
 	if target, err := sla.ParseTarget(text); err == nil {
 		if days := target.Unit == sla.WorkingDays || target.Unit == sla.WorkingDayEnds; unit != "" && days != (unit == unitWorkingDays) {
-			return sla.Target{}, usageError{i18n.T("command.targetUnitMismatch", "The target “{{.target}}” does not match --target-unit {{.unit}}.", "target", text, "unit", unit)}
+			return sla.Target{}, usageError{
+				i18n.T(
+					"command.targetUnitMismatch", "The target “{{.target}}” does not match --target-unit {{.unit}}.", "target", text,
+					"unit", unit,
+				),
+			}
 		}
 		return target, nil
 	}
@@ -165,20 +196,37 @@ func parseTarget(text, unit string) (sla.Target, error) {
 	case unit == unitWorkingDays && counted:
 		return sla.Target{Amount: days, Unit: sla.WorkingDays}, nil
 	case unit == unitWorkingDays:
-		return sla.Target{}, usageError{i18n.T("command.notBusinessDays", "“{{.target}}” is not a number of business days, such as 2d.", "target", text)}
+		return sla.Target{}, usageError{
+			i18n.T("command.notBusinessDays", "“{{.target}}” is not a number of business days, such as 2d.", "target", text),
+		}
 	case unit == unitOpen && counted && hasDayUnit(text):
 		return sla.Target{Amount: days * 24, Unit: sla.Hours}, nil
 	case counted && hasDayUnit(text):
-		return sla.Target{}, usageError{i18n.T("command.ambiguousDays", "“{{.target}}” could mean business days or 24 business hours per day. Add --target-unit {{.days}} or --target-unit {{.hours}}.", "target", text, "days", unitWorkingDays, "hours", unitOpen)}
+		return sla.Target{}, usageError{
+			i18n.T(
+				"command.ambiguousDays",
+				"“{{.target}}” could mean business days or 24 business hours per day. Add --target-unit {{.days}} or --target-unit {{.hours}}.",
+				"target", text, "days", unitWorkingDays, "hours", unitOpen,
+			),
+		}
 	case counted:
-		return sla.Target{}, usageError{i18n.T("command.targetWithoutUnit", "The target “{{.target}}” has no unit. Enter {{.target}}h for hours or {{.target}}m for minutes.", "target", text)}
+		return sla.Target{}, usageError{
+			i18n.T(
+				"command.targetWithoutUnit",
+				"The target “{{.target}}” has no unit. Enter {{.target}}h for hours or {{.target}}m for minutes.", "target", text,
+			),
+		}
 	}
 	length, err := time.ParseDuration(text)
 	switch {
 	case err != nil || length <= 0:
-		return sla.Target{}, usageError{i18n.T("command.invalidTarget", "“{{.target}}” is not a valid target. Enter one such as 4h, 30m or 2d.", "target", text)}
+		return sla.Target{}, usageError{
+			i18n.T("command.invalidTarget", "“{{.target}}” is not a valid target. Enter one such as 4h, 30m or 2d.", "target", text),
+		}
 	case length%time.Minute != 0:
-		return sla.Target{}, usageError{i18n.T("command.targetNotMinutes", "The target “{{.target}}” is not a whole number of minutes.", "target", text)}
+		return sla.Target{}, usageError{
+			i18n.T("command.targetNotMinutes", "The target “{{.target}}” is not a whole number of minutes.", "target", text),
+		}
 	case length%time.Hour == 0:
 		return sla.Target{Amount: int(length / time.Hour), Unit: sla.Hours}, nil
 	}

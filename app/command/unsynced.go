@@ -19,21 +19,34 @@ func (e *environment) unsyncedWarning(ctx context.Context) i18n.Text {
 		return i18n.Text{}
 	}
 	if err != nil {
-		return i18n.T("command.syncStateUnknown", "It could not be checked whether all edits are synced. {{.reason}}", "reason", fault.MessageOf(err))
+		return i18n.T(
+			"command.syncStateUnknown", "It could not be checked whether all edits are synced. {{.reason}}", "reason", fault.MessageOf(err),
+		)
 	}
 	_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
 	backUp := i18n.T("command.backUpHint", "To keep a copy, run “holdfast backup FILE”.")
 	switch {
 	case status.Waiting > 0:
-		return i18n.T("command.syncFirst", "{{.warning}} Start Holdfast and let it sync. {{.backUp}}", "warning", pendingEditsWarning(status.Waiting), "backUp", backUp)
+		return i18n.T(
+			"command.syncFirst", "{{.warning}} Start Holdfast and let it sync. {{.backUp}}", "warning", pendingEditsWarning(status.Waiting),
+			"backUp", backUp,
+		)
 	case raftErr != nil:
 		return i18n.Text{}
 	case len(status.Peers) == 0:
-		return i18n.T("command.onlyDevice", "This device knows no other devices, so it may hold the only copy of the records of {{.cluster}}. {{.backUp}}", "cluster", status.Cluster.Name, "backUp", backUp)
+		return i18n.T(
+			"command.onlyDevice",
+			"This device knows no other devices, so it may hold the only copy of the records of {{.cluster}}. {{.backUp}}", "cluster",
+			status.Cluster.Name, "backUp", backUp,
+		)
 	case slices.ContainsFunc(status.Peers, func(peer api.Peer) bool { return peer.Role == "node" && peer.Covered }):
 		return i18n.Text{}
 	}
-	return i18n.T("command.nodeInUse", "This device is a node or created its site. Other devices rely on it and may not have all edits that it committed. Hand over to another node first. {{.backUp}}", "backUp", backUp)
+	return i18n.T(
+		"command.nodeInUse",
+		"This device is a node or created its site. Other devices rely on it and may not have all edits that it committed. Hand over to another node first. {{.backUp}}",
+		"backUp", backUp,
+	)
 }
 
 // fetchStatus returns this device's status, whether or not Holdfast is running.
@@ -43,5 +56,8 @@ func (e *environment) fetchStatus(ctx context.Context) (status api.Status, err e
 }
 
 func pendingEditsWarning(count int) i18n.Text {
-	return i18n.N("command.unsyncedEdits", count, "{{.count}} edit is not synced yet and may exist only on this device.", "{{.count}} edits are not synced yet and may exist only on this device.")
+	return i18n.N(
+		"command.unsyncedEdits", count, "{{.count}} edit is not synced yet and may exist only on this device.",
+		"{{.count}} edits are not synced yet and may exist only on this device.",
+	)
 }

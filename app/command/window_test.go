@@ -87,7 +87,9 @@ func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 	const page = "http://127.0.0.1:7400/?token=abc"
 	shown := t.TempDir()
 	serveControl(t, shown, browser.WithAddress(http.NotFoundHandler(), page))
-	for language, want := range map[string]string{"en_GB.UTF-8": "Open " + page, "de_DE.UTF-8": "Öffnen Sie " + page + " in einem Browser"} {
+	for language, want := range map[string]string{
+		"en_GB.UTF-8": "Open " + page, "de_DE.UTF-8": "Öffnen Sie " + page + " in einem Browser",
+	} {
 		t.Setenv("HOLDFAST_LANGUAGE", language)
 		if code, message, _ := launch(t, fails, "--data", shown); code == 0 || !strings.Contains(message, want) {
 			t.Errorf("beside one in a browser it ends with %d and tells %q, want %q", code, message, want)

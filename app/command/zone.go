@@ -14,8 +14,14 @@ import (
 
 // addZoneFlags adds the flags for a new site's time zone and office calendar.
 func addZoneFlags(locale i18n.Locale, c *cobra.Command, zone *string, berlin *bool) {
-	c.Flags().StringVar(zone, "zone", "", locale.Text(i18n.T("command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)")))
-	c.Flags().BoolVar(berlin, "berlin-calendar", false, locale.Text(i18n.T("command.berlinFlag", "start a new site with Berlin office hours and German public holidays")))
+	c.Flags().StringVar(
+		zone, "zone", "",
+		locale.Text(i18n.T("command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)")),
+	)
+	c.Flags().BoolVar(
+		berlin, "berlin-calendar", false,
+		locale.Text(i18n.T("command.berlinFlag", "start a new site with Berlin office hours and German public holidays")),
+	)
 }
 
 // zone returns the time zone in which commands show and read times: that of the site.

@@ -231,7 +231,11 @@ func (se *Service) activate(ctx context.Context, commit config.Hash) error {
 	value, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return fault.New(fault.Invalid, "program.enforce",
-			i18n.T("configsync.publishedInvalid", "The published configuration has an error in {{.file}}, line {{.line}}: {{.problem}} The previous version remains active.", "file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What))
+			i18n.T(
+				"configsync.publishedInvalid",
+				"The published configuration has an error in {{.file}}, line {{.line}}: {{.problem}} The previous version remains active.",
+				"file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What,
+			))
 	}
 	rules := se.rulebookOf(value, shortHash(commit))
 	rules.At = se.rulebookAt
@@ -274,7 +278,11 @@ func (se *Service) LogMapping(text string) (config.Mapping, string, error) {
 	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return config.Mapping{}, text, fault.New(
-			fault.Invalid, "program.logMapping", i18n.T("configsync.mappingInvalid", "Line {{.line}} of the mapping: {{.problem}}", "line", problems[0].Line, "problem", problems[0].What),
+			fault.Invalid, "program.logMapping",
+			i18n.T(
+				"configsync.mappingInvalid", "Line {{.line}} of the mapping: {{.problem}}", "line", problems[0].Line, "problem",
+				problems[0].What,
+			),
 		)
 	}
 	return loaded.Mappings[logMappingKey], text, nil

@@ -130,7 +130,9 @@ func (se *Service) File(ctx context.Context, name, commit string) (api.ConfigFil
 	}
 	text, ok := tree[name]
 	if !ok {
-		return api.ConfigFile{}, fault.New(fault.NotFound, op, i18n.T("configsync.fileNotFound", "This version of the configuration has no file {{.file}}.", "file", name))
+		return api.ConfigFile{}, fault.New(
+			fault.NotFound, op, i18n.T("configsync.fileNotFound", "This version of the configuration has no file {{.file}}.", "file", name),
+		)
 	}
 	file := api.ConfigFile{Path: name, Text: text, Commit: string(from)}
 	if schema, ok := se.env.Schema.Describe(name); ok {
@@ -179,7 +181,10 @@ func (se *Service) Edit(ctx context.Context, name, text, base string) (api.Confi
 			return api.ConfigEditResult{}, fault.New(
 				fault.Conflict,
 				op,
-				i18n.T("configsync.editedElsewhere", "The file was changed in another window since you opened it. Your text is kept here; open the file again to compare."),
+				i18n.T(
+					"configsync.editedElsewhere",
+					"The file was changed in another window since you opened it. Your text is kept here; open the file again to compare.",
+				),
 			)
 		}
 	}
@@ -280,7 +285,10 @@ func (se *Service) Revert(ctx context.Context, commit string) (api.ConfigEditRes
 		return api.ConfigEditResult{}, fault.New(
 			fault.Conflict,
 			op,
-			i18n.T("configsync.revertConflict", "Later versions changed the same lines of {{.file}}. Edit the file manually instead.", "file", reverted.Conflicts[0].Path),
+			i18n.T(
+				"configsync.revertConflict", "Later versions changed the same lines of {{.file}}. Edit the file manually instead.", "file",
+				reverted.Conflicts[0].Path,
+			),
 		)
 	}
 	return se.setDraft(ctx, reverted.Commit)

@@ -30,12 +30,20 @@ func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) 
 	}
 	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return api.RuleDryRun{}, fault.New(fault.Invalid, op, i18n.T("configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What))
+		return api.RuleDryRun{}, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line,
+				"problem", problems[0].What,
+			),
+		)
 	}
 	key := strings.TrimSuffix(path.Base(name), path.Ext(name))
 	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Key == key })
 	if at < 0 {
-		return api.RuleDryRun{}, fault.New(fault.Invalid, op, i18n.T("configsync.noRule", "{{.file}} does not contain an automation rule.", "file", name))
+		return api.RuleDryRun{}, fault.New(
+			fault.Invalid, op, i18n.T("configsync.noRule", "{{.file}} does not contain an automation rule.", "file", name),
+		)
 	}
 	return se.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }

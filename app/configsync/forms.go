@@ -29,7 +29,10 @@ type Occurrences func(loaded *config.Configuration, key string, now time.Time, l
 func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
 	schema, known := se.env.Schema.Describe(name)
 	if !known {
-		return api.ConfigForm{}, fault.New(fault.Invalid, "program.Form", i18n.T("configsync.noForm", "{{.file}} is not a recognised configuration file, so it has no form.", "file", name))
+		return api.ConfigForm{}, fault.New(
+			fault.Invalid, "program.Form",
+			i18n.T("configsync.noForm", "{{.file}} is not a recognised configuration file, so it has no form.", "file", name),
+		)
 	}
 	if value != nil {
 		var err error
@@ -131,7 +134,11 @@ func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, re
 	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return nil, nil, fault.New(
-			fault.Invalid, "program.Effects", i18n.T("configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line, "problem", problems[0].What),
+			fault.Invalid, "program.Effects",
+			i18n.T(
+				"configsync.problemAt", "{{.file}}, line {{.line}}: {{.problem}}", "file", problems[0].File, "line", problems[0].Line,
+				"problem", problems[0].What,
+			),
 		)
 	}
 	rules := se.rulebookOf(loaded, branchDraft)

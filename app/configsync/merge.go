@@ -43,7 +43,11 @@ func (se *Service) Merge(ctx context.Context, commit string) (api.Publication, e
 			err,
 			fault.NotFound,
 			"program.Merge",
-			i18n.T("configsync.versionNotSynced", "This device does not have version {{.version}} of the configuration. It arrives when its publication is synced.", "version", shortHash(hash)),
+			i18n.T(
+				"configsync.versionNotSynced",
+				"This device does not have version {{.version}} of the configuration. It arrives when its publication is synced.",
+				"version", shortHash(hash),
+			),
 		)
 	}
 	draft, err := se.repository.Head(branchDraft)

@@ -29,7 +29,10 @@ func (se *Service) Publish(ctx context.Context, message string) (api.Publication
 		return api.Publication{}, fault.New(
 			fault.Forbidden,
 			op,
-			i18n.T("configsync.publishForbidden", "Your roles do not allow you to publish configuration. Your draft is kept; ask an administrator to publish it."),
+			i18n.T(
+				"configsync.publishForbidden",
+				"Your roles do not allow you to publish configuration. Your draft is kept; ask an administrator to publish it.",
+			),
 		)
 	}
 	return se.publishDraft(ctx, message)
@@ -78,7 +81,8 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publ
 		}
 	}
 	return api.Publication{}, fault.New(
-		fault.Conflict, op, i18n.T("configsync.publishConflict", "Other users published at the same time. Your draft is kept; publish it again."),
+		fault.Conflict, op,
+		i18n.T("configsync.publishConflict", "Other users published at the same time. Your draft is kept; publish it again."),
 	)
 }
 

@@ -201,7 +201,9 @@ func isDamage(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(
 func (se *Service) saveRepairNote(ctx context.Context, note repairNote) error {
 	raw, err := json.Marshal(note)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "program.noteMended", i18n.T("configsync.repairNoteFailed", "The repair report could not be saved."))
+		return fault.Wrap(
+			err, fault.Internal, "program.noteMended", i18n.T("configsync.repairNoteFailed", "The repair report could not be saved."),
+		)
 	}
 	return se.env.Store.SetMeta(ctx, repairNoteKey, raw)
 }
@@ -213,7 +215,10 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	}
 	checks, err := se.Checks()
 	if len(checks) == 0 {
-		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: i18n.T("configsync.intact", "The configuration and the draft were checked and are intact.")}}
+		checks = []api.Check{{
+			Name: checkConfiguration, OK: true,
+			Sentence: i18n.T("configsync.intact", "The configuration and the draft were checked and are intact."),
+		}}
 	}
 	return checks, err
 }
@@ -233,13 +238,19 @@ func (se *Service) Checks() ([]api.Check, error) {
 		return checks, nil
 	}
 	check := api.Check{
-		Name:     checkConfiguration,
-		Sentence: i18n.T("configsync.repaired", "Configuration files were damaged, for example by a power cut, and have been repaired. Nothing is missing. This notice is shown for one day. If it happens again, have the disk checked."),
+		Name: checkConfiguration,
+		Sentence: i18n.T(
+			"configsync.repaired",
+			"Configuration files were damaged, for example by a power cut, and have been repaired. Nothing is missing. This notice is shown for one day. If it happens again, have the disk checked.",
+		),
 	}
 	if note.DraftLost {
 		check = api.Check{
-			Name:     checkConfigurationLost,
-			Sentence: i18n.T("configsync.repairedWithLoss", "Configuration files were damaged, for example by a power cut. The published version has been repaired, but the latest edits to the draft may be missing. Review the draft."),
+			Name: checkConfigurationLost,
+			Sentence: i18n.T(
+				"configsync.repairedWithLoss",
+				"Configuration files were damaged, for example by a power cut. The published version has been repaired, but the latest edits to the draft may be missing. Review the draft.",
+			),
 		}
 	}
 	return append(checks, check), nil

@@ -46,7 +46,10 @@ func (c *Connector) EncryptSecret(conn *record.State, secret string) (record.Val
 	var file bytes.Buffer
 	writer, err := age.Encrypt(&file, recipients...)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, "connector.Seal", i18n.T("connector.noSyncNode", "This device has not connected to a sync node yet. Wait until it has synced, then try again."))
+		return nil, fault.Wrap(
+			err, fault.Unavailable, "connector.Seal",
+			i18n.T("connector.noSyncNode", "This device has not connected to a sync node yet. Wait until it has synced, then try again."),
+		)
 	}
 	_, err = io.WriteString(writer, connection.SecretAudience(conn)+"\n"+secret)
 	err = cmp.Or(err, writer.Close())

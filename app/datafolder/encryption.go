@@ -80,7 +80,10 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 		return "", fault.New(
 			fault.Conflict,
 			"program.lock",
-			i18n.T("datafolder.alreadyUnencrypted", "This data folder already contains unencrypted data and cannot be encrypted. Choose a new folder to use encryption."),
+			i18n.T(
+				"datafolder.alreadyUnencrypted",
+				"This data folder already contains unencrypted data and cannot be encrypted. Choose a new folder to use encryption.",
+			),
 		)
 	}
 	f.Key = nil
@@ -101,6 +104,9 @@ func ExplainWrongKey(err error) error {
 		err,
 		store.WrongKey,
 		"program.Open",
-		i18n.T("datafolder.wrongKey", "The data in this folder is encrypted with a key that is not in its file device/vault.json. Restore that file from a copy of this folder. No data was lost."),
+		i18n.T(
+			"datafolder.wrongKey",
+			"The data in this folder is encrypted with a key that is not in its file device/vault.json. Restore that file from a copy of this folder. No data was lost.",
+		),
 	)
 }

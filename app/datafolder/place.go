@@ -29,7 +29,8 @@ func readPlace(path string) (at Place, err error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return at, fault.Wrap(
-			err, diskfile.Code(err), "program.readPlace", i18n.T("datafolder.deviceFolderUnreadable", "The “device” subfolder of the data folder cannot be read. Check its permissions."),
+			err, diskfile.Code(err), "program.readPlace",
+			i18n.T("datafolder.deviceFolderUnreadable", "The “device” subfolder of the data folder cannot be read. Check its permissions."),
 		)
 	}
 	if err := json.Unmarshal(raw, &at); err != nil {
@@ -37,7 +38,10 @@ func readPlace(path string) (at Place, err error) {
 			err,
 			fault.Corrupt,
 			"program.readPlace",
-			i18n.T("datafolder.placeDamaged", "The file device/place.json in the data folder is damaged. Restore it from a backup, or ask for a new invitation."),
+			i18n.T(
+				"datafolder.placeDamaged",
+				"The file device/place.json in the data folder is damaged. Restore it from a backup, or ask for a new invitation.",
+			),
 		)
 	}
 	return at, nil

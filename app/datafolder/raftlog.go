@@ -27,6 +27,10 @@ func (f *Folder) SetRaftLogAside() error {
 		err,
 		diskfile.Code(err),
 		"program.Recover",
-		i18n.T("datafolder.raftLogNotMoved", "The Raft log of the lost cluster could not be moved aside. Check the permissions of {{.path}}, then run the recovery again.", "path", f.Path("raft")),
+		i18n.T(
+			"datafolder.raftLogNotMoved",
+			"The Raft log of the lost cluster could not be moved aside. Check the permissions of {{.path}}, then run the recovery again.",
+			"path", f.Path("raft"),
+		),
 	)
 }

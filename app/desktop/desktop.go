@@ -64,7 +64,13 @@ type Ready struct {
 func (o Options) validate() error {
 	const op = "desktop.Run"
 	if o.Handler == nil || o.Prefs == nil || o.Log == nil {
-		return fault.New(fault.Internal, op, i18n.T("desktop.incompleteOptions", "The window could not be opened because its handler, settings or logger is missing. Please report this error."))
+		return fault.New(
+			fault.Internal, op,
+			i18n.T(
+				"desktop.incompleteOptions",
+				"The window could not be opened because its handler, settings or logger is missing. Please report this error.",
+			),
+		)
 	}
 	return nil
 }
@@ -80,7 +86,9 @@ func (o Options) title() string {
 // noWindow returns a NoWindow fault that gives the reason and advises running "holdfast serve" instead.
 func noWindow(op string, why i18n.Text, cause error) error {
 	return &fault.Fault{Code: NoWindow, Op: op, Err: cause,
-		Message: i18n.T("desktop.useBrowser", "{{.reason}} Run “holdfast serve” and open the address that it prints in a browser.", "reason", why)}
+		Message: i18n.T(
+			"desktop.useBrowser", "{{.reason}} Run “holdfast serve” and open the address that it prints in a browser.", "reason", why,
+		)}
 }
 
 // locale returns the language that the settings name, or else the system's.

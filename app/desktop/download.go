@@ -42,7 +42,10 @@ func (w *Window) saveAll(path string, addresses []string) error {
 		for _, target := range targets {
 			if _, err := os.Lstat(target); !errors.Is(err, fs.ErrNotExist) {
 				return fault.New(
-					fault.Conflict, "desktop.SaveAnswers", i18n.T("desktop.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", target),
+					fault.Conflict, "desktop.SaveAnswers",
+					i18n.T(
+						"desktop.fileExists", "The file {{.path}} already exists. Choose another name or delete the file.", "path", target,
+					),
 				)
 			}
 		}
@@ -96,7 +99,10 @@ func writeFault(err error, target string) error {
 		err,
 		diskfile.Code(err),
 		"desktop.SaveAnswers",
-		i18n.T("desktop.fileNotWritten", "The file {{.path}} could not be written: the disk is full or access was denied. Choose another location.", "path", target),
+		i18n.T(
+			"desktop.fileNotWritten",
+			"The file {{.path}} could not be written: the disk is full or access was denied. Choose another location.", "path", target,
+		),
 	)
 }
 
@@ -154,7 +160,12 @@ func (f *fileWriter) failure(op string) error {
 	}
 	var problem struct{ Code, Detail string }
 	if json.Unmarshal(f.errorBody, &problem) != nil || problem.Code == "" {
-		return fault.New(fault.Internal, op, i18n.T("desktop.downloadFailed", "The download failed with status {{.status}}. Nothing was saved. Try again.", "status", f.status))
+		return fault.New(
+			fault.Internal, op,
+			i18n.T(
+				"desktop.downloadFailed", "The download failed with status {{.status}}. Nothing was saved. Try again.", "status", f.status,
+			),
+		)
 	}
 	return fault.New(fault.Code(problem.Code), op, i18n.Verbatim(problem.Detail))
 }

@@ -264,4 +264,6 @@ const readyScript = `(function look(before) {
     window.go.desktop.Window.Rendered(document.title, location.pathname, text.slice(0, 4000))));
 })("");`
 
-var missingWebViewMessage = i18n.T("desktop.missingWebView", "This computer lacks the web view that the window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows).")
+var missingWebViewMessage = i18n.T(
+	"desktop.missingWebView", "This computer lacks the web view that the window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows).",
+)

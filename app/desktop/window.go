@@ -103,7 +103,9 @@ func (w *Window) Notify(title, body string) error {
 	return recoverAsFault(op, func() error {
 		err := w.shell.notify(title, body)
 		return fault.Wrap(err, fault.Unavailable, op,
-			i18n.T("desktop.noNotifications", "This computer does not show notifications from Holdfast. Allow them in the system settings."))
+			i18n.T(
+				"desktop.noNotifications", "This computer does not show notifications from Holdfast. Allow them in the system settings.",
+			))
 	})
 }
 
@@ -114,7 +116,10 @@ func (w *Window) OpenLink(address string) error {
 		link, err := url.Parse(address)
 		if err != nil || !isExternalLink(link) {
 			return &fault.Fault{Code: fault.Invalid, Op: op, Err: err,
-				Message: i18n.T("desktop.unsupportedLink", "Only web addresses (http, https), email addresses (mailto) and phone numbers (tel) can be opened.")}
+				Message: i18n.T(
+					"desktop.unsupportedLink",
+					"Only web addresses (http, https), email addresses (mailto) and phone numbers (tel) can be opened.",
+				)}
 		}
 		return fault.Wrap(w.shell.browse(address), fault.Unavailable, op,
 			i18n.T("desktop.linkFailed", "The link could not be opened. Choose a default browser or email program in the system settings."))
@@ -181,7 +186,9 @@ func recoverAsFault(op string, work func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = &fault.Fault{Code: fault.Internal, Op: op, Err: fmt.Errorf("panic: %v", cause),
-				Message: i18n.T("desktop.actionFailed", "The action failed. No data was lost. Try again, and report the error if it happens again.")}
+				Message: i18n.T(
+					"desktop.actionFailed", "The action failed. No data was lost. Try again, and report the error if it happens again.",
+				)}
 		}
 	}()
 	return work()

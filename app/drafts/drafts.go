@@ -121,7 +121,8 @@ func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	before, known := d.drafts[draft.Key]
 	if !known && len(d.drafts) >= limit.DraftsMax || d.bytes-len(before.Value)+len(draft.Value) > limit.DraftsBytesMax {
 		return fault.New(
-			fault.Invalid, op, i18n.T("drafts.tooMany", "There are too many unsaved drafts to keep another one. Save or discard some of them."),
+			fault.Invalid, op,
+			i18n.T("drafts.tooMany", "There are too many unsaved drafts to keep another one. Save or discard some of them."),
 		)
 	}
 	return d.put(draft)

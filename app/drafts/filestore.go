@@ -87,7 +87,11 @@ func (f *fileStore) put(draft Draft) error {
 			err,
 			diskfile.Code(err),
 			op,
-			i18n.T("drafts.noFolder", "The draft could not be stored, because the folder {{.folder}} could not be created. Save your work, and check the disk and its permissions.", "folder", f.Dir),
+			i18n.T(
+				"drafts.noFolder",
+				"The draft could not be stored, because the folder {{.folder}} could not be created. Save your work, and check the disk and its permissions.",
+				"folder", f.Dir,
+			),
 		)
 	}
 	return diskfile.Replace(filepath.Join(f.Dir, name), raw, 0o600)
@@ -100,7 +104,10 @@ func (f *fileStore) remove(key string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return fault.Wrap(err, diskfile.Code(err), "drafts.remove", i18n.T("drafts.notDeleted", "An obsolete draft could not be deleted: {{.path}}.", "path", path))
+	return fault.Wrap(
+		err, diskfile.Code(err), "drafts.remove",
+		i18n.T("drafts.notDeleted", "An obsolete draft could not be deleted: {{.path}}.", "path", path),
+	)
 }
 
 // readAll reads every draft. Damaged ones are set aside, and unencrypted ones are encrypted if there is a key.
@@ -114,7 +121,10 @@ func (f *fileStore) readAll() ([]Draft, error) {
 			err,
 			diskfile.Code(err),
 			"drafts.all",
-			i18n.T("drafts.unreadable", "The drafts could not be read from {{.folder}}. Check the permissions of that folder.", "folder", f.Dir),
+			i18n.T(
+				"drafts.unreadable", "The drafts could not be read from {{.folder}}. Check the permissions of that folder.", "folder",
+				f.Dir,
+			),
 		)
 	}
 	var found []Draft

@@ -74,7 +74,8 @@ func (w *Writer) State() (state State, err error) {
 	}
 	if err != nil {
 		return State{}, fault.Wrap(
-			err, fault.Corrupt, "pack.Kept", i18n.T("emergencyPack.unreadableSettings", "The emergency pack settings could not be read. Enter them again."),
+			err, fault.Corrupt, "pack.Kept",
+			i18n.T("emergencyPack.unreadableSettings", "The emergency pack settings could not be read. Enter them again."),
 		)
 	}
 	state.Trouble, _ = w.lastError.Load().(i18n.Text)
@@ -97,7 +98,10 @@ func (w *Writer) Configure(ctx context.Context, order Order, encrypted bool, pas
 	case passphrase == "" && before.Lock != nil:
 		state.Lock = before.Lock
 	case utf8.RuneCountInString(strings.TrimSpace(passphrase)) < passphraseMin:
-		return fault.New(fault.Invalid, op, i18n.T("emergencyPack.shortPassphrase", "The emergency pack's passphrase must have at least 12 characters. Try four words."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("emergencyPack.shortPassphrase", "The emergency pack's passphrase must have at least 12 characters. Try four words."),
+		)
 	default:
 		if state.Lock, err = htmldoc.NewLock(passphrase); err != nil {
 			return err
@@ -151,7 +155,11 @@ func (w *Writer) writeAndSave(ctx context.Context, state State) error {
 func (w *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
 		return fault.New(
-			fault.Invalid, "pack.write", i18n.T("emergencyPack.missingFolder", "The folder for the emergency pack was not found. Plug in the USB drive or choose another folder."),
+			fault.Invalid, "pack.write",
+			i18n.T(
+				"emergencyPack.missingFolder",
+				"The folder for the emergency pack was not found. Plug in the USB drive or choose another folder.",
+			),
 		)
 	}
 	files, err := w.Render(ctx, state)
@@ -176,6 +184,9 @@ func (w *Writer) writeFiles(ctx context.Context, state State) error {
 func writeFault(err error) error {
 	return fault.Wrap(
 		err, diskfile.Code(err), "pack.write",
-		i18n.T("emergencyPack.writeFailed", "The emergency pack could not be written. Check that its folder is writable and has enough free space."),
+		i18n.T(
+			"emergencyPack.writeFailed",
+			"The emergency pack could not be written. Check that its folder is writable and has enough free space.",
+		),
 	)
 }

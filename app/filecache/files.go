@@ -113,7 +113,8 @@ func (f *Files) Policy() (policy prefs.Files, fixed bool) {
 func (f *Files) SetPolicy(policy prefs.Files) error {
 	if f.cfg.KeepsAll {
 		return fault.New(
-			fault.Invalid, "keeping.SetPolicy", i18n.T("filecache.nodeKeepsAll", "This device stores all attachments of its site, because it is a sync node."),
+			fault.Invalid, "keeping.SetPolicy",
+			i18n.T("filecache.nodeKeepsAll", "This device stores all attachments of its site, because it is a sync node."),
 		)
 	}
 	if err := f.cfg.Prefs.Update(func(s *prefs.Settings) { s.Files = policy }); err != nil {
@@ -241,7 +242,8 @@ func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 	f.mu.Unlock()
 	if known && info.size != total {
 		return false, fault.New(
-			fault.Invalid, "keeping.WriteChunk", i18n.T("filecache.wrongSize", "A file from another device was rejected, because its size differs from that of the attachment."),
+			fault.Invalid, "keeping.WriteChunk",
+			i18n.T("filecache.wrongSize", "A file from another device was rejected, because its size differs from that of the attachment."),
 		)
 	}
 	return f.Blobs.WriteChunk(ctx, h, offset, total, chunk)

@@ -62,7 +62,10 @@ func Agents(importAll ImportInventories) http.Handler {
 func handleAgentRequest(r *http.Request, importAll ImportInventories) error {
 	raw, err := readDecompressedBody(r)
 	if err != nil {
-		return fault.Wrap(err, fault.Invalid, "gateway.Agents", i18n.T("gateway.inventoryIncomplete", "The inventory was not received completely. Send it again."))
+		return fault.Wrap(
+			err, fault.Invalid, "gateway.Agents",
+			i18n.T("gateway.inventoryIncomplete", "The inventory was not received completely. Send it again."),
+		)
 	}
 	if isContactRequest(raw) {
 		return nil

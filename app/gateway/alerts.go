@@ -53,11 +53,17 @@ func requestToken(r *http.Request) string {
 // response.
 func handleAlertRequest(w http.ResponseWriter, r *http.Request, store RecordAlerts) error {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		return fault.New(fault.Invalid, "gateway.Alerts", i18n.T("gateway.multipartAlert", "Send the alert as application/json, not as multipart/form-data."))
+		return fault.New(
+			fault.Invalid, "gateway.Alerts",
+			i18n.T("gateway.multipartAlert", "Send the alert as application/json, not as multipart/form-data."),
+		)
 	}
 	body, err := io.ReadAll(io.LimitReader(r.Body, alert.MaxBodyBytes+1))
 	if err != nil {
-		return fault.Wrap(err, fault.Unavailable, "gateway.Alerts", i18n.T("gateway.requestIncomplete", "The request was not received completely. Send it again."))
+		return fault.Wrap(
+			err, fault.Unavailable, "gateway.Alerts",
+			i18n.T("gateway.requestIncomplete", "The request was not received completely. Send it again."),
+		)
 	}
 	signals, err := alert.Parse(body)
 	if err != nil {

@@ -46,7 +46,11 @@ func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 	}
 	if err != nil {
 		return nil, fault.Wrap(
-			err, diskfile.Code(err), "gateway.OpenFolder", i18n.T("gateway.folderNotWritable", "The folder {{.path}} is not writable. Specify another folder with --inventories.", "path", path),
+			err, diskfile.Code(err), "gateway.OpenFolder",
+			i18n.T(
+				"gateway.folderNotWritable", "The folder {{.path}} is not writable. Specify another folder with --inventories.", "path",
+				path,
+			),
 		)
 	}
 	return &Folder{root: root, importAll: importAll}, nil

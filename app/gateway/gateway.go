@@ -91,13 +91,23 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 	var pair tls.Certificate
 	if c.Certificate != "" {
 		if pair, err = tls.LoadX509KeyPair(c.Certificate, c.Certificate); err != nil {
-			return nil, "", fault.Wrap(err, fault.Invalid, op, i18n.T("gateway.invalidCertificate", "{{.path}} does not contain a certificate and its private key. Put both into one PEM file.", "path", c.Certificate))
+			return nil, "", fault.Wrap(
+				err, fault.Invalid, op,
+				i18n.T(
+					"gateway.invalidCertificate",
+					"{{.path}} does not contain a certificate and its private key. Put both into one PEM file.", "path", c.Certificate,
+				),
+			)
 		}
 	}
 	if listener, err = net.Listen("tcp", c.Address); err != nil {
 		return nil, "", fault.Wrap(
 			err, fault.Unavailable, op,
-			i18n.T("gateway.cannotListen", "The gateway cannot listen on {{.address}}. Set --gateway to a free port on this computer, as HOST:PORT.", "address", c.Address),
+			i18n.T(
+				"gateway.cannotListen",
+				"The gateway cannot listen on {{.address}}. Set --gateway to a free port on this computer, as HOST:PORT.", "address",
+				c.Address,
+			),
 		)
 	}
 	listener = netutil.LimitListener(listener, connectionsMax)

@@ -39,7 +39,10 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 		case err != nil:
 			writeProblem(w, r, http.StatusServiceUnavailable, fault.CodeOf(err), fault.MessageOf(err))
 		case r.Method == http.MethodPost && !script.CanWrite:
-			writeProblem(w, r, http.StatusForbidden, fault.Forbidden, i18n.T("gateway.readOnlyToken", "This API token is read-only. Change its permissions on the token's page."))
+			writeProblem(
+				w, r, http.StatusForbidden, fault.Forbidden,
+				i18n.T("gateway.readOnlyToken", "This API token is read-only. Change its permissions on the token's page."),
+			)
 		default:
 			script.Operations.ServeHTTP(w, r)
 		}
@@ -52,7 +55,10 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		writeProblem(
 			w, r, http.StatusNotFound, fault.NotFound,
-			i18n.T("gateway.operationNotServed", "The gateway serves only the operations on records. Other operations are available on the device itself."),
+			i18n.T(
+				"gateway.operationNotServed",
+				"The gateway serves only the operations on records. Other operations are available on the device itself.",
+			),
 		)
 	})
 	return mux

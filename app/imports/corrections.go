@@ -30,7 +30,11 @@ func applyCorrections(mapping exchange.TableMapping, corrections *api.ImportCorr
 	for about, answer := range corrections.Answers {
 		if about != exchange.QuestionKind && !mapping.SetAnswer(about, answer) {
 			return mapping, fault.New(
-				fault.Invalid, "imports.corrected", i18n.T("imports.unknownQuestion", "There is no question about {{.about}}. The import preview lists the open questions.", "about", about),
+				fault.Invalid, "imports.corrected",
+				i18n.T(
+					"imports.unknownQuestion", "There is no question about {{.about}}. The import preview lists the open questions.",
+					"about", about,
+				),
 			)
 		}
 	}

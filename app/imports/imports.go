@@ -110,7 +110,8 @@ func New(c Config) (*Imports, error) {
 	const op = "imports.New"
 	if err := errors.Join(os.RemoveAll(c.Dir), os.MkdirAll(c.Dir, 0o700)); err != nil {
 		return nil, fault.Wrap(
-			err, fault.ReadOnly, op, i18n.T("imports.folderNotWritable", "The data folder cannot be written. Check its permissions and start Holdfast again."),
+			err, fault.ReadOnly, op,
+			i18n.T("imports.folderNotWritable", "The data folder cannot be written. Check its permissions and start Holdfast again."),
 		)
 	}
 	key := make([]byte, keyBytes)
@@ -123,7 +124,10 @@ func New(c Config) (*Imports, error) {
 			err,
 			fault.ReadOnly,
 			op,
-			i18n.T("imports.mappingsUnreadable", "The mappings of earlier imports cannot be read. Check the permissions of the data folder and start Holdfast again."),
+			i18n.T(
+				"imports.mappingsUnreadable",
+				"The mappings of earlier imports cannot be read. Check the permissions of the data folder and start Holdfast again.",
+			),
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
@@ -148,7 +152,11 @@ func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impo
 	const op = "imports.Begin"
 	if allowed, err := im.config.May("ticket.import"); err != nil || !allowed {
 		return api.Import{}, errors.Join(
-			err, fault.New(fault.Forbidden, op, i18n.T("imports.forbidden", "Your roles do not allow you to import. Ask an administrator of your site.")),
+			err,
+			fault.New(
+				fault.Forbidden, op,
+				i18n.T("imports.forbidden", "Your roles do not allow you to import. Ask an administrator of your site."),
+			),
 		)
 	}
 	id, err := uuid.NewRandom()
@@ -164,7 +172,9 @@ func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impo
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	if len(im.jobs) >= jobsMax && !im.evictOldest() {
-		return api.Import{}, fault.New(fault.Unavailable, op, i18n.T("imports.tooMany", "Too many imports are running. Wait for one to finish, or cancel one."))
+		return api.Import{}, fault.New(
+			fault.Unavailable, op, i18n.T("imports.tooMany", "Too many imports are running. Wait for one to finish, or cancel one."),
+		)
 	}
 	im.jobs[j.view.ID] = j
 	return j.view, nil
@@ -195,7 +205,9 @@ func (im *Imports) find(id string) (*job, error) {
 	if j, ok := im.jobs[id]; ok {
 		return j, nil
 	}
-	return nil, fault.New(fault.NotFound, "imports.find", i18n.T("imports.notFound", "This import has ended or does not exist. Choose the file again."))
+	return nil, fault.New(
+		fault.NotFound, "imports.find", i18n.T("imports.notFound", "This import has ended or does not exist. Choose the file again."),
+	)
 }
 
 // Chunk appends the next chunk of the file. A repeated chunk is ignored.
@@ -211,12 +223,20 @@ func (im *Imports) Chunk(_ context.Context, id string, number int, chunk []byte)
 	case number < j.chunks:
 		return nil
 	case number > j.chunks || j.view.State != "receiving":
-		return fault.New(fault.Conflict, op, i18n.T("imports.chunkOrder", "The parts of the file were uploaded in the wrong order. Choose the file again."))
+		return fault.New(
+			fault.Conflict, op,
+			i18n.T("imports.chunkOrder", "The parts of the file were uploaded in the wrong order. Choose the file again."),
+		)
 	case j.bytes+int64(len(chunk)) > j.request.Size:
-		return fault.New(fault.Invalid, op, i18n.T("imports.largerThanDeclared", "The file is larger than its declared size. Choose the file again."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("imports.largerThanDeclared", "The file is larger than its declared size. Choose the file again."),
+		)
 	}
 	if err := im.appendChunk(j.path, chunk); err != nil {
-		return fault.Wrap(err, fault.DiskFull, op, i18n.T("imports.diskFull", "The file cannot be stored for the import. Free some disk space and choose the file again."))
+		return fault.Wrap(
+			err, fault.DiskFull, op,
+			i18n.T("imports.diskFull", "The file cannot be stored for the import. Free some disk space and choose the file again."),
+		)
 	}
 	j.chunks++
 	j.bytes += int64(len(chunk))
@@ -325,7 +345,10 @@ func (im *Imports) Run(_ context.Context, id string) error {
 		if source.hasOpenQuestions {
 			return fault.New(
 				fault.Invalid, "imports.Run",
-				i18n.T("imports.ambiguous", "The file's format is ambiguous. Answer the questions in the import preview and check the file again."),
+				i18n.T(
+					"imports.ambiguous",
+					"The file's format is ambiguous. Answer the questions in the import preview and check the file again.",
+				),
 			)
 		}
 		if err := im.saveMapping(source); err != nil {
@@ -359,7 +382,10 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	if !contains(from, j.view.State) {
-		return fault.New(fault.Conflict, "imports.start", i18n.T("imports.wrongState", "The import cannot do this at its current stage. Wait for it to finish, or start a new import."))
+		return fault.New(
+			fault.Conflict, "imports.start",
+			i18n.T("imports.wrongState", "The import cannot do this at its current stage. Wait for it to finish, or start a new import."),
+		)
 	}
 	ctx, cancel := context.WithCancel(im.ctx)
 	j.cancel, j.started = cancel, im.config.Wall()

@@ -47,7 +47,10 @@ func refuseInventory(file io.ReadSeeker) error {
 		return err
 	}
 	return fault.New(fault.Invalid, "imports.source",
-		i18n.T("imports.isInventory", "The file is a GLPI Agent inventory of one device. Let Holdfast detect the format automatically to import the device as an asset."))
+		i18n.T(
+			"imports.isInventory",
+			"The file is a GLPI Agent inventory of one device. Let Holdfast detect the format automatically to import the device as an asset.",
+		))
 }
 
 // readInventory rewinds the file and parses it as an inventory.
@@ -66,12 +69,17 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	}
 	if len(raw) > inventory.BytesMax {
 		return nil, fault.New(
-			fault.Invalid, "imports.inventory", i18n.T("imports.inventoryTooLarge", "The inventory is larger than 16 MB. Configure the agent to leave out categories that you do not need."),
+			fault.Invalid, "imports.inventory",
+			i18n.T(
+				"imports.inventoryTooLarge",
+				"The inventory is larger than 16 MB. Configure the agent to leave out categories that you do not need.",
+			),
 		)
 	}
 	report, err := inventory.Read(raw)
 	return report, fault.Wrap(
-		err, fault.Invalid, "imports.inventory", i18n.T("imports.notInventory", "The file is not a GLPI Agent inventory in JSON. Run the agent with --json."),
+		err, fault.Invalid, "imports.inventory",
+		i18n.T("imports.notInventory", "The file is not a GLPI Agent inventory in JSON. Run the agent with --json."),
 	)
 }
 
@@ -104,7 +112,10 @@ func (im *Imports) openDevice(ctx context.Context, s *source, report *inventory.
 	rows, err := report.Resolve(func(field, value string) (string, error) { return s.directory.TitleOf(kind, field, value) })
 	if errors.Is(err, inventory.ErrUnidentified) {
 		return fault.Wrap(err, fault.Invalid, "imports.inventory",
-			i18n.T("imports.inventoryUnidentified", "The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device."))
+			i18n.T(
+				"imports.inventoryUnidentified",
+				"The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device.",
+			))
 	}
 	if err != nil {
 		return err

@@ -207,7 +207,12 @@ func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err 
 	const op = "imports.mapping"
 	if s.mapping != "" {
 		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
-			return mapping, false, fault.Wrap(err, fault.Invalid, op, i18n.T("imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false)))
+			return mapping, false, fault.Wrap(
+				err, fault.Invalid, op,
+				i18n.T(
+					"imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false),
+				),
+			)
 		}
 	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {
 		mapping = im.mappings.find(table.Headings)

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
@@ -60,11 +61,9 @@ func (im *Imports) importInventory(ctx context.Context, existing *exchange.Direc
 	return err
 }
 
-const (
-	conflictNoteHeading = "The inventory reports different values. The manually edited values were kept.\n"
-	// conflictNoteSeed is hashed into the note's id, followed by the released labels and the values. Changing that would add a second note to devices that have one.
-	conflictNoteSeed = "The inventory says otherwise; what was written here stays.\n"
-)
+// conflictNoteSeed is hashed into the note's id, followed by the released labels and the values. Changing that would add a second note
+// to devices that have one.
+const conflictNoteSeed = "The inventory says otherwise; what was written here stays.\n"
 
 // conflictNoteSource adds a note to a device, once, with the inventory's values for the fields that keep a local edit.
 type conflictNoteSource struct {
@@ -86,10 +85,18 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 		return item, nil
 	}
 	kind, _ := n.imports.config.Kinds().Kind(asset.Asset)
+	operator, err := n.imports.config.Store.View(n.imports.config.Actor.Person)
+	if err != nil {
+		return item, err
+	}
+	locale := desk.LocaleOf(operator)
+	heading := locale.Text(i18n.T(
+		"imports.inventoryConflict", "The inventory reports different values. The manually edited values were kept.",
+	))
 	values, hashed := "", conflictNoteSeed
 	for _, field := range kind.Fields {
 		if slices.Contains(item.Kept, strings.ToLower(field.Label)) {
-			values += strings.TrimSuffix("\n- "+field.Label+": "+row[field.Name], ": ")
+			values += strings.TrimSuffix("\n- "+locale.Term(field.Label)+": "+row[field.Name], ": ")
 			hashed += strings.TrimSuffix("\n- "+kind.ReleasedLabel(field)+": "+row[field.Name], ": ")
 		}
 	}
@@ -102,7 +109,7 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	item.Skip, item.Space = i18n.Text{}, existing.Space
 	item.Mutations = append(item.Mutations, record.Mutation{
 		Op: record.OpAppend, Record: item.Record, Field: trait.FieldNotes, Item: note,
-		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(conflictNoteHeading + values)}),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(heading + "\n" + values)}),
 	})
 	return item, nil
 }

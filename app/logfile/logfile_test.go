@@ -20,7 +20,8 @@ func TestNoTextReachesTheFile(t *testing.T) {
 	var terminal strings.Builder
 	log := Tee(slog.New(slog.NewTextHandler(&terminal, nil)), data)
 	cause := fault.Wrap(
-		&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", i18n.Verbatim("A secret is too long."),
+		&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create",
+		i18n.Verbatim("A secret is too long."),
 	)
 	log.With("who", "secret").WithGroup("of").Warn(
 		"not saved", "error", cause, "count", 3, "fields", map[string]string{"title": "secret"}, "plain", errors.New("secret"),

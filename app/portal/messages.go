@@ -25,7 +25,10 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.withoutPassword", "Or sign in without a password:"),
 	i18n.T("portal.email", "Email address"),
 	i18n.T("portal.sendLink", "Send sign-in link"),
-	i18n.T("portal.noSignInMethod", "Sign-in has not been set up yet. An administrator needs to add an outgoing mailbox, a directory or an OIDC issuer."),
+	i18n.T(
+		"portal.noSignInMethod",
+		"Sign-in has not been set up yet. An administrator needs to add an outgoing mailbox, a directory or an OIDC issuer.",
+	),
 	i18n.T("portal.linkSent", "If your address is registered with us, we have sent you a sign-in link. It is valid for 15 minutes."),
 	i18n.T("portal.continue", "Continue to the portal"),
 	i18n.T("portal.searchArticles", "Search the knowledge base"),
@@ -44,7 +47,10 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.location", "Your location (optional)"),
 	i18n.T("portal.mergedTickets", "Merged into this ticket:"),
 	i18n.T("portal.approvers", "Requires approval from:"),
-	i18n.T("portal.provisionalNumber", "Your ticket has been saved under a provisional number. You can still use this number once the final one is assigned."),
+	i18n.T(
+		"portal.provisionalNumber",
+		"Your ticket has been saved under a provisional number. You can still use this number once the final one is assigned.",
+	),
 	i18n.T("portal.quotedText", "Signature and earlier emails"),
 	i18n.T("portal.outcome", "Outcome"),
 	i18n.T("portal.rating", "How satisfied are you with our service? (1 = very dissatisfied, 5 = very satisfied)"),

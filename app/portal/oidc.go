@@ -52,7 +52,9 @@ func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Con
 func (v *visit) showProviderError(err error) error {
 	v.node.Log.Warn("single sign-on at the portal fails", "error", err)
 	if _, expired := errors.AsType[*oidc.TokenExpiredError](err); expired {
-		return v.rejectSignIn(i18n.T("portal.serverClockWrong", "Sign-in failed because the server's clock appears to be wrong. Please contact the service desk."))
+		return v.rejectSignIn(i18n.T(
+			"portal.serverClockWrong", "Sign-in failed because the server's clock appears to be wrong. Please contact the service desk.",
+		))
 	}
 	return v.rejectSignIn(i18n.T("portal.ssoFailed", "Single sign-on failed. Please try again or use another sign-in method."))
 }

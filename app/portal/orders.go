@@ -59,7 +59,9 @@ func (v *visit) orderPage() error {
 	case len(checked.Wrong) > 0:
 		v.ErrorMessage = i18n.T("portal.correctAnswers", "Your request has not been submitted yet. Please correct the highlighted fields.")
 	case checked.Price != v.FormValue("price"):
-		v.ErrorMessage = i18n.T("portal.confirmPrice", "Your request has not been submitted yet. Please check the price and submit it again.")
+		v.ErrorMessage = i18n.T(
+			"portal.confirmPrice", "Your request has not been submitted yet. Please check the price and submit it again.",
+		)
 	default:
 		request, err := catalogapi.BuildRequest(v.services, service, chosen.Key, v.person.ID, answers)
 		if err != nil {

@@ -71,7 +71,9 @@ const (
 	members        // members of the organisation
 )
 
-var errPageNotFound = fault.New(fault.NotFound, "portal", i18n.T("portal.pageNotFound", "This page does not exist, or you do not have access to it."))
+var errPageNotFound = fault.New(
+	fault.NotFound, "portal", i18n.T("portal.pageNotFound", "This page does not exist, or you do not have access to it."),
+)
 
 // pageHandler wraps a page with the security headers, the access check, form parsing and error handling.
 func (p *portal) pageHandler(level access, handle func(*visit) error) http.HandlerFunc {

@@ -72,9 +72,14 @@ func (v *visit) requestSignInLink() error {
 
 // sendLink issues a single-use sign-in link, mails it to the address and shows the confirmation page.
 func (v *visit) sendLink(address string) error {
-	text := v.Localize(i18n.T("portal.signInMail", "Use the link below to sign in. It is valid for 15 minutes and can be used once. If you did not request it, you can ignore this email.")) +
+	text := v.Localize(i18n.T(
+		"portal.signInMail",
+		"Use the link below to sign in. It is valid for 15 minutes and can be used once. If you did not request it, you can ignore this email.",
+	)) +
 		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.issue(address, v.services.Now()) + ">"
-	if err := v.node.SendNow(v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Localize(i18n.T("portal.signInSubject", "Your sign-in link")), text); err != nil {
+	if err := v.node.SendNow(
+		v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Localize(i18n.T("portal.signInSubject", "Your sign-in link")), text,
+	); err != nil {
 		return internalError(err)
 	}
 	return v.linkSentPage()
@@ -82,7 +87,9 @@ func (v *visit) sendLink(address string) error {
 
 // internalError wraps an error that is meant for administrators as fault.Unavailable, so that visitors see only a general message.
 func internalError(err error) error {
-	return fault.Wrap(err, fault.Unavailable, "portal", i18n.T("portal.dependencyFailed", "A server that the portal depends on is unavailable."))
+	return fault.Wrap(
+		err, fault.Unavailable, "portal", i18n.T("portal.dependencyFailed", "A server that the portal depends on is unavailable."),
+	)
 }
 
 // linkSentPage shows the page that tells the visitor to look for the sign-in link in their mail.

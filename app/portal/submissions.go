@@ -51,10 +51,15 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 	}
 	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
 	if len(files) > filesMax {
-		return nil, fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyFiles", "You can attach up to 20 files at a time. Please go back and remove some files."))
+		return nil, fault.New(
+			fault.Invalid, "portal",
+			i18n.T("portal.tooManyFiles", "You can attach up to 20 files at a time. Please go back and remove some files."),
+		)
 	}
 	if !v.portal.limiter.allow(v.person.ID.String(), messagesMax, v.services.Now()) {
-		return nil, fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."))
+		return nil, fault.New(
+			fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."),
+		)
 	}
 	for _, sent := range files {
 		content, err := sent.Open()

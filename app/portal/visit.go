@@ -63,7 +63,11 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	}
 	if v.settings == nil {
 		return nil, fault.New(
-			fault.Unavailable, "portal", i18n.T("portal.notSetUp", "The self-service portal is not available. An administrator can set it up in Holdfast under Integrations."),
+			fault.Unavailable, "portal",
+			i18n.T(
+				"portal.notSetUp",
+				"The self-service portal is not available. An administrator can set it up in Holdfast under Integrations.",
+			),
 		)
 	}
 	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
@@ -94,7 +98,13 @@ func (v *visit) readForm() error {
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, sizeMax)
 	err := cmp.Or(v.r.ParseForm(), v.r.ParseMultipartForm(sizeMax))
 	if err != nil && !errors.Is(err, http.ErrNotMultipart) || len(v.r.Form.Encode()) > formBytesMax {
-		return fault.New(fault.Invalid, "portal", i18n.T("portal.submissionTooLarge", "Your message is too large. Attachments are limited to 25 MB in total. Please go back and shorten the text or remove some files."))
+		return fault.New(
+			fault.Invalid, "portal",
+			i18n.T(
+				"portal.submissionTooLarge",
+				"Your message is too large. Attachments are limited to 25 MB in total. Please go back and shorten the text or remove some files.",
+			),
+		)
 	}
 	return nil
 }
@@ -132,7 +142,10 @@ func (v *visit) renderError(err error) {
 	if v.ErrorMessage = fault.MessageOf(err); status == 0 {
 		v.node.Log.Warn("a page of the portal fails", "page", v.r.Pattern, "error", err)
 		status, v.ErrorMessage = http.StatusServiceUnavailable,
-			i18n.T("portal.unavailable", "We cannot process your request at the moment. Please go back and try again later, or call the service desk.")
+			i18n.T(
+				"portal.unavailable",
+				"We cannot process your request at the moment. Please go back and try again later, or call the service desk.",
+			)
 	}
 	if v.renderWithStatus(status, "failed", v.Localize(i18n.T("portal.errorTitle", "Something went wrong")), nil) != nil {
 		http.Error(v.w, v.Localize(v.ErrorMessage), status)

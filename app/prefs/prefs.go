@@ -72,17 +72,6 @@ type Prefs struct {
 	listeners  map[chan struct{}]struct{}
 }
 
-// DefaultPath returns the path of the current user's settings file.
-func DefaultPath() (string, error) {
-	const op = "prefs.DefaultPath"
-	folder, err := os.UserConfigDir()
-	if err != nil {
-		return "", fault.Wrap(err, fault.Invalid, op,
-			i18n.T("prefs.noSettingsFolder", "The settings folder could not be determined. Set the HOME variable (APPDATA on Windows) and restart Holdfast."))
-	}
-	return filepath.Join(folder, "holdfast", "settings.json"), nil
-}
-
 // Open reads the settings in path. A missing file means the defaults. If the file is damaged, inaccessible or from a newer version,
 // Open returns an error together with usable defaults that are kept in memory only. No later Update touches such a file.
 func Open(path string) (*Prefs, error) {
@@ -159,7 +148,14 @@ func read(path string) (Settings, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return Defaults(), nil
 	case err != nil:
-		return Settings{}, &fault.Fault{Code: fault.Unavailable, Op: op, Err: err, Message: i18n.T("prefs.unreadable", "The settings file {{.path}} cannot be opened, so the defaults are used and changes are not saved. Make the file readable and restart Holdfast.", "path", path)}
+		return Settings{}, &fault.Fault{
+			Code: fault.Unavailable, Op: op, Err: err,
+			Message: i18n.T(
+				"prefs.unreadable",
+				"The settings file {{.path}} cannot be opened, so the defaults are used and changes are not saved. Make the file readable and restart Holdfast.",
+				"path", path,
+			),
+		}
 	}
 	settings, err := decode(raw)
 	if err != nil {
@@ -173,9 +169,23 @@ func decodeFault(path string, err error) error {
 	const op = "prefs.read"
 	var newer *newerFormatError
 	if errors.As(err, &newer) {
-		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Message: i18n.T("prefs.newerFormat", "The settings file {{.path}} was written by a newer version of Holdfast, so the defaults are used and the file is not changed. Update Holdfast on this device.", "path", path)}
+		return &fault.Fault{
+			Code: fault.NewerFormat, Op: op, Err: err,
+			Message: i18n.T(
+				"prefs.newerFormat",
+				"The settings file {{.path}} was written by a newer version of Holdfast, so the defaults are used and the file is not changed. Update Holdfast on this device.",
+				"path", path,
+			),
+		}
 	}
-	return &fault.Fault{Code: fault.Corrupt, Op: op, Err: err, Message: i18n.T("prefs.damaged", "The settings file {{.path}} is damaged, so the defaults are used and the file is not changed. Repair it, or move it away to start with new settings.", "path", path)}
+	return &fault.Fault{
+		Code: fault.Corrupt, Op: op, Err: err,
+		Message: i18n.T(
+			"prefs.damaged",
+			"The settings file {{.path}} is damaged, so the defaults are used and the file is not changed. Repair it, or move it away to start with new settings.",
+			"path", path,
+		),
+	}
 }
 
 // write replaces the settings file atomically, creating its folder and keeping fields that this version does not know.
@@ -183,13 +193,22 @@ func write(path string, settings Settings) error {
 	const op = "prefs.write"
 	raw, err := encode(path, settings)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, op, i18n.T("prefs.notEncoded", "The settings could not be saved. The current settings remain in effect."))
+		return fault.Wrap(
+			err, fault.Internal, op, i18n.T("prefs.notEncoded", "The settings could not be saved. The current settings remain in effect."),
+		)
 	}
 	err = os.MkdirAll(filepath.Dir(path), 0o700)
 	if err == nil {
 		err = diskfile.Replace(path, raw, 0o600)
 	}
-	return fault.Wrap(err, diskfile.Code(err), op, i18n.T("prefs.notSaved", "The settings could not be saved in {{.path}}. Check the free disk space and the folder's permissions. The previous settings are unchanged.", "path", path))
+	return fault.Wrap(
+		err, diskfile.Code(err), op,
+		i18n.T(
+			"prefs.notSaved",
+			"The settings could not be saved in {{.path}}. Check the free disk space and the folder's permissions. The previous settings are unchanged.",
+			"path", path,
+		),
+	)
 }
 
 // document is the file's content. encode preserves fields that this version does not know.

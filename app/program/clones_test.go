@@ -70,7 +70,8 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		onCopy := told(b, "copied").Sentence
 		return []string{onNode.String(), onCopy.String()}, !onNode.IsZero() && !onCopy.IsZero()
 	})
-	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence.String(), "Two copies of the device") || said.About == "" {
+	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence.String(), "Two copies of the device") ||
+		said.About == "" {
 		t.Errorf("the administrator is told %+v", said)
 	}
 	settled := map[string]any{"action": "settle_copy", "changes": []api.MutationRequest{{Op: "set", Field: "copied", Value: false}}}

@@ -30,7 +30,8 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	defer p.mu.Unlock()
 	if p.site == nil || !p.site.replica.IsNode() {
 		return nil, fault.New(
-			fault.Unavailable, "program.Connector", i18n.T("program.gatewayNeedsNode", "This device is not a sync node, or is still starting. Use the gateway of a node."),
+			fault.Unavailable, "program.Connector",
+			i18n.T("program.gatewayNeedsNode", "This device is not a sync node, or is still starting. Use the gateway of a node."),
 		)
 	}
 	return p.site.connector, nil

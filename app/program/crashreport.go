@@ -88,16 +88,23 @@ func crashChecks(output []byte) []api.Check {
 		if bytes.Contains(output, []byte(sign)) {
 			return []api.Check{
 				{
-					Name:     checkCrashedDiskFull,
-					Sentence: i18n.T("program.crashedDisk", "Holdfast stopped unexpectedly last time because the disk was full or is failing. No saved data was lost. Keep more disk space free."),
+					Name: checkCrashedDiskFull,
+					Sentence: i18n.T(
+						"program.crashedDisk",
+						"Holdfast stopped unexpectedly last time because the disk was full or is failing. No saved data was lost. Keep more disk space free.",
+					),
 				},
 			}
 		}
 	}
 	return []api.Check{
 		{
-			Name:     checkCrashed,
-			Sentence: i18n.T("program.crashed", "Holdfast crashed last time. No saved data was lost. The details are in the file {{.file}} in the data folder; please report the crash.", "file", lastCrashName),
+			Name: checkCrashed,
+			Sentence: i18n.T(
+				"program.crashed",
+				"Holdfast crashed last time. No saved data was lost. The details are in the file {{.file}} in the data folder; please report the crash.",
+				"file", lastCrashName,
+			),
 		},
 	}
 }

@@ -25,7 +25,8 @@ func (p *Program) ImportInventories(ctx context.Context, all ...*inventory.Inven
 	p.mu.Unlock()
 	if s == nil {
 		notYet := fault.New(
-			fault.Unavailable, "program.TakeInventories", i18n.T("program.inventoryNoSite", "This device has no site open yet. Send the inventory again later."),
+			fault.Unavailable, "program.TakeInventories",
+			i18n.T("program.inventoryNoSite", "This device has no site open yet. Send the inventory again later."),
 		)
 		return slices.Repeat([]error{notYet}, len(all))
 	}
@@ -42,7 +43,10 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 	if errors.Is(err, fs.ErrNotExist) || err == nil && len(secret) < len(fresh) {
 		return fresh, diskfile.Replace(path, fresh, 0o600)
 	}
-	return secret, fault.Wrap(err, fault.Unavailable, op, i18n.T("program.deviceFolderUnreadable", "The folder “device” in the data folder cannot be read. Check its permissions."))
+	return secret, fault.Wrap(
+		err, fault.Unavailable, op,
+		i18n.T("program.deviceFolderUnreadable", "The folder “device” in the data folder cannot be read. Check its permissions."),
+	)
 }
 
 // AuthenticateAlertSource checks an alert source's token and returns the function that records its alerts. It fails with fault.Forbidden
@@ -51,7 +55,8 @@ func (p *Program) AuthenticateAlertSource(source, token string) (gateway.RecordA
 	s := p.currentSite()
 	if s == nil || s.cluster.Node() == nil {
 		return nil, fault.New(
-			fault.Unavailable, "program.AlertsOf", i18n.T("program.alertsNeedNode", "This device is not a sync node, or is still starting. Send alerts to a node."),
+			fault.Unavailable, "program.AlertsOf",
+			i18n.T("program.alertsNeedNode", "This device is not a sync node, or is still starting. Send alerts to a node."),
 		)
 	}
 	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)

@@ -124,7 +124,9 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	}
 	absolute, err := filepath.Abs(c.Data)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, i18n.T("program.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Data))
+		return nil, fault.Wrap(
+			err, fault.Invalid, op, i18n.T("program.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Data),
+		)
 	}
 	c.Data = absolute
 	if err := checkReadable(c.Data); err != nil {
@@ -135,7 +137,11 @@ func start(ctx context.Context, c Config) (*Program, error) {
 			err,
 			fault.ReadOnly,
 			op,
-			i18n.T("program.cannotCreate", "The data folder {{.folder}} cannot be created. Choose another with --data, or change the permissions of its parent folder.", "folder", c.Data),
+			i18n.T(
+				"program.cannotCreate",
+				"The data folder {{.folder}} cannot be created. Choose another with --data, or change the permissions of its parent folder.",
+				"folder", c.Data,
+			),
 		)
 	}
 	c.Log = logfile.Tee(c.Log, c.Data)
@@ -157,7 +163,11 @@ func checkReadable(folder string) error {
 				err,
 				fault.ReadOnly,
 				"program.Open",
-				i18n.T("program.otherUser", "The data folder {{.folder}} belongs to another user of this computer. Each user has their own: start Holdfast without --data, or specify a folder that you own.", "folder", folder),
+				i18n.T(
+					"program.otherUser",
+					"The data folder {{.folder}} belongs to another user of this computer. Each user has their own: start Holdfast without --data, or specify a folder that you own.",
+					"folder", folder,
+				),
 			)
 		}
 		if err == nil {
@@ -269,7 +279,11 @@ func (p *Program) checkWritable() error {
 			err,
 			fault.ReadOnly,
 			"program.Open",
-			i18n.T("program.folderReadOnly", "The data folder {{.folder}} cannot be written. Choose another with --data, or change its permissions.", "folder", p.config.Data),
+			i18n.T(
+				"program.folderReadOnly",
+				"The data folder {{.folder}} cannot be written. Choose another with --data, or change its permissions.", "folder",
+				p.config.Data,
+			),
 		)
 	}
 	return nil

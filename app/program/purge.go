@@ -17,9 +17,14 @@ func (s *site) purgeDerived(ctx context.Context) error {
 			err,
 			fault.ReadOnly,
 			"program.purge",
-			i18n.T("program.purgeLists", "The list snapshots on disk may contain permanently erased data and could not be deleted. Delete {{.path}} manually; it will be rebuilt.", "path", s.program.folder.Path(
-				projection.SnapshotFolder,
-			)),
+			i18n.T(
+				"program.purgeLists",
+				"The list snapshots on disk may contain permanently erased data and could not be deleted. Delete {{.path}} manually; it will be rebuilt.",
+				"path",
+				s.program.folder.Path(
+					projection.SnapshotFolder,
+				),
+			),
 		)
 	}
 	if err := errors.Join(s.dropErasedDrafts(), upgrade.RemoveCopy(s.program.config.Data)); err != nil {
@@ -28,7 +33,8 @@ func (s *site) purgeDerived(ctx context.Context) error {
 	// The index deletes obsolete files in its own time; the next start makes sure that they are gone.
 	if err := s.index.Purge(ctx); err != nil {
 		return fault.Wrap(
-			err, fault.Unavailable, "program.purge", i18n.T("program.purgeIndex", "The search index could not be rebuilt. It will be rebuilt at the next start."),
+			err, fault.Unavailable, "program.purge",
+			i18n.T("program.purgeIndex", "The search index could not be rebuilt. It will be rebuilt at the next start."),
 		)
 	}
 	return nil

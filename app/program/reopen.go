@@ -79,7 +79,8 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 	}
 	if got := s.replica.Trust.Identity().Sites; !slices.Equal(got, wanted) {
 		return fault.New(
-			fault.Unavailable, "program.stand", i18n.T("program.sitesUnknown", "The node that renewed the certificate does not know yet which sites this device belongs to."),
+			fault.Unavailable, "program.stand",
+			i18n.T("program.sitesUnknown", "The node that renewed the certificate does not know yet which sites this device belongs to."),
 		)
 	}
 	if len(leaving) > 0 || wanted[0] != identity.Site() { // the user works at another site from now on
@@ -105,7 +106,8 @@ func (p *Program) reopenSite(ctx context.Context) error {
 	if err != nil {
 		p.site = nil
 		return fault.Wrap(
-			err, fault.CodeOf(err), "program.reenter", i18n.T("program.reopenFailed", "The site could not be reopened. Restart Holdfast. No data was lost."),
+			err, fault.CodeOf(err), "program.reenter",
+			i18n.T("program.reopenFailed", "The site could not be reopened. Restart Holdfast. No data was lost."),
 		)
 	}
 	p.site = reopened
@@ -128,7 +130,11 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 				err,
 				fault.ReadOnly,
 				"program.leaveOthers",
-				i18n.T("program.derivedStays", "Data derived from another site's records could not be deleted from this device. Check the permissions of {{.path}}.", "path", s.program.folder.Path(derived)),
+				i18n.T(
+					"program.derivedStays",
+					"Data derived from another site's records could not be deleted from this device. Check the permissions of {{.path}}.",
+					"path", s.program.folder.Path(derived),
+				),
 			)
 		}
 	}

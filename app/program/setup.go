@@ -86,7 +86,10 @@ func (p *Program) checkNoSite(op string) error {
 		err = fault.New(
 			fault.Conflict,
 			op,
-			i18n.T("program.siteNotOpened", "This device already belongs to a site, which could not be opened. Restart Holdfast. No data was lost."),
+			i18n.T(
+				"program.siteNotOpened",
+				"This device already belongs to a site, which could not be opened. Restart Holdfast. No data was lost.",
+			),
 		)
 	}
 	return err
@@ -237,7 +240,11 @@ func (p *Program) reservePort() ([]string, error) {
 			err,
 			fault.PortInUse,
 			"program.Join",
-			i18n.T("program.listenFailed", "The address {{.address}} for other devices cannot be used. Choose another one, or use :0 for any free port.", "address", p.config.Listen),
+			i18n.T(
+				"program.listenFailed",
+				"The address {{.address}} for other devices cannot be used. Choose another one, or use :0 for any free port.", "address",
+				p.config.Listen,
+			),
 		)
 	}
 	p.reserved, p.config.Listen = socket, socket.Addr().String()

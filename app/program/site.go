@@ -356,5 +356,8 @@ func (s *site) newServices() *api.Services {
 
 // errSiteExists is the error for a second site in one data folder.
 func errSiteExists(op string) error {
-	return fault.New(fault.Conflict, op, i18n.T("program.siteExists", "This device already belongs to a site. Use another data folder for another site."))
+	return fault.New(
+		fault.Conflict, op,
+		i18n.T("program.siteExists", "This device already belongs to a site. Use another data folder for another site."),
+	)
 }

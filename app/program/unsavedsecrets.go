@@ -40,7 +40,10 @@ func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 	}
 	if own, err := key.PublicKey(); err != nil || !bytes.Equal(own, recipient) {
 		saved.RecoveryKey = ""
-		return saved, fault.Wrap(err, fault.Internal, "program.Unwritten", i18n.T("program.keyNotComparable", "The recovery key cannot be compared with the cluster's."))
+		return saved, fault.Wrap(
+			err, fault.Internal, "program.Unwritten",
+			i18n.T("program.keyNotComparable", "The recovery key cannot be compared with the cluster's."),
+		)
 	}
 	return saved, nil
 }

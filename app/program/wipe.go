@@ -113,20 +113,28 @@ func (p *Program) removeSite() error {
 			err,
 			fault.ReadOnly,
 			op,
-			i18n.T("program.wipeUnreadable", "This device's data was to be erased, but the folder {{.folder}} cannot be read. Delete it manually.", "folder", p.config.Data),
+			i18n.T(
+				"program.wipeUnreadable",
+				"This device's data was to be erased, but the folder {{.folder}} cannot be read. Delete it manually.", "folder",
+				p.config.Data,
+			),
 		)
 	}
 	for _, part := range append(parts, siteParts...) {
 		if err := os.RemoveAll(p.folder.Path(part)); err != nil {
 			return fault.Wrap(
 				err, fault.ReadOnly, op,
-				i18n.T("program.wipeFailed", "This device's data was to be erased, but {{.path}} cannot be deleted. Delete it manually.", "path", p.folder.Path(part)),
+				i18n.T(
+					"program.wipeFailed", "This device's data was to be erased, but {{.path}} cannot be deleted. Delete it manually.",
+					"path", p.folder.Path(part),
+				),
 			)
 		}
 	}
 	if err := os.MkdirAll(p.folder.Path("device"), 0o700); err != nil {
 		return fault.Wrap(
-			err, fault.ReadOnly, op, i18n.T("program.readOnly", "The data folder cannot be written. Choose another with --data, or change its permissions."),
+			err, fault.ReadOnly, op,
+			i18n.T("program.readOnly", "The data folder cannot be written. Choose another with --data, or change its permissions."),
 		)
 	}
 	p.folder.Key = nil
@@ -154,7 +162,10 @@ func (p *Program) Wiped() i18n.Text {
 	if !found {
 		return i18n.Text{}
 	}
-	return i18n.T("program.wiped", "An administrator of {{.cluster}} revoked this device, and its data was erased on {{.at}} UTC.", "cluster", mark.Cluster, "at", mark.At.UTC())
+	return i18n.T(
+		"program.wiped", "An administrator of {{.cluster}} revoked this device, and its data was erased on {{.at}} UTC.", "cluster",
+		mark.Cluster, "at", mark.At.UTC(),
+	)
 }
 
 // removeWipeMark deletes the record of a wipe when a new site is set up.

@@ -162,7 +162,11 @@ func removeIndexAfterErasure(ctx context.Context, s *store.Store, folder string)
 			err,
 			fault.ReadOnly,
 			"program.freshIndex",
-			i18n.T("projection.indexNotDeleted", "The search index may contain permanently erased content and could not be deleted. Delete {{.folder}} manually; the index is rebuilt at the next start.", "folder", folder),
+			i18n.T(
+				"projection.indexNotDeleted",
+				"The search index may contain permanently erased content and could not be deleted. Delete {{.folder}} manually; the index is rebuilt at the next start.",
+				"folder", folder,
+			),
 		)
 	}
 	return storewatch.SetProgress(ctx, s, purgedIndexKey, count)

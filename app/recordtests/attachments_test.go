@@ -35,7 +35,8 @@ func TestAttachmentIsSavedInOneEdit(t *testing.T) {
 	}
 	p.WaitCommitted(t)
 	history := apptest.Get[api.History](t, p, "/records/"+id+"/history")
-	if last := history.Changes[len(history.Changes)-1]; last.Action != "attach" || last.ToDisplay.String() != "log.txt" || last.Result == nil ||
+	if last := history.Changes[len(history.Changes)-1]; last.Action != "attach" || last.ToDisplay.String() != "log.txt" ||
+		last.Result == nil ||
 		*last.Result != "applied" {
 		t.Errorf("the history ends with %+v", last)
 	}

@@ -40,7 +40,11 @@ func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, f
 	if err != nil {
 		r.folder.Log.Info("the former entry of this device is still there", "error", err)
 		r.report(
-			i18n.T("recovery.formerEntry", "This node's former entry is still in the list of devices. Revoke it once all edits are committed: {{.command}}", "command", "holdfast devices --shut-out "+former.String()+` --as left --why "joined again"`),
+			i18n.T(
+				"recovery.formerEntry",
+				"This node's former entry is still in the list of devices. Revoke it once all edits are committed: {{.command}}", "command",
+				"holdfast devices --shut-out "+former.String()+` --as left --why "joined again"`,
+			),
 		)
 	}
 	return nil

@@ -68,13 +68,21 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 		return fault.New(
 			NodesAnswer,
 			op,
-			i18n.T("recovery.quorumAlive", "A majority of the nodes is running: {{.nodes}}. The cluster does not need to be recovered: start the stopped nodes, and remove lost ones with holdfast members --remove. Nothing was changed. To recover without those nodes regardless, add --anyway.", "nodes", who),
+			i18n.T(
+				"recovery.quorumAlive",
+				"A majority of the nodes is running: {{.nodes}}. The cluster does not need to be recovered: start the stopped nodes, and remove lost ones with holdfast members --remove. Nothing was changed. To recover without those nodes regardless, add --anyway.",
+				"nodes", who,
+			),
 		)
 	}
 	return fault.New(
 		NodesAnswer,
 		op,
-		i18n.T("recovery.nodesRunning", "Other nodes are still running: {{.nodes}}. A cluster is recovered on one device only: stop Holdfast on the others first, and rejoin them afterwards. Nothing was changed. If they cannot be stopped, add --anyway; they will step down when they connect to this device.", "nodes", who),
+		i18n.T(
+			"recovery.nodesRunning",
+			"Other nodes are still running: {{.nodes}}. A cluster is recovered on one device only: stop Holdfast on the others first, and rejoin them afterwards. Nothing was changed. If they cannot be stopped, add --anyway; they will step down when they connect to this device.",
+			"nodes", who,
+		),
 	)
 }
 

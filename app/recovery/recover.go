@@ -104,7 +104,11 @@ func (r *recovery) checkComplete(options RecoverOptions) error {
 	return fault.New(
 		DataIncomplete,
 		"program.Recover",
-		i18n.T("recovery.incomplete", "This folder's database was damaged and was moved to {{.folder}}. The current data was rebuilt from what could be read and from this device's own edits, so it may be missing data that other devices have. If another node or desktop is left, recover on that device. Nothing was changed. To use this device regardless, add --incomplete.", "folder", aside),
+		i18n.T(
+			"recovery.incomplete",
+			"This folder's database was damaged and was moved to {{.folder}}. The current data was rebuilt from what could be read and from this device's own edits, so it may be missing data that other devices have. If another node or desktop is left, recover on that device. Nothing was changed. To use this device regardless, add --incomplete.",
+			"folder", aside,
+		),
 	)
 }
 
@@ -126,7 +130,10 @@ func (r *recovery) openFolder(ctx context.Context) error {
 	}
 	r.store, err = store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if fault.Is(err, fault.InUse) {
-		return fault.Wrap(err, fault.InUse, "program.Recover", i18n.T("recovery.recoverInUse", "Holdfast is running on this data folder. Close it, then recover the cluster."))
+		return fault.Wrap(
+			err, fault.InUse, "program.Recover",
+			i18n.T("recovery.recoverInUse", "Holdfast is running on this data folder. Close it, then recover the cluster."),
+		)
 	}
 	return datafolder.ExplainWrongKey(err)
 }
@@ -175,14 +182,21 @@ func (r *recovery) openAuthority(key string) error {
 				err,
 				fault.NotFound,
 				op,
-				i18n.T("recovery.noRecoveryKey", "No recovery key was ever created for this cluster, so only a node can recover it. Recover on a node, or restore a node from a backup."),
+				i18n.T(
+					"recovery.noRecoveryKey",
+					"No recovery key was ever created for this cluster, so only a node can recover it. Recover on a node, or restore a node from a backup.",
+				),
 			)
 		}
 		return err
 	}
 	if key == "" {
 		return fault.New(
-			enrol.NotARecoveryKey, op, i18n.T("recovery.keyRequired", "The cluster's recovery key is required. Pass the key, or a file that contains it, with --recovery-key."),
+			enrol.NotARecoveryKey, op,
+			i18n.T(
+				"recovery.keyRequired",
+				"The cluster's recovery key is required. Pass the key, or a file that contains it, with --recovery-key.",
+			),
 		)
 	}
 	parsed, err := enrol.ParseRecoveryKey(key)
@@ -193,7 +207,10 @@ func (r *recovery) openAuthority(key string) error {
 		return err
 	}
 	if r.authority.Fingerprint() != fingerprintOf(r.membership) {
-		return fault.New(enrol.OtherCluster, op, i18n.T("recovery.otherCluster", "The recovery data on this device belongs to another cluster. Nothing was changed."))
+		return fault.New(
+			enrol.OtherCluster, op,
+			i18n.T("recovery.otherCluster", "The recovery data on this device belongs to another cluster. Nothing was changed."),
+		)
 	}
 	return nil
 }

@@ -42,7 +42,10 @@ type Program interface {
 func (c *Config) complete(op string) error {
 	dir, err := filepath.Abs(c.Folder.Dir)
 	if err != nil {
-		return fault.Wrap(err, fault.Invalid, op, i18n.T("recovery.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Folder.Dir))
+		return fault.Wrap(
+			err, fault.Invalid, op,
+			i18n.T("recovery.invalidPath", "The path of the data folder cannot be used: {{.path}}.", "path", c.Folder.Dir),
+		)
 	}
 	c.Folder.Dir = dir
 	if c.AfterStep == nil {

@@ -79,7 +79,8 @@ func (r *rejoiner) run(ctx context.Context) error {
 	}
 	if parsed.Role != enrol.Node {
 		return fault.New(
-			fault.Invalid, "program.Rejoin", i18n.T("recovery.desktopInvite", "This is an invitation for a desktop. Create one for a node: holdfast invite --role node."),
+			fault.Invalid, "program.Rejoin",
+			i18n.T("recovery.desktopInvite", "This is an invitation for a desktop. Create one for a node: holdfast invite --role node."),
 		)
 	}
 	raw, err := os.ReadFile(r.folder.Path(RejoinFile))
@@ -103,7 +104,9 @@ func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	p, err := r.config.StartNode(ctx, r.config.Listen)
 	if fault.Is(err, fault.InUse) {
-		return fault.Wrap(err, fault.InUse, op, i18n.T("recovery.rejoinInUse", "Holdfast is running on this data folder. Close it, then rejoin."))
+		return fault.Wrap(
+			err, fault.InUse, op, i18n.T("recovery.rejoinInUse", "Holdfast is running on this data folder. Close it, then rejoin."),
+		)
 	}
 	if err != nil {
 		return err
@@ -138,15 +141,24 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 		s := cluster.Handover{Service: p.Cluster()}
 		switch {
 		case s.Service == nil:
-			return fault.New(fault.Conflict, op, i18n.T("recovery.noSite", "This device does not belong to a site. Join one with holdfast node --join."))
+			return fault.New(
+				fault.Conflict, op, i18n.T("recovery.noSite", "This device does not belong to a site. Join one with holdfast node --join."),
+			)
 		case s.Replica().Trust.Membership().Cluster != invite.Cluster:
 			return fault.New(
-				fault.Conflict, op, i18n.T("recovery.inviteOtherCluster", "The invitation is for a different cluster from the one that this node belonged to. Nothing was changed."),
+				fault.Conflict, op,
+				i18n.T(
+					"recovery.inviteOtherCluster",
+					"The invitation is for a different cluster from the one that this node belonged to. Nothing was changed.",
+				),
 			)
 		case !s.Replica().IsNode():
 			return fault.New(
 				fault.Conflict, op,
-				i18n.T("recovery.isDesktop", "This device is a desktop, and desktops do not need to rejoin after a recovery. Start Holdfast, and it will catch up automatically."),
+				i18n.T(
+					"recovery.isDesktop",
+					"This device is a desktop, and desktops do not need to rejoin after a recovery. Start Holdfast, and it will catch up automatically.",
+				),
 			)
 		case s.IsComplete():
 			return nil
@@ -162,7 +174,10 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			return fault.New(
 				fault.Conflict,
 				op,
-				i18n.T("recovery.stillAMember", "This node still belongs to the cluster and does not need to rejoin. Start it with holdfast node. Nothing was changed."),
+				i18n.T(
+					"recovery.stillAMember",
+					"This node still belongs to the cluster and does not need to rejoin. Start it with holdfast node. Nothing was changed.",
+				),
 			)
 		} else if redial {
 			belonged = belongs
@@ -183,7 +198,10 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 				ctx.Err(),
 				fault.Unavailable,
 				op,
-				i18n.T("recovery.handoverIncomplete", "The recovered cluster does not have all of this node's data yet. Nothing was changed. Run the command again to continue the handover."),
+				i18n.T(
+					"recovery.handoverIncomplete",
+					"The recovered cluster does not have all of this node's data yet. Nothing was changed. Run the command again to continue the handover.",
+				),
 			)
 		case <-changes:
 		case <-redialTicker.C:
@@ -210,7 +228,11 @@ func CheckRejoinFinished(folder string) error {
 	return fault.New(
 		fault.Conflict,
 		"program.Open",
-		i18n.T("recovery.rejoinInterrupted", "This node was interrupted while rejoining its cluster. Run holdfast rejoin on the folder {{.folder}} again. It will resume where it stopped, and no data is lost.", "folder", folder),
+		i18n.T(
+			"recovery.rejoinInterrupted",
+			"This node was interrupted while rejoining its cluster. Run holdfast rejoin on the folder {{.folder}} again. It will resume where it stopped, and no data is lost.",
+			"folder", folder,
+		),
 	)
 }
 
@@ -237,7 +259,11 @@ func (r *rejoiner) moveContentAside() error {
 			err,
 			diskfile.Code(err),
 			op,
-			i18n.T("recovery.moveFailed", "Some of this node's data could not be moved to {{.folder}}. Check the permissions there, then rejoin. No data is lost.", "folder", aside),
+			i18n.T(
+				"recovery.moveFailed",
+				"Some of this node's data could not be moved to {{.folder}}. Check the permissions there, then rejoin. No data is lost.",
+				"folder", aside,
+			),
 		)
 	}
 	if err := os.MkdirAll(aside, 0o700); err != nil {

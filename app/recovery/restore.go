@@ -70,7 +70,11 @@ func (r *recovery) restore(ctx context.Context, options RestoreOptions) (Recover
 			err,
 			diskfile.Code(err),
 			"program.Restore",
-			i18n.T("recovery.markerStays", "The restore has finished, but the file {{.file}} in the data folder cannot be deleted. Delete it manually, then start Holdfast.", "file", restoreMarker),
+			i18n.T(
+				"recovery.markerStays",
+				"The restore has finished, but the file {{.file}} in the data folder cannot be deleted. Delete it manually, then start Holdfast.",
+				"file", restoreMarker,
+			),
 		)
 	}
 	return r.result, diskfile.SyncFolder(r.folder.Dir)
@@ -94,7 +98,13 @@ func (r *recovery) prepareFolder() error {
 	entries, err := os.ReadDir(p.Dir)
 	if err == nil && len(entries) > 0 {
 		if _, err := os.Stat(p.Path(restoreMarker)); err != nil && !isUnused(p.Dir) {
-			return fault.New(fault.Conflict, op, i18n.T("recovery.folderNotEmpty", "The folder {{.folder}} is not empty. Restore into a new folder. Nothing was changed.", "folder", p.Dir))
+			return fault.New(
+				fault.Conflict, op,
+				i18n.T(
+					"recovery.folderNotEmpty", "The folder {{.folder}} is not empty. Restore into a new folder. Nothing was changed.",
+					"folder", p.Dir,
+				),
+			)
 		}
 	}
 	for _, entry := range entries {
@@ -106,7 +116,11 @@ func (r *recovery) prepareFolder() error {
 				err,
 				diskfile.Code(err),
 				op,
-				i18n.T("recovery.leftovers", "The files that an interrupted restore left in {{.folder}} cannot be deleted. Restore into another folder.", "folder", p.Dir),
+				i18n.T(
+					"recovery.leftovers",
+					"The files that an interrupted restore left in {{.folder}} cannot be deleted. Restore into another folder.", "folder",
+					p.Dir,
+				),
 			)
 		}
 	}
@@ -117,7 +131,10 @@ func (r *recovery) prepareFolder() error {
 	if err == nil {
 		err = os.MkdirAll(p.Path("device"), 0o700)
 	}
-	return fault.Wrap(err, fault.ReadOnly, op, i18n.T("recovery.cannotCreate", "The data folder {{.folder}} cannot be created. Choose another with --data.", "folder", p.Dir))
+	return fault.Wrap(
+		err, fault.ReadOnly, op,
+		i18n.T("recovery.cannotCreate", "The data folder {{.folder}} cannot be created. Choose another with --data.", "folder", p.Dir),
+	)
 }
 
 // CheckRestoreFinished fails with fault.Conflict if a restore into the folder was interrupted.
@@ -128,7 +145,11 @@ func CheckRestoreFinished(p *datafolder.Folder) error {
 	return fault.New(
 		fault.Conflict,
 		"program.Open",
-		i18n.T("recovery.restoreInterrupted", "A restore into the folder {{.folder}} was interrupted. Run holdfast restore on it again; it will start over from the backup.", "folder", p.Dir),
+		i18n.T(
+			"recovery.restoreInterrupted",
+			"A restore into the folder {{.folder}} was interrupted. Run holdfast restore on it again; it will start over from the backup.",
+			"folder", p.Dir,
+		),
 	)
 }
 

@@ -177,7 +177,8 @@ func TestABundleInParts(t *testing.T) {
 	damaged[1000] ^= 8
 	writeFile(t, first, damaged)
 	end := runHoldfast(t, "bundle", "import", "--data", c.b.folder, second, first)
-	if end.code != 1 || !strings.Contains(end.stdout, "Missing: part 1. Received: 2") || !strings.Contains(end.stdout, "big.001 was rejected") {
+	if end.code != 1 || !strings.Contains(end.stdout, "Missing: part 1. Received: 2") ||
+		!strings.Contains(end.stdout, "big.001 was rejected") {
 		t.Fatalf("%+v", end)
 	}
 	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "missing 1 of") {

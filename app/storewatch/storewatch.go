@@ -26,7 +26,10 @@ func Until(ctx context.Context, s *store.Store, condition func() (bool, error)) 
 		case _, open := <-changes.C():
 			if !open {
 				return fault.New(
-					fault.Unavailable, "program.until", i18n.T("storeWatch.closing", "Holdfast is shutting down. Everything saved so far is safe; try again after the next start."),
+					fault.Unavailable, "program.until",
+					i18n.T(
+						"storeWatch.closing", "Holdfast is shutting down. Everything saved so far is safe; try again after the next start.",
+					),
 				)
 			}
 		}

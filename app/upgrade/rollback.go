@@ -26,7 +26,14 @@ const asideFile = "aside"
 // rollback that a power cut interrupted.
 func RollBack(ctx context.Context, data string, now time.Time) (aside string, err error) {
 	if _, is := FindCopy(data); !is {
-		return "", fault.New(fault.NotFound, "upgrade.RollBack", i18n.T("upgrade.noCopy", "{{.folder}} contains no pre-upgrade copy. The copy is kept for 30 days, or until data is erased permanently or the cluster is recovered. Restore a backup instead.", "folder", data))
+		return "", fault.New(
+			fault.NotFound, "upgrade.RollBack",
+			i18n.T(
+				"upgrade.noCopy",
+				"{{.folder}} contains no pre-upgrade copy. The copy is kept for 30 days, or until data is erased permanently or the cluster is recovered. Restore a backup instead.",
+				"folder", data,
+			),
+		)
 	}
 	lock, err := store.Lock(filepath.Join(data, "store"))
 	if err != nil {

@@ -89,7 +89,14 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 		defer lock.Close()
 		if semver.Compare("v"+release, "v"+before) > 0 && os.Getenv(skipVariable) == "" {
 			if err := makeCopy(ctx, data, before); err != nil {
-				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", i18n.T("upgrade.copyFailed", "The data in {{.folder}} could not be copied before the upgrade. Nothing was changed. Free up as much disk space as that folder uses, or start once with {{.variable}}=yes to skip the copy.", "folder", data, "variable", skipVariable))
+				return fault.Wrap(
+					err, diskfile.Code(err), "upgrade.Prepare",
+					i18n.T(
+						"upgrade.copyFailed",
+						"The data in {{.folder}} could not be copied before the upgrade. Nothing was changed. Free up as much disk space as that folder uses, or start once with {{.variable}}=yes to skip the copy.",
+						"folder", data, "variable", skipVariable,
+					),
+				)
 			}
 		}
 	}

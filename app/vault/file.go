@@ -71,10 +71,13 @@ func decode(raw []byte, path string) (*vaultFile, error) {
 	const op = "vault.Open"
 	damaged := func(err error) error {
 		return &fault.Fault{
-			Code:    fault.Corrupt,
-			Op:      op,
-			Err:     err,
-			Message: i18n.T("vault.keyFileDamaged", "The key file {{.path}} is damaged. Restore it from a copy. The file was not changed.", "path", path),
+			Code: fault.Corrupt,
+			Op:   op,
+			Err:  err,
+			Message: i18n.T(
+				"vault.keyFileDamaged", "The key file {{.path}} is damaged. Restore it from a copy. The file was not changed.", "path",
+				path,
+			),
 		}
 	}
 	var version struct {
@@ -87,7 +90,10 @@ func decode(raw []byte, path string) (*vaultFile, error) {
 		return nil, fault.New(
 			fault.NewerFormat,
 			op,
-			i18n.T("vault.newerFormat", "This data folder was encrypted by a newer version of Holdfast. Install that version or a later one. Nothing was changed."),
+			i18n.T(
+				"vault.newerFormat",
+				"This data folder was encrypted by a newer version of Holdfast. Install that version or a later one. Nothing was changed.",
+			),
 		)
 	}
 	var f vaultFile

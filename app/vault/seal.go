@@ -61,10 +61,13 @@ func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Options) error {
 	}
 	missing := func(err error) error {
 		return &fault.Fault{
-			Code:    KeyringMissing,
-			Op:      "vault.Create",
-			Err:     err,
-			Message: i18n.T("vault.noKeyring", "This computer has no keyring that Holdfast can use to encrypt the data folder. Set a passphrase in HOLDFAST_PASSPHRASE or start without encryption. Nothing was changed."),
+			Code: KeyringMissing,
+			Op:   "vault.Create",
+			Err:  err,
+			Message: i18n.T(
+				"vault.noKeyring",
+				"This computer has no keyring that Holdfast can use to encrypt the data folder. Set a passphrase in HOLDFAST_PASSPHRASE or start without encryption. Nothing was changed.",
+			),
 		}
 	}
 	if s.keyring == nil {
@@ -93,7 +96,10 @@ func (s *sealer) sealWithPassphrase(f *vaultFile, key []byte, passphrase string)
 		return fault.New(
 			fault.Invalid,
 			"vault.Create",
-			i18n.T("vault.passphraseTooShort", "The passphrase is too short: it needs at least {{.minimum}} characters. Nothing was changed.", "minimum", PassphraseRunesMin),
+			i18n.T(
+				"vault.passphraseTooShort", "The passphrase is too short: it needs at least {{.minimum}} characters. Nothing was changed.",
+				"minimum", PassphraseRunesMin,
+			),
 		)
 	}
 	p := &passphraseSeal{Salt: make([]byte, saltBytes), MemoryKiB: argonMemoryKiB, Passes: argonPasses, Lanes: argonLanes}
@@ -176,7 +182,10 @@ func newAEAD(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCM(block)
 }
 
-var recoveryHint = i18n.T("vault.recoveryHint", "Alternatively, unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.")
+var recoveryHint = i18n.T(
+	"vault.recoveryHint",
+	"Alternatively, unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.",
+)
 
 // unsealPrimary unseals the key with the passphrase or the keyring, whichever the folder uses.
 func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
@@ -186,7 +195,11 @@ func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 			return nil, fault.New(
 				PassphraseMissing,
 				op,
-				i18n.T("vault.passphraseMissing", "This data folder is encrypted with a passphrase. Set it in HOLDFAST_PASSPHRASE. {{.alternative}}", "alternative", recoveryHint),
+				i18n.T(
+					"vault.passphraseMissing",
+					"This data folder is encrypted with a passphrase. Set it in HOLDFAST_PASSPHRASE. {{.alternative}}", "alternative",
+					recoveryHint,
+				),
 			)
 		}
 		key, err := unseal(p.deriveKey(credentials.Passphrase), p.Key, f.ID, purposePassphrase)
@@ -194,10 +207,18 @@ func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 			err,
 			PassphraseWrong,
 			op,
-			i18n.T("vault.passphraseWrong", "The passphrase in HOLDFAST_PASSPHRASE does not unlock this data folder. Correct the passphrase. {{.alternative}}", "alternative", recoveryHint),
+			i18n.T(
+				"vault.passphraseWrong",
+				"The passphrase in HOLDFAST_PASSPHRASE does not unlock this data folder. Correct the passphrase. {{.alternative}}",
+				"alternative", recoveryHint,
+			),
 		)
 	}
-	missing := i18n.T("vault.keyringUnavailable", "The key for this data folder is in a keyring that is not available. Log in to the desktop session that has the keyring and unlock it. {{.alternative}}", "alternative", recoveryHint)
+	missing := i18n.T(
+		"vault.keyringUnavailable",
+		"The key for this data folder is in a keyring that is not available. Log in to the desktop session that has the keyring and unlock it. {{.alternative}}",
+		"alternative", recoveryHint,
+	)
 	if credentials.Keyring == nil {
 		return nil, fault.New(KeyringMissing, op, missing)
 	}
@@ -213,7 +234,10 @@ func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 		err,
 		KeyringChanged,
 		op,
-		i18n.T("vault.keyringChanged", "This computer's keyring no longer contains the key for this data folder. Unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed."),
+		i18n.T(
+			"vault.keyringChanged",
+			"This computer's keyring no longer contains the key for this data folder. Unlock the folder once with the recovery code that was shown when it was created (--recovery-code or HOLDFAST_RECOVERY_CODE). Nothing was changed.",
+		),
 	)
 }
 
@@ -235,7 +259,10 @@ func (f *vaultFile) unsealWithRecoveryCode(text string) ([]byte, error) {
 			err,
 			RecoveryWrong,
 			op,
-			i18n.T("vault.recoveryCodeTypo", "The recovery code contains a typing error. It consists of eight groups of four letters and digits. Nothing was changed."),
+			i18n.T(
+				"vault.recoveryCodeTypo",
+				"The recovery code contains a typing error. It consists of eight groups of four letters and digits. Nothing was changed.",
+			),
 		)
 	}
 	wrappingKey, err := deriveRecoveryKey(code, f.ID)
@@ -247,6 +274,9 @@ func (f *vaultFile) unsealWithRecoveryCode(text string) ([]byte, error) {
 		err,
 		RecoveryWrong,
 		op,
-		i18n.T("vault.recoveryCodeWrong", "This recovery code belongs to another data folder, or a newer one has replaced it. Use the most recent code for this folder. Nothing was changed."),
+		i18n.T(
+			"vault.recoveryCodeWrong",
+			"This recovery code belongs to another data folder, or a newer one has replaced it. Use the most recent code for this folder. Nothing was changed.",
+		),
 	)
 }

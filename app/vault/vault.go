@@ -96,7 +96,10 @@ func Create(folder string, options Options, keyring Keyring, random io.Reader) (
 		return nil, "", err
 	}
 	if err := os.MkdirAll(filepath.Dir(vaultPath(folder)), folderMode); err != nil {
-		return nil, "", fault.Wrap(err, diskfile.Code(err), op, i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder))
+		return nil, "", fault.Wrap(
+			err, diskfile.Code(err), op,
+			i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder),
+		)
 	}
 	err = diskfile.Create(vaultPath(folder), raw, fileMode)
 	if errors.Is(err, fs.ErrExist) {
@@ -107,7 +110,9 @@ func Create(folder string, options Options, keyring Keyring, random io.Reader) (
 }
 
 func alreadyEncryptedFault(op string) error {
-	return fault.New(fault.Conflict, op, i18n.T("vault.alreadyEncrypted", "This data folder is already encrypted. Open it, or use another folder."))
+	return fault.New(
+		fault.Conflict, op, i18n.T("vault.alreadyEncrypted", "This data folder is already encrypted. Open it, or use another folder."),
+	)
 }
 
 // Open returns a data folder's key. Its only write is to refresh the vault file's backup copy, or to restore the file from it. It fails
@@ -157,7 +162,11 @@ func unconfirmedPassphraseFault(hasPassphrase bool) error {
 	return fault.New(
 		PassphraseUnconfirmed,
 		"vault.Renew",
-		i18n.T("vault.confirmPassphrase", "{{.problem}} To make this the folder's new passphrase, confirm it in HOLDFAST_PASSPHRASE_AGAIN. Otherwise correct it, or unset it to use only the recovery code. Nothing was changed.", "problem", found),
+		i18n.T(
+			"vault.confirmPassphrase",
+			"{{.problem}} To make this the folder's new passphrase, confirm it in HOLDFAST_PASSPHRASE_AGAIN. Otherwise correct it, or unset it to use only the recovery code. Nothing was changed.",
+			"problem", found,
+		),
 	)
 }
 
@@ -184,7 +193,10 @@ func Discard(folder string) error {
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = os.Remove(vaultPath(folder))
 	}
-	return fault.Wrap(err, diskfile.Code(err), "vault.Discard", i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder))
+	return fault.Wrap(
+		err, diskfile.Code(err), "vault.Discard",
+		i18n.T("vault.folderNotWritable", "The data folder {{.folder}} cannot be written. Check its permissions.", "folder", folder),
+	)
 }
 
 // write replaces the vault file and its backup copy.
@@ -213,7 +225,10 @@ func readFault(err error, op, folder string) error {
 		err,
 		diskfile.Code(err),
 		op,
-		i18n.T("vault.keyFileUnreadable", "The key file {{.path}} could not be read. Give this user read access. The file was not changed.", "path", vaultPath(folder)),
+		i18n.T(
+			"vault.keyFileUnreadable", "The key file {{.path}} could not be read. Give this user read access. The file was not changed.",
+			"path", vaultPath(folder),
+		),
 	)
 }
 
@@ -222,7 +237,8 @@ func fillRandom(random io.Reader, parts ...[]byte) error {
 	for _, part := range parts {
 		if _, err := io.ReadFull(random, part); err != nil {
 			return fault.Wrap(
-				err, fault.Unavailable, "vault.Create", i18n.T("vault.noRandomNumbers", "The system's random number generator failed. Nothing was changed. Try again."),
+				err, fault.Unavailable, "vault.Create",
+				i18n.T("vault.noRandomNumbers", "The system's random number generator failed. Nothing was changed. Try again."),
 			)
 		}
 	}

@@ -91,7 +91,9 @@ func TestKeyring(t *testing.T) {
 
 	secrets := maps.Clone(keyring.secrets)
 	expectRefused(t, folder, Credentials{}, KeyringMissing, "recovery code")
-	expectRefused(t, folder, Credentials{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "has the keyring and unlock it")
+	expectRefused(
+		t, folder, Credentials{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "has the keyring and unlock it",
+	)
 	expectRefused(t, folder, Credentials{Keyring: newKeyring()}, KeyringChanged, "recovery code")
 	for name := range keyring.secrets {
 		keyring.secrets[name] = strings.Repeat("A", 43)

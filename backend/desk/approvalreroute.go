@@ -180,7 +180,9 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	}
 	groups, distinct := round.Reassigned(from, to)
 	if !distinct {
-		return refuse(fault.Invalid, i18n.T("desk.approverDuplicate", "This person is already an approver in the same group. Choose another person."))
+		return refuse(
+			fault.Invalid, i18n.T("desk.approverDuplicate", "This person is already an approver in the same group. Choose another person."),
+		)
 	}
 	if assigns {
 		groups = append(groups, approval.Group{Label: unfilled.Label, Quorum: approval.Any, Seats: []record.ID{to}})

@@ -306,7 +306,14 @@ func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, pers
 	if result := approval.Tally(round, append(approval.VotesOn(state), own)); result.Outcome == wanted {
 		return nil
 	}
-	return record.NewReason(ApprovalOpen, i18n.T("desk.approvalOpen", "This approval needs decisions from other approvers. The status changes automatically once they have decided."), nil)
+	return record.NewReason(
+		ApprovalOpen,
+		i18n.T(
+			"desk.approvalOpen",
+			"This approval needs decisions from other approvers. The status changes automatically once they have decided.",
+		),
+		nil,
+	)
 }
 
 // OnHold is the code of a transition that is refused because the record is on hold.

@@ -120,7 +120,15 @@ func refuseChangedSubject(
 	if len(changed) == 0 {
 		return nil
 	}
-	return record.NewReason(SubjectChanged, i18n.T("desk.subjectChanged", "The record was edited ({{.fields}}) before the decision “{{.status}}” arrived. Review the edits and decide again.", "fields", labelList(changed), "status", i18n.Term(machine.Label(m.Value.AsText()))), nil)
+	return record.NewReason(
+		SubjectChanged,
+		i18n.T(
+			"desk.subjectChanged",
+			"The record was edited ({{.fields}}) before the decision “{{.status}}” arrived. Review the edits and decide again.", "fields",
+			labelList(changed), "status", i18n.Term(machine.Label(m.Value.AsText())),
+		),
+		nil,
+	)
 }
 
 // revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the

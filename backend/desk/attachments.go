@@ -42,10 +42,16 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
+		return nil, fault.New(
+			fault.NewerFormat, op,
+			i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
+		)
 	}
 	if _, hasAttachments := kind.Field(attachment.Field); !hasAttachments {
-		return nil, fault.New(fault.Invalid, op, i18n.T("desk.noAttachments", "Records of the type “{{.kind}}” cannot have attachments.", "kind", i18n.Term(kind.Label)))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T("desk.noAttachments", "Records of the type “{{.kind}}” cannot have attachments.", "kind", i18n.Term(kind.Label)),
+		)
 	}
 	if _, attached := attachment.Find(state, f.ID); attached {
 		return nil, nil
@@ -55,7 +61,12 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	}
 	if len(state.Fields[attachment.Field].Items) >= limit.AttachmentsMax {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("desk.tooManyAttachments", "This record already has the maximum of {{.max}} attachments. Create another ticket for further files.", "max", limit.AttachmentsMax),
+			fault.Invalid, op,
+			i18n.T(
+				"desk.tooManyAttachments",
+				"This record already has the maximum of {{.max}} attachments. Create another ticket for further files.", "max",
+				limit.AttachmentsMax,
+			),
 		)
 	}
 	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{

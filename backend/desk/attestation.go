@@ -23,7 +23,9 @@ func (d Permissions) protectAttestations(
 		}
 		forged := m.On != 0 || m.By != (record.ID{}) && m.By != author
 		if forged && action != ActionImport && slices.Contains(d.hooks.fields.Personal, m.Field) {
-			return record.NewReason("not_author", i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person."), nil), nil
+			return record.NewReason(
+				"not_author", i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person."), nil,
+			), nil
 		}
 		edit := GuardContext{Reader: r, Records: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
 		if reason, err := d.guard(Ownership, edit); reason != nil || err != nil {

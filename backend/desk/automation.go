@@ -178,7 +178,9 @@ func (d Automation) ruleMutations(
 ) ([]record.Mutation, error) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, "desk.automate", i18n.T("desk.newerRecordShort", "This record was created by a newer version of Holdfast."))
+		return nil, fault.New(
+			fault.NewerFormat, "desk.automate", i18n.T("desk.newerRecordShort", "This record was created by a newer version of Holdfast."),
+		)
 	}
 	requested, err := d.actionMutations(kind, rule.Label, &rule.Do, record.ID{})
 	if err != nil {
@@ -260,7 +262,13 @@ func (d Automation) parseConfigValue(field record.Definition, file, text string)
 	case record.TypeRef:
 		found := d.Referenced(field.Target, file, text)
 		if len(found) != 1 {
-			return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleAmbiguous", "{{.field}}: “{{.value}}” must match exactly one record, but matches {{.matches}}.", "field", i18n.Term(field.Label), "value", text, "matches", len(found)))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"desk.ruleAmbiguous", "{{.field}}: “{{.value}}” must match exactly one record, but matches {{.matches}}.", "field",
+					i18n.Term(field.Label), "value", text, "matches", len(found),
+				),
+			)
 		}
 		return record.Ref(found[0]), nil
 	case record.TypeFlag:
@@ -268,13 +276,21 @@ func (d Automation) parseConfigValue(field record.Definition, file, text string)
 	case record.TypeInteger, record.TypeMoney:
 		number, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
-			return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleNotInteger", "{{.field}}: “{{.value}}” is not a whole number.", "field", i18n.Term(field.Label), "value", text))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"desk.ruleNotInteger", "{{.field}}: “{{.value}}” is not a whole number.", "field", i18n.Term(field.Label), "value",
+					text,
+				),
+			)
 		}
 		return record.Integer(number), nil
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
 		return record.Text(text), nil
 	default:
-		return nil, fault.New(fault.Invalid, op, i18n.T("desk.ruleCannotSet", "“{{.field}}” cannot be set by a rule.", "field", i18n.Term(field.Label)))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("desk.ruleCannotSet", "“{{.field}}” cannot be set by a rule.", "field", i18n.Term(field.Label)),
+		)
 	}
 }
 

@@ -43,7 +43,11 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		return nil, fault.New(
 			fault.Invalid,
 			op,
-			i18n.T("desk.bulkLimit", "A bulk edit needs between 1 and {{.max}} records, but the selection has {{.selected}}. Adjust the selection.", "max", maxBulkRecords, "selected", len(intents)),
+			i18n.T(
+				"desk.bulkLimit",
+				"A bulk edit needs between 1 and {{.max}} records, but the selection has {{.selected}}. Adjust the selection.", "max",
+				maxBulkRecords, "selected", len(intents),
+			),
 		)
 	}
 	result := &BulkResult{}
@@ -51,7 +55,9 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 	var draftIndexes []int // for each entry of Changed, the index of its draft
 	for _, intent := range intents {
 		if err := ctx.Err(); err != nil {
-			return nil, fault.Wrap(err, fault.Unavailable, op, i18n.T("desk.bulkCancelled", "The bulk edit was cancelled. Nothing was changed."))
+			return nil, fault.Wrap(
+				err, fault.Unavailable, op, i18n.T("desk.bulkCancelled", "The bulk edit was cancelled. Nothing was changed."),
+			)
 		}
 		state, err := d.Find("desk.ChangeTogether", intent.Record)
 		var mutations []record.Mutation
@@ -115,7 +121,9 @@ func effectiveMutations(d *Desk, state *record.State, action string, mutations [
 			if machine, ok := d.WorkflowOf(state); ok && !same && action != ActionUndo &&
 				machine.ShortestPath(m.From, m.Value.AsText(), nil) == nil {
 				if !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == m.Value.AsText() }) {
-					return nil, fault.New(workflow.NotAllowed, "desk.ChangeTogether", i18n.T("desk.noSuchStatus", "This record type has no such status."))
+					return nil, fault.New(
+						workflow.NotAllowed, "desk.ChangeTogether", i18n.T("desk.noSuchStatus", "This record type has no such status."),
+					)
 				}
 				if err := machine.Allowed(m.From, m.Value.AsText()); err != nil {
 					return nil, err

@@ -68,7 +68,14 @@ func (d validator) validateChoice(kind *record.Kind, state *record.State, writte
 			allowed[i] += " (" + choice.Label + ")"
 		}
 	}
-	return record.NewReason(NotAChoice, i18n.T("desk.notAChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Choose one of: {{.choices}}.", "field", i18n.Term(field.Label), "value", key, "choices", strings.Join(allowed, ", ")), nil)
+	return record.NewReason(
+		NotAChoice,
+		i18n.T(
+			"desk.notAChoice", "“{{.value}}” is not a valid value for “{{.field}}”. Choose one of: {{.choices}}.", "field",
+			i18n.Term(field.Label), "value", key, "choices", strings.Join(allowed, ", "),
+		),
+		nil,
+	)
 }
 
 // holdsValue reports whether a field holds a value, as a set member or as one of its possibly conflicting values.

@@ -89,7 +89,9 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.desk.validator().validateEdit(r, e.Author, e.Action, e.Mutations)
 	}
 	if err != nil {
-		return record.NewReason("unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil)
+		return record.NewReason(
+			"unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil,
+		)
 	}
 	return reason
 }
@@ -116,7 +118,9 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 	if device.Shown(identity.FieldPerson).AsRef() == e.Author || device.Text(identity.FieldRole) == identity.RoleNode {
 		return nil
 	}
-	return record.NewReason("not_author", i18n.T("desk.notDeviceUser", "The author of this edit is not the user of the device that made it."), nil)
+	return record.NewReason(
+		"not_author", i18n.T("desk.notDeviceUser", "The author of this edit is not the user of the device that made it."), nil,
+	)
 }
 
 // The codes of edits from revoked devices.
@@ -132,9 +136,23 @@ func revocationRefusal(device *record.State) *record.Reason {
 	case len(device.Shown(identity.FieldRevoked)) == 0:
 		return nil
 	case device.Shown(identity.FieldRevokedAs).AsText() == identity.Compromised:
-		return record.NewReason(DeviceCompromised, i18n.T("desk.deviceCompromised", "The device that made this edit was lost or compromised. The edit was not applied and should not be trusted."), nil)
+		return record.NewReason(
+			DeviceCompromised,
+			i18n.T(
+				"desk.deviceCompromised",
+				"The device that made this edit was lost or compromised. The edit was not applied and should not be trusted.",
+			),
+			nil,
+		)
 	}
-	return record.NewReason(DeviceRevoked, i18n.T("desk.deviceRevoked", "The device that made this edit was revoked. An administrator can review the edit and apply what is correct."), nil)
+	return record.NewReason(
+		DeviceRevoked,
+		i18n.T(
+			"desk.deviceRevoked",
+			"The device that made this edit was revoked. An administrator can review the edit and apply what is correct.",
+		),
+		nil,
+	)
 }
 
 // isFoundingEdit reports whether an edit is the first of a new cluster. It may come from an unknown device, because it enrols that

@@ -273,7 +273,9 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 	const op = "desk.Create"
 	kind, known := d.Kinds().Kind(c.Kind)
 	if !known {
-		return record.Draft{}, record.ID{}, fault.New(fault.Invalid, op, i18n.T("desk.unknownKind", "There is no record type “{{.kind}}”.", "kind", c.Kind))
+		return record.Draft{}, record.ID{}, fault.New(
+			fault.Invalid, op, i18n.T("desk.unknownKind", "There is no record type “{{.kind}}”.", "kind", c.Kind),
+		)
 	}
 	if err := d.validator().completeCreation(actor, kind, &c); err != nil {
 		return record.Draft{}, record.ID{}, err
@@ -383,7 +385,10 @@ func (d *Desk) Find(op string, id record.ID) (*record.State, error) {
 		return nil, fault.New(
 			fault.NotFound,
 			op,
-			i18n.T("desk.recordNotHere", "This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong."),
+			i18n.T(
+				"desk.recordNotHere",
+				"This record is not on this device. It may belong to a site that this device does not sync, or the link may be wrong.",
+			),
 		)
 	}
 	return state, nil

@@ -46,7 +46,11 @@ func (f *Founding) Check() error {
 		return fault.New(fault.Invalid, op, i18n.T("desk.siteNameMissing", "The site needs a name, such as Lyon office."))
 	case !newSiteCodePattern.MatchString(f.SiteCode):
 		return fault.New(
-			fault.Invalid, op, i18n.T("desk.siteCodeInvalid", "The site code must have two to six capital letters or digits and start with a letter, such as LYO."),
+			fault.Invalid, op,
+			i18n.T(
+				"desk.siteCodeInvalid",
+				"The site code must have two to six capital letters or digits and start with a letter, such as LYO.",
+			),
 		)
 	case f.Person != (record.ID{}) && f.PersonName == "":
 		return fault.New(fault.Invalid, op, i18n.T("desk.personNameMissing", "Enter your name, so that others can see who did what."))
@@ -170,7 +174,10 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 			return record.EditID{}, fault.New(
 				fault.Conflict,
 				"desk.Admit",
-				i18n.T("desk.invitationUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one."),
+				i18n.T(
+					"desk.invitationUsed",
+					"This invitation was used by another device. Each invitation is valid for one device; ask for a new one.",
+				),
 			)
 		}
 	}
@@ -216,7 +223,13 @@ func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID
 	case strings.TrimSpace(r.Why) == "":
 		return fault.New(fault.Invalid, op, i18n.T("desk.revocationReason", "Enter a reason for revoking the device."))
 	case r.As != identity.Left && r.As != identity.Compromised:
-		return fault.New(fault.Invalid, op, i18n.T("desk.revocationType", "A device can be revoked as “{{.left}}” or “{{.compromised}}”, not as “{{.value}}”.", "left", identity.Left, "compromised", identity.Compromised, "value", r.As))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"desk.revocationType", "A device can be revoked as “{{.left}}” or “{{.compromised}}”, not as “{{.value}}”.", "left",
+				identity.Left, "compromised", identity.Compromised, "value", r.As,
+			),
+		)
 	}
 	return d.setRevocation(ctx, actor, device, "revoke", r)
 }
@@ -235,7 +248,10 @@ func (d Cluster) Readmit(ctx context.Context, actor Actor, device record.DeviceI
 		return fault.New(
 			fault.Conflict,
 			op,
-			i18n.T("desk.revokedNode", "A revoked node cannot be readmitted with its old data, because the cluster has continued without it. Run holdfast rejoin on that node, with an invitation for a node."),
+			i18n.T(
+				"desk.revokedNode",
+				"A revoked node cannot be readmitted with its old data, because the cluster has continued without it. Run holdfast rejoin on that node, with an invitation for a node.",
+			),
 		)
 	}
 	return d.setRevocation(ctx, actor, device, "let_in", Revocation{})

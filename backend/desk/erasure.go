@@ -36,7 +36,13 @@ func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRe
 	}
 	r.Why = strings.TrimSpace(r.Why)
 	if r.Why == "" || len(r.Why) > maxReasonBytes {
-		return nil, fault.New(fault.Invalid, op, i18n.T("desk.erasureReason", "Enter a short reason for the erasure. The reason is kept, so do not repeat the erased content in it."))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"desk.erasureReason",
+				"Enter a short reason for the erasure. The reason is kept, so do not repeat the erased content in it.",
+			),
+		)
 	}
 	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
 	if r.KeepInUse {
@@ -90,7 +96,10 @@ func IsErasable(kind string, field *record.Definition) bool {
 	return false
 }
 
-var nothingToEraseMessage = i18n.T("desk.nothingToErase", "There is nothing here that can be erased permanently. Texts and list entries can be erased with their attachments; statuses, numbers, choices and the site's system data cannot.")
+var nothingToEraseMessage = i18n.T(
+	"desk.nothingToErase",
+	"There is nothing here that can be erased permanently. Texts and list entries can be erased with their attachments; statuses, numbers, choices and the site's system data cannot.",
+)
 
 // checkErasable returns at once the error for an erasure that the leader would park. Only committed content can be erased.
 func (d validator) checkErasable(op string, state *record.State, m *record.Mutation) error {
@@ -99,7 +108,9 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 		return err
 	}
 	if committed == nil {
-		return fault.New(fault.Conflict, op, i18n.T("desk.eraseUncommittedRecord", "This record is not committed yet. Erase it after it has synced."))
+		return fault.New(
+			fault.Conflict, op, i18n.T("desk.eraseUncommittedRecord", "This record is not committed yet. Erase it after it has synced."),
+		)
 	}
 	hasContent := func(s *record.State) bool {
 		f := s.Fields[m.Field]
@@ -109,7 +120,9 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 	case hasContent(committed):
 		return nil
 	case hasContent(state):
-		return fault.New(fault.Conflict, op, i18n.T("desk.eraseUncommittedContent", "This content is not committed yet. Erase it after it has synced."))
+		return fault.New(
+			fault.Conflict, op, i18n.T("desk.eraseUncommittedContent", "This content is not committed yet. Erase it after it has synced."),
+		)
 	}
 	return fault.New(fault.Invalid, op, nothingToEraseMessage)
 }

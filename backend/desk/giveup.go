@@ -52,7 +52,10 @@ func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
 	}
 	if len(missing) == 0 {
 		return record.ID{}, fault.New(
-			fault.Conflict, "desk.GiveUp", i18n.T("desk.editNotBlocked", "This edit does not depend on a missing record and will sync automatically. Nothing was discarded."),
+			fault.Conflict, "desk.GiveUp",
+			i18n.T(
+				"desk.editNotBlocked", "This edit does not depend on a missing record and will sync automatically. Nothing was discarded.",
+			),
 		)
 	}
 	return missing[0], nil

@@ -11,7 +11,10 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-var importNeedsApprovalMessage = i18n.T("desk.importNeedsApproval", "This status needs an approval, which an import cannot give. Remove the status from the line and request approval.")
+var importNeedsApprovalMessage = i18n.T(
+	"desk.importNeedsApproval",
+	"This status needs an approval, which an import cannot give. Remove the status from the line and request approval.",
+)
 
 // isManagedHere reports whether a record was created or last changed its status in Holdfast, rather than in the tool that it was
 // imported from. An import that updates such a record is an ordinary edit, not history.

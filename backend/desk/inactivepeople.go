@@ -32,9 +32,21 @@ func refuseInactiveAuthor(r record.Reader, author record.ID) *record.Reason {
 		return nil
 	}
 	if _, local := r.(views); local {
-		return record.NewReason(PersonInactive, i18n.T("desk.accountInactive", "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it."), nil)
+		return record.NewReason(
+			PersonInactive,
+			i18n.T(
+				"desk.accountInactive", "Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it.",
+			),
+			nil,
+		)
 	}
-	return record.NewReason(PersonInactive, i18n.T("desk.authorInactive", "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct."), nil)
+	return record.NewReason(
+		PersonInactive,
+		i18n.T(
+			"desk.authorInactive", "The author of this edit is inactive. Review the edit and apply it in your own name if it is correct.",
+		),
+		nil,
+	)
 }
 
 // endsLockout reports whether an edit only reactivates its author, an administrator, while no administrator is active. Earlier releases
@@ -128,7 +140,14 @@ func (d Permissions) protectLastAdministrator(r record.Reader, mutations []recor
 		if other, err := d.hasOtherAdministrator(r, person.ID, mutations); other || err != nil {
 			return nil, err
 		}
-		return record.NewReason(LastAdministrator, i18n.T("desk.lastAdministrator", "The last active administrator cannot be deactivated, archived or lose that role. Make another person an administrator first."), nil), nil
+		return record.NewReason(
+			LastAdministrator,
+			i18n.T(
+				"desk.lastAdministrator",
+				"The last active administrator cannot be deactivated, archived or lose that role. Make another person an administrator first.",
+			),
+			nil,
+		), nil
 	}
 	return nil, nil
 }

@@ -136,7 +136,12 @@ func unknownFieldError(kind *record.Kind, fields map[string]record.Value) error 
 		}
 	}
 	slices.Sort(unknown)
-	return fault.New(fault.Invalid, "desk.Create", i18n.T("desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", unknown))
+	return fault.New(
+		fault.Invalid, "desk.Create",
+		i18n.T(
+			"desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", unknown,
+		),
+	)
 }
 
 // allowedOps lists the operations that people may apply to a field, by its merge rule.
@@ -155,11 +160,17 @@ var allowedOps = map[record.Rule][]record.Op{
 func (d validator) checkMutations(state *record.State, mutations []record.Mutation) error {
 	const op = "desk.Change"
 	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
-		return fault.New(fault.Invalid, op, i18n.T("desk.mutationCount", "An edit must contain between 1 and {{.max}} operations.", "max", limit.MutationsMax))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("desk.mutationCount", "An edit must contain between 1 and {{.max}} operations.", "max", limit.MutationsMax),
+		)
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
+		return fault.New(
+			fault.NewerFormat, op,
+			i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
+		)
 	}
 	for i := range mutations {
 		if err := d.checkMutation(kind, &mutations[i]); err != nil {
@@ -181,11 +192,23 @@ func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	}
 	field, ok := kind.Field(m.Field)
 	if !ok {
-		return fault.New(fault.Invalid, op, i18n.T("desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", m.Field))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"desk.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field",
+				m.Field,
+			),
+		)
 	}
 	claim := m.Op == record.OpClaim && field.Claimable
 	if !claim && !slices.Contains(allowedOps[field.Rule], m.Op) {
-		return fault.New(fault.Invalid, op, i18n.T("desk.wrongOperation", "“{{.field}}” does not support the operation “{{.operation}}”.", "field", i18n.Term(field.Label), "operation", m.Op))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"desk.wrongOperation", "“{{.field}}” does not support the operation “{{.operation}}”.", "field", i18n.Term(field.Label),
+				"operation", m.Op,
+			),
+		)
 	}
 	if field.Required && m.Op == record.OpSet && len(m.Value) == 0 {
 		return fault.New(fault.Invalid, op, i18n.T("desk.fieldEmpty", "“{{.field}}” cannot be empty.", "field", i18n.Term(field.Label)))
@@ -199,7 +222,10 @@ func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	}
 	if field.Name == attachment.Field {
 		if _, ok := attachment.Read(m.Value); !ok {
-			return fault.New(fault.Invalid, op, i18n.T("desk.attachWithContent", "A file can only be added by uploading it as an attachment of the record."))
+			return fault.New(
+				fault.Invalid, op,
+				i18n.T("desk.attachWithContent", "A file can only be added by uploading it as an attachment of the record."),
+			)
 		}
 	}
 	return d.checkValue(field, m.Value)
@@ -220,7 +246,10 @@ func (d validator) checkValue(field record.Definition, value record.Value) error
 		valid = value.AsNamed() != nil
 	}
 	if !valid {
-		return fault.New(fault.Invalid, "desk.check", i18n.T("desk.invalidValue", "This value is not valid for “{{.field}}”.", "field", i18n.Term(field.Label)))
+		return fault.New(
+			fault.Invalid, "desk.check",
+			i18n.T("desk.invalidValue", "This value is not valid for “{{.field}}”.", "field", i18n.Term(field.Label)),
+		)
 	}
 	return nil
 }

@@ -95,7 +95,11 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	if !allowsLinkType(d, state, linkType) || !allowsLinkType(d, other, inverse) {
 		return nil, fault.New(
 			fault.Invalid, op,
-			i18n.T("desk.linkNotAllowed", "The link type “{{.type}}” is not allowed between these two records. Choose another link type, or allow it in the asset's class.", "type", i18n.Term(linkType.Label)),
+			i18n.T(
+				"desk.linkNotAllowed",
+				"The link type “{{.type}}” is not allowed between these two records. Choose another link type, or allow it in the asset's class.",
+				"type", i18n.Term(linkType.Label),
+			),
 		)
 	}
 	links, err := d.Links(state)

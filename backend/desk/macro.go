@@ -17,7 +17,10 @@ func (d Automation) MacroMutations(
 	const op = "desk.MacroChanges"
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return nil, fault.New(fault.NewerFormat, op, i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."))
+		return nil, fault.New(
+			fault.NewerFormat, op,
+			i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
+		)
 	}
 	if !slices.Contains(macro.Kinds, kind.Name) {
 		return nil, fault.New(fault.Invalid, op, i18n.T("desk.macroWrongKind", "This macro does not apply to this record type."))

@@ -71,7 +71,9 @@ func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Tex
 		more = " (+" + strconv.Itoa(len(titles)-maxTasksNamed) + ")"
 		titles = titles[:maxTasksNamed]
 	}
-	return i18n.T("desk.openTasks", "Complete these tasks first, or mark them as not needed: {{.tasks}}.", "tasks", strings.Join(titles, "; ")+more)
+	return i18n.T(
+		"desk.openTasks", "Complete these tasks first, or mark them as not needed: {{.tasks}}.", "tasks", strings.Join(titles, "; ")+more,
+	)
 }
 
 // addObjections adds the further fields and the objection, if any, to an offered transition.

@@ -216,10 +216,17 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	if reason != nil {
 		site, number := reason.Args["site"], reason.Args["number"]
 		if number == "" {
-			return fault.New(ReasonMoved, op, i18n.T("desk.moved", "This ticket was moved to {{.site}}. Continue there; here you can still add a note.", "site", site))
+			return fault.New(
+				ReasonMoved, op,
+				i18n.T("desk.moved", "This ticket was moved to {{.site}}. Continue there; here you can still add a note.", "site", site),
+			)
 		}
 		return fault.New(
-			ReasonMoved, op, i18n.T("desk.movedTo", "This ticket was moved to {{.site}}. Continue with {{.number}} there; here you can still add a note.", "site", site, "number", number),
+			ReasonMoved, op,
+			i18n.T(
+				"desk.movedTo", "This ticket was moved to {{.site}}. Continue with {{.number}} there; here you can still add a note.",
+				"site", site, "number", number,
+			),
 		)
 	}
 	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}

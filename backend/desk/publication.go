@@ -93,7 +93,10 @@ func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack
 		return record.EditID{}, fault.New(
 			fault.Invalid,
 			op,
-			i18n.T("desk.publicationTooLarge", "The publication is larger than {{.size}} KiB. Publish large runbooks one by one.", "size", limit.EditBytesMax>>11),
+			i18n.T(
+				"desk.publicationTooLarge", "The publication is larger than {{.size}} KiB. Publish large runbooks one by one.", "size",
+				limit.EditBytesMax>>11,
+			),
 		)
 	}
 	item, err := d.NewID()

@@ -15,11 +15,15 @@ import (
 func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"
 	if len(parked.Mutations) == 0 {
-		return record.ID{}, fault.New(fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."))
+		return record.ID{}, fault.New(
+			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
+		)
 	}
 	id := parked.Mutations[0].Record
 	if slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Record != id }) {
-		return id, fault.New(fault.Conflict, op, i18n.T("desk.retrySeveral", "This edit affects several records. Repeat it on each record separately."))
+		return id, fault.New(
+			fault.Conflict, op, i18n.T("desk.retrySeveral", "This edit affects several records. Repeat it on each record separately."),
+		)
 	}
 	settle := record.Mutation{Op: record.OpSettle, Record: id, Seen: []record.EditID{parked.ID}}
 	if parked.Creates(id) {
@@ -66,7 +70,13 @@ func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.Sta
 		}
 	case record.OpClaim:
 		if now := state.Shown(m.Field); len(now) > 0 && !now.Equal(m.Value) {
-			return fault.New(record.ReasonClaimed, op, i18n.T("desk.retryClaimed", "The record has been assigned to someone in the meantime. Contact the assignee, or reassign the record."))
+			return fault.New(
+				record.ReasonClaimed, op,
+				i18n.T(
+					"desk.retryClaimed",
+					"The record has been assigned to someone in the meantime. Contact the assignee, or reassign the record.",
+				),
+			)
 		}
 		m.Base, m.Seen = state.Shown(m.Field), nil
 	}

@@ -64,10 +64,18 @@ func (d Permissions) refuseEditOfMoved(r record.Reader, author record.ID, mutati
 // yet. The edit's comments are kept.
 func movedRefusal(site, number string) *record.Reason {
 	args := map[string]string{"site": site}
-	message := i18n.T("desk.movedBeforeCommit", "The ticket was moved to {{.site}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.", "site", site)
+	message := i18n.T(
+		"desk.movedBeforeCommit",
+		"The ticket was moved to {{.site}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.",
+		"site", site,
+	)
 	if number != "" {
 		args["number"] = number
-		message = i18n.T("desk.movedAsBeforeCommit", "The ticket was moved to {{.site}} as {{.number}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.", "site", site, "number", number)
+		message = i18n.T(
+			"desk.movedAsBeforeCommit",
+			"The ticket was moved to {{.site}} as {{.number}} before this edit was committed. Replies and notes were carried over; repeat the rest of the edit there if it still applies.",
+			"site", site, "number", number,
+		)
 	}
 	reason := record.NewReason(ReasonMoved, message, args)
 	reason.KeepComments = true
@@ -107,7 +115,9 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 			return invalidMoveRefusal(), nil
 		case isReassignment(e.Action, m): // see validateReassignment
 		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
-			return record.NewReason("not_system", i18n.T("desk.breachesBySystem", "SLA breaches are recorded by the sync nodes and cannot be edited."), nil), nil
+			return record.NewReason(
+				"not_system", i18n.T("desk.breachesBySystem", "SLA breaches are recorded by the sync nodes and cannot be edited."), nil,
+			), nil
 		case !sitemove.IsMoveField(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
 			set[m.Record] += m.Field
@@ -127,7 +137,10 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 
 // invalidMoveRefusal returns the refusal of an edit that writes the fields of a site move without being a valid move.
 func invalidMoveRefusal() *record.Reason {
-	return record.NewReason("not_a_move", i18n.T("desk.notAMove", "A ticket cannot be moved by editing its fields. Use the action for moving it to another site."), nil)
+	return record.NewReason(
+		"not_a_move",
+		i18n.T("desk.notAMove", "A ticket cannot be moved by editing its fields. Use the action for moving it to another site."), nil,
+	)
 }
 
 // validateMove checks the single mutation with which a person moves a ticket to another site.
@@ -149,7 +162,14 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 	if err != nil || serves {
 		return nil, err
 	}
-	return record.NewReason("not_your_site", i18n.T("desk.moveSiteNotSynced", "The device that requested the move does not sync the site {{.site}}, so it cannot move tickets there.", "site", site), map[string]string{"site": site}), nil
+	return record.NewReason(
+		"not_your_site",
+		i18n.T(
+			"desk.moveSiteNotSynced",
+			"The device that requested the move does not sync the site {{.site}}, so it cannot move tickets there.", "site", site,
+		),
+		map[string]string{"site": site},
+	), nil
 }
 
 // deviceServesSite reports whether a device syncs a site: one of its own or, for a node, any site of the organisation.
@@ -217,5 +237,12 @@ func refuseArrivalWithoutMove(r record.Reader, e *record.Edit) (*record.Reason, 
 	if err != nil || WasMovedTo(old, e.Space) {
 		return nil, err
 	}
-	return record.NewReason("not_sent", i18n.T("desk.moveNotCommitted", "The move of this ticket to this site was not committed, so the ticket remains at its previous site. Edits made here are awaiting review."), nil), nil
+	return record.NewReason(
+		"not_sent",
+		i18n.T(
+			"desk.moveNotCommitted",
+			"The move of this ticket to this site was not committed, so the ticket remains at its previous site. Edits made here are awaiting review.",
+		),
+		nil,
+	), nil
 }

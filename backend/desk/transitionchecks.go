@@ -44,7 +44,14 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 		return staleTransitionRefusal(machine.Label(current), machine.Label(to))
 	}
 	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, isUndo); !missing.IsZero() {
-		return record.NewReason("field_missing", i18n.T("desk.statusRequires", "The status “{{.status}}” requires: {{.fields}}.", "status", i18n.Term(machine.Label(to)), "fields", missing), nil)
+		return record.NewReason(
+			"field_missing",
+			i18n.T(
+				"desk.statusRequires", "The status “{{.status}}” requires: {{.fields}}.", "status", i18n.Term(machine.Label(to)), "fields",
+				missing,
+			),
+			nil,
+		)
 	}
 	if reason := d.checkTransitionRoles(r, machine, e, current, to); reason != nil {
 		return reason
@@ -78,7 +85,10 @@ func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.St
 // staleTransitionRefusal returns the refusal of a transition that no longer applies, because others have changed the state. current and
 // wanted are the labels of the record's state and of the transition's target.
 func staleTransitionRefusal(current, wanted string) *record.Reason {
-	message := i18n.T("desk.staleTransition", "The status is now “{{.current}}”, so it cannot be changed to “{{.wanted}}”.", "current", i18n.Term(current), "wanted", i18n.Term(wanted))
+	message := i18n.T(
+		"desk.staleTransition", "The status is now “{{.current}}”, so it cannot be changed to “{{.wanted}}”.", "current",
+		i18n.Term(current), "wanted", i18n.Term(wanted),
+	)
 	if current == wanted {
 		message = i18n.T("desk.statusAlready", "The status is already “{{.status}}”.", "status", i18n.Term(current))
 	}
@@ -93,7 +103,9 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 	}
 	roles, err := RolesOf(r, e.Author)
 	if err != nil {
-		return record.NewReason("unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil)
+		return record.NewReason(
+			"unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil,
+		)
 	}
 	if err := machine.CheckRoles(from, to, roles, d.desk.Rulebook().Policy.RoleLabel); err != nil {
 		return record.NewReason(fault.CodeOf(err), fault.MessageOf(err), nil)
@@ -157,7 +169,10 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 		m.With = slices.Concat(before, m.With)
 		before = m.With
 		if missing := d.MissingFields(machine, state, &m, current, isUndo); !missing.IsZero() {
-			return i18n.T("desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.", "status", i18n.Term(machine.Label(to)), "fields", missing)
+			return i18n.T(
+				"desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.",
+				"status", i18n.Term(machine.Label(to)), "fields", missing,
+			)
 		}
 		if isUndo {
 			continue
@@ -167,7 +182,10 @@ func (d Transitions) TransitionProblem(state *record.State, mutations []record.M
 			return why
 		}
 		if len(missingFields) > 0 {
-			return i18n.T("desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.", "status", i18n.Term(machine.Label(to)), "fields", i18n.Term(missingFields[0].Label))
+			return i18n.T(
+				"desk.statusRequiresRetry", "The status “{{.status}}” requires: {{.fields}}. Enter the missing information and try again.",
+				"status", i18n.Term(machine.Label(to)), "fields", i18n.Term(missingFields[0].Label),
+			)
 		}
 	}
 	return i18n.Text{}

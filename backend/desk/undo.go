@@ -24,7 +24,8 @@ func (d *Desk) UndoIntent(
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return Intent{}, "", fault.New(
-			fault.NewerFormat, "desk.TakingBack", i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
+			fault.NewerFormat, "desk.TakingBack",
+			i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
 		)
 	}
 	before := map[string]record.Value{}

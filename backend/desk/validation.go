@@ -14,7 +14,9 @@ import (
 const ReasonMissing fault.Code = "reason_missing"
 
 // priorityReasonMessage explains how to override a priority.
-var priorityReasonMessage = i18n.T("desk.priorityReason", "The priority is derived from impact and urgency. To override it, enter a reason in the same edit.")
+var priorityReasonMessage = i18n.T(
+	"desk.priorityReason", "The priority is derived from impact and urgency. To override it, enter a reason in the same edit.",
+)
 
 // validateEdit returns the reason to refuse an edit that the author's roles allow: a guard objects, a new record lacks required fields,
 // a value is not among its field's choices, or a priority override has no reason. System edits are exempt, and imports have their own
@@ -103,7 +105,14 @@ func (d validator) validateNewRecord(kindName string, values map[string]record.V
 
 // notInitialRefusal is the refusal of a new record that does not start in its workflow's initial state.
 func notInitialRefusal(machine *workflow.Machine) *record.Reason {
-	return record.NewReason("not_initial", i18n.T("desk.notInitial", "A new record must start in the status “{{.status}}”.", "status", i18n.Term(machine.Label(machine.Initial()))), nil)
+	return record.NewReason(
+		"not_initial",
+		i18n.T(
+			"desk.notInitial", "A new record must start in the status “{{.status}}”.", "status",
+			i18n.Term(machine.Label(machine.Initial())),
+		),
+		nil,
+	)
 }
 
 // missingOnCreation returns the labels of the fields that a new record lacks: those that its kind requires, and those that
@@ -130,7 +139,11 @@ func (d validator) missingOnCreation(kind *record.Kind, values map[string]record
 
 // missingFieldsMessage returns the error text that lists the labels of the required fields that a new record lacks.
 func missingFieldsMessage(kind *record.Kind, missing []string) i18n.Text {
-	return i18n.T("desk.creationRequires", "A new record of the type “{{.kind}}” requires: {{.fields}}. Enter the missing information and save again.", "kind", i18n.Term(kind.Label), "fields", labelList(missing))
+	return i18n.T(
+		"desk.creationRequires",
+		"A new record of the type “{{.kind}}” requires: {{.fields}}. Enter the missing information and save again.", "kind",
+		i18n.Term(kind.Label), "fields", labelList(missing),
+	)
 }
 
 // ValuesSetBy returns the values that mutations set, by record and field, including those set together with a transition.

@@ -48,13 +48,22 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	state = d.withPredictedRound(state)
 	round := approval.CurrentRound(state)
 	if round == nil || !d.awaitsApproval(state) || d.isOnHold(state) {
-		return nil, fault.New(fault.Conflict, op, i18n.T("desk.noPendingApproval", "No approval is pending for this record. It may have been decided in the meantime."))
+		return nil, fault.New(
+			fault.Conflict, op,
+			i18n.T("desk.noPendingApproval", "No approval is pending for this record. It may have been decided in the meantime."),
+		)
 	}
 	if b.Round != (record.ID{}) && !round.CountsVotesOf(b.Round) {
-		return nil, fault.New(SubjectChanged, op, i18n.T("desk.editedSinceShown", "The record was edited after you opened it. Review the current version and decide again."))
+		return nil, fault.New(
+			SubjectChanged, op,
+			i18n.T("desk.editedSinceShown", "The record was edited after you opened it. Review the current version and decide again."),
+		)
 	}
 	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
-		return nil, fault.New(ReasonMissing, op, i18n.T("desk.enterRejectionReason", "Enter a reason for the rejection, so that the requester knows what to do next."))
+		return nil, fault.New(
+			ReasonMissing, op,
+			i18n.T("desk.enterRejectionReason", "Enter a reason for the rejection, so that the requester knows what to do next."),
+		)
 	}
 	if b.Alone {
 		return d.decideAlone(ctx, actor, state, b)
@@ -256,13 +265,18 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 	for i := range mutations {
 		m := &mutations[i]
 		if clearsMention(m) && m.Value.AsRef() != author {
-			return record.NewReason("not_author", i18n.T("desk.mentionOfOther", "Only the mentioned person can mark a mention as read."), nil), nil
+			return record.NewReason(
+				"not_author", i18n.T("desk.mentionOfOther", "Only the mentioned person can mark a mention as read."), nil,
+			), nil
 		}
 		if refusal := d.selfReportRefusal(m); !refusal.IsZero() && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
 			return record.NewReason("not_author", refusal, nil), nil
 		}
 		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
-			return record.NewReason("not_system", i18n.T("desk.approversDerived", "The approvers are determined by the form and cannot be edited manually."), nil), nil
+			return record.NewReason(
+				"not_system", i18n.T("desk.approversDerived", "The approvers are determined by the form and cannot be edited manually."),
+				nil,
+			), nil
 		}
 		if m.Field != trait.FieldVotes || m.Op != record.OpAppend {
 			continue
@@ -323,10 +337,15 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	}
 	vote, round := approval.DecodeVote(e.Mutations[at].Value, e.Author, e.Time), approval.CurrentRound(state)
 	if round == nil || !round.CountsVotesOf(vote.Round) {
-		return record.NewReason(RoundClosed, i18n.T("desk.voteAfterEdit", "The record was edited before this vote arrived, and approval was requested again."), nil), nil
+		return record.NewReason(
+			RoundClosed, i18n.T("desk.voteAfterEdit", "The record was edited before this vote arrived, and approval was requested again."),
+			nil,
+		), nil
 	}
 	if !round.HasSeat(vote.Seat) {
-		return record.NewReason(RoundClosed, i18n.T("desk.voteAfterReassignment", "The approval was reassigned before this answer arrived."), nil), nil
+		return record.NewReason(
+			RoundClosed, i18n.T("desk.voteAfterReassignment", "The approval was reassigned before this answer arrived."), nil,
+		), nil
 	}
 	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || d.awaitsApproval(state) {
@@ -342,7 +361,10 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 		notBegun && (vote.Yes || approval.Tally(round, append(votes, vote)).Outcome == agrees) {
 		return nil, nil
 	}
-	return record.NewReason(RoundClosed, i18n.T("desk.voteAfterDecision", "The approval was decided before this vote arrived, so the vote does not count."), nil), nil
+	return record.NewReason(
+		RoundClosed, i18n.T("desk.voteAfterDecision", "The approval was decided before this vote arrived, so the vote does not count."),
+		nil,
+	), nil
 }
 
 // selfReportRefusal returns, if a mutation appends to a list that people may add to only in their own name, the message for refusing an

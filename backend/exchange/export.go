@@ -107,7 +107,10 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		if err := out.Encode(newExportLine(state)); err != nil {
 			return fault.Wrap(
 				err, fault.DiskFull, "exchange.Write",
-				i18n.T("exchange.exportFailed", "The export could not be written. Check that the destination has enough free space and try again."),
+				i18n.T(
+					"exchange.exportFailed",
+					"The export could not be written. Check that the destination has enough free space and try again.",
+				),
 			)
 		}
 	}

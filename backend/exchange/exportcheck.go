@@ -24,7 +24,10 @@ func RequireExport(from io.ReadSeeker) error {
 		}
 	}
 	return invalidFileError(
-		i18n.T("exchange.notAnExport", "This JSON file is not a Holdfast export. Export the list from the other program as CSV or XLSX, and import that file."),
+		i18n.T(
+			"exchange.notAnExport",
+			"This JSON file is not a Holdfast export. Export the list from the other program as CSV or XLSX, and import that file.",
+		),
 		scanner.Err(),
 	)
 }

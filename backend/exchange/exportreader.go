@@ -110,7 +110,9 @@ func (r *ExportReader) fillBuffer() {
 	for size := 0; len(r.ahead) < aheadLines && size < aheadBytes; {
 		if !r.scanner.Scan() {
 			if r.endErr = io.EOF; r.scanner.Err() != nil {
-				r.endErr = invalidFileError(i18n.T("exchange.lineTooLong", "The file contains a line that is too long to be an exported record."), r.scanner.Err())
+				r.endErr = invalidFileError(
+					i18n.T("exchange.lineTooLong", "The file contains a line that is too long to be an exported record."), r.scanner.Err(),
+				)
 			}
 			return
 		}
@@ -177,7 +179,10 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 	}
 	kind, known := r.kinds.Kind(read.Kind)
 	if !known || read.ID == (record.ID{}) {
-		item.Problem = i18n.T("exchange.unknownLineKind", "The line has a record type that this version of Holdfast does not support: {{.kind}}.", "kind", read.Kind)
+		item.Problem = i18n.T(
+			"exchange.unknownLineKind", "The line has a record type that this version of Holdfast does not support: {{.kind}}.", "kind",
+			read.Kind,
+		)
 		return item, nil
 	}
 	item.Kind, item.Record, item.Steps, item.IsNew = read.Kind, read.ID, 1, true
@@ -196,7 +201,10 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		return item, r.fillMissingFields(&item, kind, &read, equivalent)
 	}
 	if item.Mutations, err = read.mutations(kind); err != nil {
-		return Item{Line: number, Problem: i18n.T("exchange.unreadableValue", "The line has a value that cannot be read: {{.detail}}.", "detail", err.Error())}, nil
+		return Item{
+			Line:    number,
+			Problem: i18n.T("exchange.unreadableValue", "The line has a value that cannot be read: {{.detail}}.", "detail", err.Error()),
+		}, nil
 	}
 	r.idMap.translate(item.Mutations)
 	for _, value := range read.Values {

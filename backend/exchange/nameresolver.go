@@ -21,7 +21,11 @@ func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
 
 // ambiguityMessage returns the error text for a cell that matches several records.
 func (t *Table) ambiguityMessage(column, cell, kind string, count int) i18n.Text {
-	return i18n.T("exchange.ambiguousName", "The value “{{.value}}” in the column {{.column}} matches {{.matches}} records of the type {{.kind}}. Use a unique login, email address or code.", "column", column, "value", cell, "matches", count, "kind", kind)
+	return i18n.T(
+		"exchange.ambiguousName",
+		"The value “{{.value}}” in the column {{.column}} matches {{.matches}} records of the type {{.kind}}. Use a unique login, email address or code.",
+		"column", column, "value", cell, "matches", count, "kind", kind,
+	)
 }
 
 // resolve returns the id of the record that a cell names, or the zero id for a cell that means nobody. It queues a new record if none
@@ -57,7 +61,11 @@ func (r nameResolver) resolve(item *Item, field record.Definition, cell string) 
 			return row, i18n.Text{}, nil
 		}
 		if known && !isKnownByName(target) {
-			return id, i18n.T("exchange.unknownReference", "The value “{{.value}}” in the column {{.column}} matches no record of the type “{{.kind}}”. Import those records first, or use the record's number.", "column", r.headingOf(field.Name), "value", cell, "kind", i18n.Term(target.Label)), nil
+			return id, i18n.T(
+				"exchange.unknownReference",
+				"The value “{{.value}}” in the column {{.column}} matches no record of the type “{{.kind}}”. Import those records first, or use the record's number.",
+				"column", r.headingOf(field.Name), "value", cell, "kind", i18n.Term(target.Label),
+			), nil
 		}
 		id, err = r.queueNewRecord(item, field.Target, ref, cell)
 		return id, i18n.Text{}, err

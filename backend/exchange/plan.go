@@ -65,7 +65,9 @@ func (i *Item) checkSize() {
 	case len(i.Mutations) > limit.MutationsMax:
 		i.Problem = i18n.T("exchange.tooManySteps", "The record has too many history entries to be imported.")
 	case bytes > recordBytesMax:
-		i.Problem = i18n.T("exchange.recordTooLarge", "The record is too large to be imported. Shorten its texts, and add long content as attachments.")
+		i.Problem = i18n.T(
+			"exchange.recordTooLarge", "The record is too large to be imported. Shorten its texts, and add long content as attachments.",
+		)
 	}
 }
 

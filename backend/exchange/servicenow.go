@@ -48,11 +48,21 @@ func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, vie
 		return nil, err
 	}
 	if rows.Question != nil {
-		return nil, invalidFileError(i18n.T("exchange.ambiguousFormat", "The file's encoding or separator cannot be detected reliably. Save the file as CSV in UTF-8."), nil)
+		return nil, invalidFileError(
+			i18n.T(
+				"exchange.ambiguousFormat", "The file's encoding or separator cannot be detected reliably. Save the file as CSV in UTF-8.",
+			),
+			nil,
+		)
 	}
 	header := canonicalHeadings(&mapping, rows.Headings)
 	if missing := missingColumn(&mapping, header); missing != "" {
-		return nil, invalidFileError(i18n.T("exchange.columnMissing", "The file has no column {{.column}}. Choose another mapping, or another file.", "column", missing), nil)
+		return nil, invalidFileError(
+			i18n.T(
+				"exchange.columnMissing", "The file has no column {{.column}}. Choose another mapping, or another file.", "column", missing,
+			),
+			nil,
+		)
 	}
 	at := map[string]int{}
 	for {
@@ -131,17 +141,31 @@ func (l *Log) addRow(header, cells []string, line int, at map[string]int) {
 	}
 	count, isWhole := parseInteger(row.cells[l.mapping.Step])
 	if !isWhole {
-		l.reject(line, i18n.T("exchange.invalidModificationCount", "“{{.value}}” is not a modification count.", "value", row.cells[l.mapping.Step]))
+		l.reject(
+			line,
+			i18n.T("exchange.invalidModificationCount", "“{{.value}}” is not a modification count.", "value", row.cells[l.mapping.Step]),
+		)
 		return
 	}
 	row.count = int(count)
 	var err error
 	if row.at, err = l.parseTime(row.cells[l.mapping.StepAt]); err != nil {
-		l.reject(line, i18n.T("exchange.invalidLogDate", "“{{.value}}” is not a date such as {{.example}}.", "value", row.cells[l.mapping.StepAt], "example", l.mapping.DateLayout))
+		l.reject(
+			line,
+			i18n.T(
+				"exchange.invalidLogDate", "“{{.value}}” is not a date such as {{.example}}.", "value", row.cells[l.mapping.StepAt],
+				"example", l.mapping.DateLayout,
+			),
+		)
 		return
 	}
 	if _, ok := l.mapping.States[row.cells[l.mapping.StateField]]; !ok {
-		l.reject(line, i18n.T("exchange.unmappedState", "The mapping has no entry for the status “{{.value}}”.", "value", row.cells[l.mapping.StateField]))
+		l.reject(
+			line,
+			i18n.T(
+				"exchange.unmappedState", "The mapping has no entry for the status “{{.value}}”.", "value", row.cells[l.mapping.StateField],
+			),
+		)
 		return
 	}
 	place, seen := at[number]

@@ -161,7 +161,14 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 		return invalidFileError(i18n.T("exchange.unknownKind", "There is no record type “{{.kind}}”.", "kind", t.Mapping.Kind), nil)
 	}
 	if !IsImportable(kind) {
-		return invalidFileError(i18n.T("exchange.systemKind", "Records of the type “{{.kind}}” are created by Holdfast and cannot be imported. Choose another record type.", "kind", i18n.Term(kind.Label)), nil)
+		return invalidFileError(
+			i18n.T(
+				"exchange.systemKind",
+				"Records of the type “{{.kind}}” are created by Holdfast and cannot be imported. Choose another record type.", "kind",
+				i18n.Term(kind.Label),
+			),
+			nil,
+		)
 	}
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
 	if t.Mapping.Fields == nil {
@@ -177,7 +184,14 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	}
 	for column, field := range t.Mapping.Fields {
 		if !canImportField(kind, field) {
-			return invalidFileError(i18n.T("exchange.unknownField", "The column {{.column}} is mapped to the field {{.field}}, which the record type “{{.kind}}” does not have.", "column", column, "field", field, "kind", i18n.Term(kind.Label)), nil)
+			return invalidFileError(
+				i18n.T(
+					"exchange.unknownField",
+					"The column {{.column}} is mapped to the field {{.field}}, which the record type “{{.kind}}” does not have.", "column",
+					column, "field", field, "kind", i18n.Term(kind.Label),
+				),
+				nil,
+			)
 		}
 	}
 	t.keyColumn, t.order = -1, nil
@@ -194,7 +208,11 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
 	if !t.canIdentifyRecords() {
 		return invalidFileError(
-			i18n.T("exchange.titleUnmapped", "No column is mapped to the field “{{.field}}”. Map one of these columns to it: {{.columns}}.", "field", titleLabel(kind), "columns", strings.Join(t.Headings, ", ")), nil,
+			i18n.T(
+				"exchange.titleUnmapped", "No column is mapped to the field “{{.field}}”. Map one of these columns to it: {{.columns}}.",
+				"field", titleLabel(kind), "columns", strings.Join(t.Headings, ", "),
+			),
+			nil,
 		)
 	}
 	return nil
@@ -255,13 +273,19 @@ func (t *Table) headingOf(field string) string {
 // queueRow turns one row into an item that creates, updates, skips or rejects a record.
 func (t *Table) queueRow(row tabular.Row) error {
 	if t.isAnnotationRow(row.Cells) {
-		t.queue = append(t.queue, Item{Line: row.Line, Skip: i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")})
+		t.queue = append(t.queue, Item{
+			Line: row.Line, Skip: i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row."),
+		})
 		return nil
 	}
 	if number := t.sourceNumber(row.Cells); isRounded(number) {
 		t.reject(
 			row.Line,
-			i18n.T("exchange.digitsLost", "The value “{{.value}}” in the column {{.column}} was shortened by the spreadsheet program. Format the column as text or as a whole number, and save the file again.", "column", t.Headings[t.keyColumn], "value", number),
+			i18n.T(
+				"exchange.digitsLost",
+				"The value “{{.value}}” in the column {{.column}} was shortened by the spreadsheet program. Format the column as text or as a whole number, and save the file again.",
+				"column", t.Headings[t.keyColumn], "value", number,
+			),
 		)
 		return nil
 	}

@@ -89,13 +89,21 @@ func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 			existing, err = m.views.View(id)
 			if err == nil && existing != nil && m.hasOtherIdentifier(existing, row.Cells) &&
 				normaliseName(existing.Shown(m.kind.Title).AsText()) != normaliseName(m.cellOf(row.Cells, m.kind.Title)) {
-				return nil, i18n.T("exchange.identifierInUse", "The value “{{.value}}” in the column {{.column}} already belongs to {{.record}}. Correct the line or that record.", "column", m.headingOf(field.Name), "value", value, "record", existing.Shown(m.kind.Title).AsText()), nil
+				return nil, i18n.T(
+					"exchange.identifierInUse",
+					"The value “{{.value}}” in the column {{.column}} already belongs to {{.record}}. Correct the line or that record.",
+					"column", m.headingOf(field.Name), "value", value, "record", existing.Shown(m.kind.Title).AsText(),
+				), nil
 			}
 			return existing, i18n.Text{}, err
 		}
 		if line := m.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
 			m.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
-			return nil, i18n.T("exchange.identifierRepeated", "The value “{{.value}}” in the column {{.column}} also appears in line {{.line}}, but must be unique. Correct one of the two lines.", "column", m.headingOf(field.Name), "value", value, "line", line), nil
+			return nil, i18n.T(
+				"exchange.identifierRepeated",
+				"The value “{{.value}}” in the column {{.column}} also appears in line {{.line}}, but must be unique. Correct one of the two lines.",
+				"column", m.headingOf(field.Name), "value", value, "line", line,
+			), nil
 		}
 	}
 	return m.findByName(row)

@@ -277,7 +277,9 @@ func (s *surveyor) resolveDateOrders() {
 	var choices []QuestionChoice
 	for _, order := range []dates.Order{dates.DayFirst, dates.MonthFirst} {
 		at, _ := dates.Read(open, order, time.UTC)
-		choices = append(choices, QuestionChoice{string(order), i18n.T("exchange.dateSample", "{{.cell}} = {{.date}}", "cell", open, "date", i18n.Date(at))})
+		choices = append(choices, QuestionChoice{
+			string(order), i18n.T("exchange.dateSample", "{{.cell}} = {{.date}}", "cell", open, "date", i18n.Date(at)),
+		})
 	}
 	t.addQuestion("dates", t.Mapping.Dates, choices...)
 }

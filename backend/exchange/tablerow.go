@@ -239,7 +239,10 @@ func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 	if word := t.cellOf(b.cells, name); word != "" {
 		known := false
 		if key, known = t.choiceKey(name, word); !known || key == "" {
-			return i18n.T("exchange.unknownState", "The value “{{.value}}” in the column {{.column}} is not a known status. Map it to a status.", "column", t.headingOf(name), "value", word), nil
+			return i18n.T(
+				"exchange.unknownState", "The value “{{.value}}” in the column {{.column}} is not a known status. Map it to a status.",
+				"column", t.headingOf(name), "value", word,
+			), nil
 		}
 		b.status = key
 	} else if b.update != nil {

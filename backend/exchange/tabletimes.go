@@ -66,7 +66,10 @@ func (t *Table) lastCommentTime(cells []string) (last time.Time) {
 }
 
 func invalidDateMessage(heading, cell string) i18n.Text {
-	return i18n.T("exchange.invalidDate", "The value “{{.value}}” in the column {{.column}} is not a date. Use a format such as 2026-04-03 14:05.", "column", heading, "value", truncateSample(cell))
+	return i18n.T(
+		"exchange.invalidDate", "The value “{{.value}}” in the column {{.column}} is not a date. Use a format such as 2026-04-03 14:05.",
+		"column", heading, "value", truncateSample(cell),
+	)
 }
 
 // earliest returns the earliest known time, by which the ticket must have existed.

@@ -96,7 +96,11 @@ func (t *Table) isUpdateList() bool {
 // missingTitleMessage explains why a row without a title cannot become a new record.
 func (t *Table) missingTitleMessage(cells []string) i18n.Text {
 	if field, value := t.identifyingCell(cells); value != "" && t.isUpdateList() {
-		return i18n.T("exchange.unknownAsset", "The value “{{.value}}” in the column {{.column}} matches no asset. Correct it, or add a column Name to create the asset.", "column", t.headingOf(field), "value", value)
+		return i18n.T(
+			"exchange.unknownAsset",
+			"The value “{{.value}}” in the column {{.column}} matches no asset. Correct it, or add a column Name to create the asset.",
+			"column", t.headingOf(field), "value", value,
+		)
 	}
 	return i18n.T("exchange.titleMissing", "The line has no value for “{{.field}}”.", "field", titleLabel(t.kind))
 }

@@ -72,7 +72,9 @@ func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 		item.Mutations = append(item.Mutations, r.withUpdateTime(facts))
 	case len(item.Mutations) > 0:
 	case len(item.Kept) > 0:
-		item.Skip = i18n.T("exchange.recordExistsEdited", "The record already exists. The values that differ were edited in Holdfast and are kept.")
+		item.Skip = i18n.T(
+			"exchange.recordExistsEdited", "The record already exists. The values that differ were edited in Holdfast and are kept.",
+		)
 	default:
 		item.Skip = recordExists()
 	}

@@ -82,5 +82,8 @@ func (t *Table) parseScalar(field record.Definition, column int, word string) (v
 			return record.Flag(yes), i18n.Text{}, nil
 		}
 	}
-	return nil, i18n.T("exchange.invalidValue", "The value “{{.value}}” in the column {{.column}} is not valid for the field “{{.field}}”.", "column", t.Headings[column], "value", truncateSample(word), "field", i18n.Term(field.Label)), nil
+	return nil, i18n.T(
+		"exchange.invalidValue", "The value “{{.value}}” in the column {{.column}} is not valid for the field “{{.field}}”.", "column",
+		t.Headings[column], "value", truncateSample(word), "field", i18n.Term(field.Label),
+	), nil
 }

@@ -80,17 +80,28 @@ func Create(ctx context.Context, request Request) (Result, error) {
 	if info, err := os.Stat(request.File); err == nil && info.IsDir() {
 		return Result{}, fault.New(
 			fault.Invalid, op,
-			i18n.T("backup.isFolder", "{{.path}} is a folder. Enter the name of a new file in it, such as {{.example}}.", "path", request.File, "example", filepath.Join(request.File, "holdfast-monday.age")),
+			i18n.T(
+				"backup.isFolder", "{{.path}} is a folder. Enter the name of a new file in it, such as {{.example}}.", "path", request.File,
+				"example", filepath.Join(request.File, "holdfast-monday.age"),
+			),
 		)
 	}
 	if _, err := os.Stat(filepath.Dir(request.File)); errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(
-			fault.NotFound, op, i18n.T("backup.noFolder", "The folder {{.folder}} does not exist. Check that its drive is connected. Nothing was written.", "folder", filepath.Dir(request.File)),
+			fault.NotFound, op,
+			i18n.T(
+				"backup.noFolder", "The folder {{.folder}} does not exist. Check that its drive is connected. Nothing was written.",
+				"folder", filepath.Dir(request.File),
+			),
 		)
 	}
 	if _, err := os.Stat(request.File); !errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(
-			fault.Conflict, op, i18n.T("backup.exists", "The file {{.path}} already exists. Choose another name; backups are never overwritten.", "path", request.File),
+			fault.Conflict, op,
+			i18n.T(
+				"backup.exists", "The file {{.path}} already exists. Choose another name; backups are never overwritten.", "path",
+				request.File,
+			),
 		)
 	}
 	trial, err := age.GenerateX25519Identity() // used only for the trial restore and never stored
@@ -123,7 +134,11 @@ func fileError(err error, op, file string) error {
 		err,
 		diskfile.Code(err),
 		op,
-		i18n.T("backup.fileFailed", "The backup {{.path}} could not be written or read. Check the disk and the permissions. Nothing else was changed.", "path", file),
+		i18n.T(
+			"backup.fileFailed",
+			"The backup {{.path}} could not be written or read. Check the disk and the permissions. Nothing else was changed.", "path",
+			file,
+		),
 	)
 }
 
@@ -249,10 +264,12 @@ func (s *blockStreamWriter) Write(data []byte) (int, error) {
 // damagedError returns the error for a file that is not a complete backup.
 func damagedError(err error) error {
 	return &fault.Fault{
-		Code:    fault.Corrupt,
-		Op:      "backup.Restore",
-		Err:     err,
-		Message: i18n.T("backup.damaged", "The file is damaged, incomplete or not a Holdfast backup. Use another backup. Nothing was changed."),
+		Code: fault.Corrupt,
+		Op:   "backup.Restore",
+		Err:  err,
+		Message: i18n.T(
+			"backup.damaged", "The file is damaged, incomplete or not a Holdfast backup. Use another backup. Nothing was changed.",
+		),
 	}
 }
 

@@ -30,7 +30,11 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 	source, err := os.Open(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return Header{}, fault.Wrap(
-			err, fault.NotFound, op, i18n.T("backup.notFound", "The backup {{.path}} does not exist. Check the name and that its drive is connected. Nothing was changed.", "path", file),
+			err, fault.NotFound, op,
+			i18n.T(
+				"backup.notFound",
+				"The backup {{.path}} does not exist. Check the name and that its drive is connected. Nothing was changed.", "path", file,
+			),
 		)
 	}
 	if err != nil {
@@ -44,7 +48,10 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 			err,
 			WrongKey,
 			op,
-			i18n.T("backup.wrongKey", "The recovery key does not open this backup: it belongs to another cluster, or the backup is older than the key. Use the key that was valid when the backup was made."),
+			i18n.T(
+				"backup.wrongKey",
+				"The recovery key does not open this backup: it belongs to another cluster, or the backup is older than the key. Use the key that was valid when the backup was made.",
+			),
 		)
 	}
 	if err != nil {
@@ -90,7 +97,8 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	}
 	if head.Format > format {
 		return head, fault.New(
-			fault.NewerFormat, "backup.Restore", i18n.T("backup.newer", "The backup was made by a newer version of Holdfast. Install the newer version. Nothing was changed."),
+			fault.NewerFormat, "backup.Restore",
+			i18n.T("backup.newer", "The backup was made by a newer version of Holdfast. Install the newer version. Nothing was changed."),
 		)
 	}
 	if err := r.next(); err != nil {

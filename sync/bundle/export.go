@@ -49,7 +49,8 @@ func Export(ctx context.Context, cfg Config, folder string, request ExportReques
 	x := &exporter{cfg: &cfg, request: request, readers: map[record.Space]recipients{}}
 	if _, err := io.ReadFull(cfg.Random, x.result.Bundle[:]); err != nil {
 		return ExportResult{}, fault.Wrap(
-			err, fault.Internal, "bundle.Export", i18n.T("syncBundle.noRandom", "The offline bundle could not be created because the system's random number generator failed."),
+			err, fault.Internal, "bundle.Export",
+			i18n.T("syncBundle.noRandom", "The offline bundle could not be created because the system's random number generator failed."),
 		)
 	}
 	var err error
@@ -118,7 +119,10 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 		return nil, fault.New(
 			NoReaders,
 			"bundle.Export",
-			i18n.T("syncBundle.noRecipients", "This device does not know any other device of its organisation yet, so no device could read the bundle. Sync with another device once first."),
+			i18n.T(
+				"syncBundle.noRecipients",
+				"This device does not know any other device of its organisation yet, so no device could read the bundle. Sync with another device once first.",
+			),
 		)
 	}
 	return all, nil
@@ -340,7 +344,11 @@ func (e *exporter) write(m session.Message) error {
 	if limit := e.request.PartBytes; limit > 0 && e.section.partSizeAfter(len(frame)) > limit {
 		if e.sectionEmpty && e.parts.hasSingleSection() {
 			return fault.New(
-				fault.Invalid, "bundle.Export", i18n.T("syncBundle.partsTooSmall", "Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit),
+				fault.Invalid, "bundle.Export",
+				i18n.T(
+					"syncBundle.partsTooSmall",
+					"Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit,
+				),
 			)
 		}
 		if err := e.continueInNewPart(); err != nil {
@@ -348,7 +356,11 @@ func (e *exporter) write(m session.Message) error {
 		}
 		if e.section.partSizeAfter(len(frame)) > limit {
 			return fault.New(
-				fault.Invalid, "bundle.Export", i18n.T("syncBundle.partsTooSmall", "Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit),
+				fault.Invalid, "bundle.Export",
+				i18n.T(
+					"syncBundle.partsTooSmall",
+					"Parts of {{.bytes}} bytes are too small to hold a single message. Choose a larger part size.", "bytes", limit,
+				),
 			)
 		}
 	}

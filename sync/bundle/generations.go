@@ -13,10 +13,22 @@ import (
 
 // User-facing messages about commits across a recovery of the cluster.
 var (
-	writerAbandonedMessage       = i18n.T("syncBundle.writerAbandoned", "The bundle contains edits that were committed by nodes that a cluster recovery has since replaced. Those that are not committed here were imported as pending edits and will be committed again.")
-	readerAbandonedMessage       = i18n.T("syncBundle.readerAbandoned", "This device has committed edits that the recovered cluster does not have, so it accepts committed data only from a node. Sync with a node, or import a bundle that a node exported for this device. Pending edits were imported.")
-	unexplainedGenerationMessage = i18n.T("syncBundle.unexplainedGeneration", "The cluster was recovered after this device or the exporting device last synced. Committed edits were skipped; pending edits were imported.")
-	nodeReplacedMessage          = i18n.T("syncBundle.nodeReplaced", "According to the bundle, the cluster was recovered without this node, which is now stepping down. Import the bundle again in a moment.")
+	writerAbandonedMessage = i18n.T(
+		"syncBundle.writerAbandoned",
+		"The bundle contains edits that were committed by nodes that a cluster recovery has since replaced. Those that are not committed here were imported as pending edits and will be committed again.",
+	)
+	readerAbandonedMessage = i18n.T(
+		"syncBundle.readerAbandoned",
+		"This device has committed edits that the recovered cluster does not have, so it accepts committed data only from a node. Sync with a node, or import a bundle that a node exported for this device. Pending edits were imported.",
+	)
+	unexplainedGenerationMessage = i18n.T(
+		"syncBundle.unexplainedGeneration",
+		"The cluster was recovered after this device or the exporting device last synced. Committed edits were skipped; pending edits were imported.",
+	)
+	nodeReplacedMessage = i18n.T(
+		"syncBundle.nodeReplaced",
+		"According to the bundle, the cluster was recovered without this node, which is now stepping down. Import the bundle again in a moment.",
+	)
 )
 
 // readOnlyGenerations is the writer's view of recoveries. It never advances a generation or learns a statement, so exporting does not

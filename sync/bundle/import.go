@@ -161,12 +161,18 @@ func (im *importer) startSession(hello *session.Hello, author Author) {
 	case author.Trust == Revoked:
 		im.refuseCommits(
 			"author_revoked",
-			i18n.T("syncBundle.authorRevoked", "The device that exported the bundle has been revoked. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices."),
+			i18n.T(
+				"syncBundle.authorRevoked",
+				"The device that exported the bundle has been revoked. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices.",
+			),
 		)
 	case author.Trust == Expired:
 		im.refuseCommits(
 			"author_expired",
-			i18n.T("syncBundle.authorExpired", "The certificate of the device that exported the bundle had expired. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices."),
+			i18n.T(
+				"syncBundle.authorExpired",
+				"The certificate of the device that exported the bundle had expired. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices.",
+			),
 		)
 	default:
 		im.checkGenerations(mine)
@@ -225,7 +231,9 @@ func (im *importer) importMessages(ctx context.Context, hello *session.Hello, o 
 			err,
 			fault.NewerFormat,
 			"bundle.Read",
-			i18n.T("syncBundle.incompatible", "This bundle was exported by an incompatible version of Holdfast. Update the older of the two."),
+			i18n.T(
+				"syncBundle.incompatible", "This bundle was exported by an incompatible version of Holdfast. Update the older of the two.",
+			),
 		)
 	case session.CodeViolation:
 		return invalidContentError(err)
@@ -255,7 +263,10 @@ func (im *importer) importMessage(ctx context.Context, m session.Message) error 
 	return invalidContentError(errors.New("the file contains a message that is only valid in a live session"))
 }
 
-var missingCommitsMessage = i18n.T("syncBundle.missingCommits", "Part of the bundle depends on committed edits that this device does not have. Export a bundle with all committed edits on the other device, or sync the two devices directly.")
+var missingCommitsMessage = i18n.T(
+	"syncBundle.missingCommits",
+	"Part of the bundle depends on committed edits that this device does not have. Export a bundle with all committed edits on the other device, or sync the two devices directly.",
+)
 
 // importEdits passes tentative edits to the session, and counts those that it did not store as skipped.
 func (im *importer) importEdits(ctx context.Context, m *session.Edits) error {
@@ -315,7 +326,10 @@ func (im *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) e
 		return fault.New(
 			fault.Unavailable,
 			"bundle.Read",
-			i18n.T("syncBundle.busy", "This device is currently downloading committed data from another device. Import the bundle again in a moment."),
+			i18n.T(
+				"syncBundle.busy",
+				"This device is currently downloading committed data from another device. Import the bundle again in a moment.",
+			),
 		)
 	}
 	return nil
@@ -359,7 +373,10 @@ func (im *importer) inspectReplies(replies []session.Message) {
 		case *session.WantDevices:
 			im.spaceResult.addReason(fault.New(
 				"author_unknown", "bundle.Read",
-				i18n.T("syncBundle.authorUnknown", "Some edits come from devices that this device does not know yet. They will be imported once it does."),
+				i18n.T(
+					"syncBundle.authorUnknown",
+					"Some edits come from devices that this device does not know yet. They will be imported once it does.",
+				),
 			))
 		case *session.SnapshotWant:
 			im.importingSnapshot, im.snapshotCursor = true, m.After

@@ -52,7 +52,10 @@ func inboxError(err error) error {
 		err,
 		diskfile.Code(err),
 		"bundle.Inbox",
-		i18n.T("syncBundle.inboxFailed", "The parts of the bundle could not be stored in the data folder. Free some space and import them again. Nothing was changed."),
+		i18n.T(
+			"syncBundle.inboxFailed",
+			"The parts of the bundle could not be stored in the data folder. Free some space and import them again. Nothing was changed.",
+		),
 	)
 }
 
@@ -171,7 +174,10 @@ func (i *Inbox) Find(id ID) (PendingBundle, error) {
 	defer i.mu.Unlock()
 	w, err := i.loadBundle(id)
 	if errors.Is(err, fs.ErrNotExist) {
-		return w, fault.New(fault.NotFound, "bundle.Inbox", i18n.T("syncBundle.gone", "The parts of this bundle are no longer on this device. Import them again."))
+		return w, fault.New(
+			fault.NotFound, "bundle.Inbox",
+			i18n.T("syncBundle.gone", "The parts of this bundle are no longer on this device. Import them again."),
+		)
 	}
 	return w, inboxError(err)
 }
@@ -211,7 +217,10 @@ func (i *Inbox) loadBundle(id ID) (PendingBundle, error) {
 	if err := record.Decode(raw, &stored); err != nil || stored.Parts == 0 || stored.Parts > PartsMax ||
 		len(stored.Device) != len(record.DeviceID{}) {
 		return PendingBundle{}, fault.New(
-			fault.Corrupt, "bundle.Inbox", i18n.T("syncBundle.folderDamaged", "The folder {{.folder}} is damaged. Delete it and import the bundle again.", "folder", folder),
+			fault.Corrupt, "bundle.Inbox",
+			i18n.T(
+				"syncBundle.folderDamaged", "The folder {{.folder}} is damaged. Delete it and import the bundle again.", "folder", folder,
+			),
 		)
 	}
 	w := PendingBundle{

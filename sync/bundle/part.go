@@ -133,13 +133,18 @@ type partReader struct {
 // alteredError returns the error for a part that was modified or damaged. why is the technical cause.
 func alteredError(why string) error {
 	return &fault.Fault{Code: Altered, Op: "bundle.part", Err: errors.New(why),
-		Message: i18n.T("syncBundle.altered", "This part was altered or damaged after it was exported, so none of it was imported. Copy it again from the device that exported it.")}
+		Message: i18n.T(
+			"syncBundle.altered",
+			"This part was altered or damaged after it was exported, so none of it was imported. Copy it again from the device that exported it.",
+		)}
 }
 
 func truncatedError() error {
 	return fault.New(
 		Truncated, "bundle.part",
-		i18n.T("syncBundle.truncated", "This part is incomplete, so none of it was imported. Copy it again from the device that exported it."),
+		i18n.T(
+			"syncBundle.truncated", "This part is incomplete, so none of it was imported. Copy it again from the device that exported it.",
+		),
 	)
 }
 
@@ -156,7 +161,10 @@ func openPart(from io.Reader) (*partReader, error) {
 		return nil, fault.New(
 			fault.NewerFormat,
 			"bundle.part",
-			i18n.T("syncBundle.newer", "This part was exported by a newer version of Holdfast, or it is damaged. Update Holdfast and import it again."),
+			i18n.T(
+				"syncBundle.newer",
+				"This part was exported by a newer version of Holdfast, or it is damaged. Update Holdfast and import it again.",
+			),
 		)
 	case err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF):
 		return nil, err

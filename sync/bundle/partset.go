@@ -64,7 +64,12 @@ func (s *partSet) partForNewSection() (*partWriter, error) {
 		return s.current, nil
 	}
 	if s.number() > PartsMax {
-		return nil, fault.New(fault.Invalid, "bundle.Export", i18n.T("syncBundle.tooManyParts", "The bundle would have more than {{.max}} parts. Choose a larger part size.", "max", PartsMax))
+		return nil, fault.New(
+			fault.Invalid, "bundle.Export",
+			i18n.T(
+				"syncBundle.tooManyParts", "The bundle would have more than {{.max}} parts. Choose a larger part size.", "max", PartsMax,
+			),
+		)
 	}
 	file, err := os.OpenFile(filepath.Join(s.folder, PartName("part", s.number(), 0)), os.O_CREATE|os.O_EXCL|os.O_RDWR, partMode)
 	if err != nil {
@@ -143,6 +148,7 @@ func (s *partSet) wrapError(err error) error {
 		return err
 	}
 	return fault.Wrap(
-		err, diskfile.Code(err), "bundle.Export", i18n.T("syncBundle.writeFailed", "The bundle could not be written. Free some space and try again. No data was lost."),
+		err, diskfile.Code(err), "bundle.Export",
+		i18n.T("syncBundle.writeFailed", "The bundle could not be written. Free some space and try again. No data was lost."),
 	)
 }

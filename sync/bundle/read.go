@@ -75,7 +75,10 @@ func notForThisDeviceError() error {
 	return fault.New(
 		NotForThisDevice,
 		"bundle.Read",
-		i18n.T("syncBundle.notForThisDevice", "Nothing in this bundle is encrypted for this device: it belongs to another organisation, or it was exported before this device joined. Nothing was changed."),
+		i18n.T(
+			"syncBundle.notForThisDevice",
+			"Nothing in this bundle is encrypted for this device: it belongs to another organisation, or it was exported before this device joined. Nothing was changed.",
+		),
 	)
 }
 

@@ -75,7 +75,9 @@ func newSectionWriter(part *partWriter, to recipients) (*sectionWriter, error) {
 	}
 	out, err := age.Encrypt(part, to...)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "bundle.beginSection", i18n.T("syncBundle.encryptFailed", "The bundle could not be encrypted."))
+		return nil, fault.Wrap(
+			err, fault.Internal, "bundle.beginSection", i18n.T("syncBundle.encryptFailed", "The bundle could not be encrypted."),
+		)
 	}
 	return &sectionWriter{part: part, age: out, begun: part.size}, nil
 }
@@ -179,7 +181,10 @@ func invalidContentError(err error) error {
 		err,
 		InvalidContent,
 		"bundle.section",
-		i18n.T("syncBundle.invalidContent", "This part contains invalid data: the device that exported it is faulty or compromised. The data before that point was verified and imported; the rest was rejected."),
+		i18n.T(
+			"syncBundle.invalidContent",
+			"This part contains invalid data: the device that exported it is faulty or compromised. The data before that point was verified and imported; the rest was rejected.",
+		),
 	)
 }
 

@@ -64,11 +64,18 @@ const (
 func New(c Config) (*Service, error) {
 	const op = "nearby.New"
 	if c.Interfaces == nil || c.Found == nil || c.Random == nil || c.Log == nil {
-		return nil, fault.New(fault.Invalid, op, i18n.T("discovery.incompleteConfig", "Discovery of nearby devices needs network interfaces and a listener."))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("discovery.incompleteConfig", "Discovery of nearby devices needs network interfaces and a listener."),
+		)
 	}
 	random := make([]byte, 2*saltBytes)
 	if _, err := io.ReadFull(c.Random, random); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, op, i18n.T("discovery.noRandom", "Discovery of nearby devices could not start because the system's random number generator failed."))
+		return nil, fault.Wrap(
+			err, fault.Internal, op,
+			i18n.T(
+				"discovery.noRandom", "Discovery of nearby devices could not start because the system's random number generator failed.",
+			),
+		)
 	}
 	n := &Service{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
 	n.own = announcement{instance: hex.EncodeToString(random[saltBytes:]), salt: random[:saltBytes], port: c.Port}

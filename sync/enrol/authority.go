@@ -51,7 +51,9 @@ type Authority struct {
 func NewAuthority(clusterName string, wall clock.Wall, random io.Reader) (*Authority, error) {
 	const op = "enrol.NewAuthority"
 	if clusterName == "" || len(clusterName) > limit.NameBytesMax {
-		return nil, fault.New(fault.Invalid, op, i18n.T("enrol.clusterName", "A cluster needs a name of at most {{.max}} bytes.", "max", limit.NameBytesMax))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("enrol.clusterName", "A cluster needs a name of at most {{.max}} bytes.", "max", limit.NameBytesMax),
+		)
 	}
 	cluster, err := uuid.NewV7FromReader(random)
 	if err != nil {
@@ -137,7 +139,10 @@ func (a *Authority) sign(template, parent *x509.Certificate, key ed25519.PublicK
 	serial[0] = serial[0]&0x7F | 0x40 // positive, and of full length
 	template.SerialNumber = new(big.Int).SetBytes(serial)
 	der, err := x509.CreateCertificate(a.random, template, parent, key, a.key)
-	return der, fault.Wrap(err, fault.Invalid, "enrol.Authority.sign", i18n.T("enrol.invalidCertificateName", "The certificate could not be created because a name in it is not valid."))
+	return der, fault.Wrap(
+		err, fault.Invalid, "enrol.Authority.sign",
+		i18n.T("enrol.invalidCertificateName", "The certificate could not be created because a name in it is not valid."),
+	)
 }
 
 // sealedAuthority is how an authority is stored and how a joining node receives it, encrypted to the device.
@@ -170,7 +175,9 @@ func OpenAuthority(device *Device, sealed []byte, random io.Reader) (*Authority,
 	damaged := fault.New(
 		fault.Corrupt,
 		"enrol.OpenAuthority",
-		i18n.T("enrol.authorityDamaged", "The stored CA key of the cluster is damaged. Rejoin this node; every other node also has the key."),
+		i18n.T(
+			"enrol.authorityDamaged", "The stored CA key of the cluster is damaged. Rejoin this node; every other node also has the key.",
+		),
 	)
 	if len(stored.Seed) != ed25519.SeedSize {
 		return nil, damaged
@@ -186,7 +193,10 @@ func OpenAuthority(device *Device, sealed []byte, random io.Reader) (*Authority,
 // parseAuthority checks that a certificate is the self-signed Ed25519 certificate of a cluster's authority, and returns it with the
 // cluster's ID. Error: NotEnrolled.
 func parseAuthority(der []byte) (*x509.Certificate, uuid.UUID, error) {
-	refused := fault.New(NotEnrolled, "enrol.parseAuthority", i18n.T("enrol.notAnAuthority", "The certificate is not the CA certificate of a Holdfast cluster."))
+	refused := fault.New(
+		NotEnrolled, "enrol.parseAuthority",
+		i18n.T("enrol.notAnAuthority", "The certificate is not the CA certificate of a Holdfast cluster."),
+	)
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
 		return nil, uuid.Nil, refused

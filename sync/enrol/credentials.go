@@ -35,7 +35,9 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 	const op = "enrol.Trust.Verify"
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
-		return Identity{}, fault.Wrap(err, NotEnrolled, op, i18n.T("enrol.peerCertificateUnreadable", "The other device's certificate could not be read."))
+		return Identity{}, fault.Wrap(
+			err, NotEnrolled, op, i18n.T("enrol.peerCertificateUnreadable", "The other device's certificate could not be read."),
+		)
 	}
 	identity, err := parseIdentity(certificate)
 	if err != nil {
@@ -43,11 +45,14 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 	}
 	if identity.Cluster != t.cluster {
 		return Identity{}, fault.New(
-			OtherCluster, op, i18n.T("enrol.otherCluster", "The other device belongs to another cluster. Devices of different clusters do not sync."),
+			OtherCluster, op,
+			i18n.T("enrol.otherCluster", "The other device belongs to another cluster. Devices of different clusters do not sync."),
 		)
 	}
 	if err := certificate.CheckSignatureFrom(t.authority); err != nil {
-		return Identity{}, fault.Wrap(err, NotEnrolled, op, i18n.T("enrol.foreignCertificate", "The other device's certificate was not issued by this cluster."))
+		return Identity{}, fault.Wrap(
+			err, NotEnrolled, op, i18n.T("enrol.foreignCertificate", "The other device's certificate was not issued by this cluster."),
+		)
 	}
 	return identity, nil
 }
@@ -106,7 +111,10 @@ func (c *Credentials) Replace(membership *Membership) error {
 		return fault.New(
 			fault.Conflict,
 			"enrol.Credentials.Replace",
-			i18n.T("enrol.keyMismatch", "This certificate belongs to another device's key. Restore the file device/key in this data folder, or start Holdfast with another data folder (--data) and a new invitation."),
+			i18n.T(
+				"enrol.keyMismatch",
+				"This certificate belongs to another device's key. Restore the file device/key in this data folder, or start Holdfast with another data folder (--data) and a new invitation.",
+			),
 		)
 	}
 	leaf, err := x509.ParseCertificate(membership.Certificate)
@@ -160,11 +168,16 @@ func (c *Credentials) IsRenewalDue(now time.Time) bool {
 func PublicKeyIn(der []byte) (ed25519.PublicKey, error) {
 	certificate, err := x509.ParseCertificate(der)
 	if err != nil {
-		return nil, fault.Wrap(err, NotEnrolled, "enrol.PublicKeyIn", i18n.T("enrol.certificateUnreadable", "The certificate could not be read."))
+		return nil, fault.Wrap(
+			err, NotEnrolled, "enrol.PublicKeyIn", i18n.T("enrol.certificateUnreadable", "The certificate could not be read."),
+		)
 	}
 	key, isEd25519 := certificate.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 {
-		return nil, fault.New(NotEnrolled, "enrol.PublicKeyIn", i18n.T("enrol.notADeviceCertificate", "The certificate does not belong to a Holdfast device."))
+		return nil, fault.New(
+			NotEnrolled, "enrol.PublicKeyIn",
+			i18n.T("enrol.notADeviceCertificate", "The certificate does not belong to a Holdfast device."),
+		)
 	}
 	return key, nil
 }

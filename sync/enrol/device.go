@@ -100,5 +100,8 @@ func (d *Device) OpenSealed(sealed []byte, purpose string) ([]byte, error) {
 // key.
 func (d *Device) FileIdentity() (age.Identity, error) {
 	identity, err := agessh.NewEd25519Identity(d.key)
-	return identity, fault.Wrap(err, fault.Internal, "enrol.Device.FileIdentity", i18n.T("enrol.noFileIdentity", "This device's key cannot be used to decrypt files."))
+	return identity, fault.Wrap(
+		err, fault.Internal, "enrol.Device.FileIdentity",
+		i18n.T("enrol.noFileIdentity", "This device's key cannot be used to decrypt files."),
+	)
 }

@@ -121,13 +121,20 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 			err,
 			diskfile.Code(err),
 			op,
-			i18n.T("enrol.keyUnreadable", "The device key {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", f.path),
+			i18n.T(
+				"enrol.keyUnreadable",
+				"The device key {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", f.path,
+			),
 		)
 	}
 	damaged := fault.New(
 		fault.Corrupt,
 		op,
-		i18n.T("enrol.keyDamaged", "The device key {{.path}} and its spare copy are damaged. Restore the key from a backup of this computer, or start Holdfast with another data folder (--data) and a new invitation. Nothing was changed.", "path", f.path),
+		i18n.T(
+			"enrol.keyDamaged",
+			"The device key {{.path}} and its spare copy are damaged. Restore the key from a backup of this computer, or start Holdfast with another data folder (--data) and a new invitation. Nothing was changed.",
+			"path", f.path,
+		),
 	)
 	block, _ := pem.Decode(raw)
 	if block == nil {
@@ -144,7 +151,10 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 				err,
 				DeviceKeySealed,
 				op,
-				i18n.T("enrol.keySealed", "The device key {{.path}} is not encrypted with this data folder's key. The file was not changed.", "path", f.path),
+				i18n.T(
+					"enrol.keySealed", "The device key {{.path}} is not encrypted with this data folder's key. The file was not changed.",
+					"path", f.path,
+				),
 			)
 		}
 	}

@@ -26,17 +26,24 @@ const (
 	DeviceKeySealed    fault.Code = "device_key_sealed"   // the device's key is encrypted with another key than that of its data folder
 )
 
-var noRandomMessage = i18n.T("enrol.noRandom", "The system's random number generator failed, so no key, certificate or invitation could be created.")
+var noRandomMessage = i18n.T(
+	"enrol.noRandom", "The system's random number generator failed, so no key, certificate or invitation could be created.",
+)
 
 // refusalMessages holds the message for each code that has only one meaning when another device refuses this one.
 var refusalMessages = map[fault.Code]i18n.Text{
-	InviteUnknown:      i18n.T("enrol.inviteUnknown", "This invitation is not known here, or it was withdrawn. Ask for a new one."),
-	InviteExpired:      i18n.T("enrol.inviteExpired", "This invitation has expired. Ask for a new one."),
-	InviteUsed:         i18n.T("enrol.inviteUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one."),
-	DeviceRevoked:      i18n.T("enrol.revoked", "This device has been revoked. Your work is still saved on it. Contact an administrator."),
-	WipeAsked:          i18n.T("enrol.wipeAsked", "This device has been revoked, and its data is to be erased."),
-	PersonInactive:     i18n.T("enrol.personInactive", "The user of this device is inactive. Contact an administrator."),
-	CertificateExpired: i18n.T("enrol.certificateExpired", "This device's certificate has expired. It is renewed as soon as the device reaches a node; your work is still saved."),
+	InviteUnknown: i18n.T("enrol.inviteUnknown", "This invitation is not known here, or it was withdrawn. Ask for a new one."),
+	InviteExpired: i18n.T("enrol.inviteExpired", "This invitation has expired. Ask for a new one."),
+	InviteUsed: i18n.T(
+		"enrol.inviteUsed", "This invitation was used by another device. Each invitation is valid for one device; ask for a new one.",
+	),
+	DeviceRevoked:  i18n.T("enrol.revoked", "This device has been revoked. Your work is still saved on it. Contact an administrator."),
+	WipeAsked:      i18n.T("enrol.wipeAsked", "This device has been revoked, and its data is to be erased."),
+	PersonInactive: i18n.T("enrol.personInactive", "The user of this device is inactive. Contact an administrator."),
+	CertificateExpired: i18n.T(
+		"enrol.certificateExpired",
+		"This device's certificate has expired. It is renewed as soon as the device reaches a node; your work is still saved.",
+	),
 }
 
 // RefusalMessage returns the message for a refusal that another device sent as a code and an English sentence. It is a translatable local
@@ -58,5 +65,9 @@ func CompareClocks(mine, theirs time.Time) error {
 		return nil
 	}
 	return fault.New(fault.ClockSkewed, "enrol.CompareClocks",
-		i18n.T("enrol.clocksDiffer", "This device's clock says {{.mine}}, but the other device's says {{.theirs}}. Correct the wrong clock, then try again. No data was lost.", "mine", formatTime(mine), "theirs", formatTime(theirs)))
+		i18n.T(
+			"enrol.clocksDiffer",
+			"This device's clock says {{.mine}}, but the other device's says {{.theirs}}. Correct the wrong clock, then try again. No data was lost.",
+			"mine", formatTime(mine), "theirs", formatTime(theirs),
+		))
 }

@@ -96,7 +96,10 @@ func (i Identity) uri() *url.URL {
 
 // parseIdentity reads the identity in a certificate without verifying it; that is done by Trust.
 func parseIdentity(certificate *x509.Certificate) (Identity, error) {
-	refused := fault.New(NotEnrolled, "enrol.identityIn", i18n.T("enrol.peerNotADevice", "The other side's certificate does not belong to a Holdfast device."))
+	refused := fault.New(
+		NotEnrolled, "enrol.identityIn",
+		i18n.T("enrol.peerNotADevice", "The other side's certificate does not belong to a Holdfast device."),
+	)
 	key, isEd25519 := certificate.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 || len(certificate.URIs) != 1 {
 		return Identity{}, refused

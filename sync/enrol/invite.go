@@ -88,7 +88,10 @@ func (i Invite) CheckExpiry(now time.Time) error {
 }
 
 func inviteExpiredError(at time.Time) error {
-	return fault.New(InviteExpired, "enrol.Invite", i18n.T("enrol.inviteExpiredOn", "This invitation expired on {{.at}}. Ask for a new one.", "at", formatTime(at)))
+	return fault.New(
+		InviteExpired, "enrol.Invite",
+		i18n.T("enrol.inviteExpiredOn", "This invitation expired on {{.at}}. Ask for a new one.", "at", formatTime(at)),
+	)
 }
 
 // Text returns the invite for copying and typing: HF1- and groups of five letters and digits, with a checksum.
@@ -103,7 +106,8 @@ func (i Invite) Text() (string, error) {
 	raw, err := record.Encode(wire)
 	if err != nil {
 		return "", fault.Wrap(
-			err, fault.Invalid, "enrol.Invite.Text", i18n.T("enrol.inviteInvalid", "The invitation could not be created because a name or address in it is not valid."),
+			err, fault.Invalid, "enrol.Invite.Text",
+			i18n.T("enrol.inviteInvalid", "The invitation could not be created because a name or address in it is not valid."),
 		)
 	}
 	letters := inviteEncoding().EncodeToString(append(raw, inviteChecksum(raw)...))
@@ -124,7 +128,10 @@ func (i Invite) QR() ([]byte, error) {
 	}
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, "enrol.Invite.QR", i18n.T("enrol.inviteTooLongForQR", "The invitation is too long for a QR code. Use its text instead."))
+		return nil, fault.Wrap(
+			err, fault.Invalid, "enrol.Invite.QR",
+			i18n.T("enrol.inviteTooLongForQR", "The invitation is too long for a QR code. Use its text instead."),
+		)
 	}
 	return code.PNG(), nil
 }
@@ -133,7 +140,13 @@ func (i Invite) QR() ([]byte, error) {
 // NotAnInvite, InviteDamaged, fault.NewerFormat.
 func ParseInvite(text string) (Invite, error) {
 	const op = "enrol.ParseInvite"
-	notOne := fault.New(NotAnInvite, op, i18n.T("enrol.notAnInvite", "This is not an invitation. An invitation starts with {{.prefix}}; copy the complete text.", "prefix", invitePrefix))
+	notOne := fault.New(
+		NotAnInvite, op,
+		i18n.T(
+			"enrol.notAnInvite", "This is not an invitation. An invitation starts with {{.prefix}}; copy the complete text.", "prefix",
+			invitePrefix,
+		),
+	)
 	if len(text) > inviteTextMax {
 		return Invite{}, notOne
 	}
@@ -141,11 +154,17 @@ func ParseInvite(text string) (Invite, error) {
 	body, found := strings.CutPrefix(letters, "HF1")
 	if !found {
 		if len(letters) > 3 && strings.HasPrefix(letters, "HF") && letters[2] >= '2' && letters[2] <= '9' {
-			return Invite{}, fault.New(fault.NewerFormat, op, i18n.T("enrol.inviteNewer", "This invitation was created by a newer version of Holdfast. Update this device first."))
+			return Invite{}, fault.New(
+				fault.NewerFormat, op,
+				i18n.T("enrol.inviteNewer", "This invitation was created by a newer version of Holdfast. Update this device first."),
+			)
 		}
 		return Invite{}, notOne
 	}
-	damaged := fault.New(InviteDamaged, op, i18n.T("enrol.inviteDamaged", "This invitation is incomplete or contains a typing error. Copy the complete text again."))
+	damaged := fault.New(
+		InviteDamaged, op,
+		i18n.T("enrol.inviteDamaged", "This invitation is incomplete or contains a typing error. Copy the complete text again."),
+	)
 	raw, err := inviteEncoding().DecodeString(strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(body))
 	if err != nil || len(raw) <= inviteCheckBytes {
 		return Invite{}, damaged
@@ -201,7 +220,10 @@ func (i Invite) validate() error {
 func checkAddresses(addresses []string) error {
 	tooLong := func(a string) bool { return a == "" || len(a) > limit.AddressBytesMax }
 	if len(addresses) > limit.AddressesMax {
-		return fault.New(fault.Invalid, "enrol.checkAddresses", i18n.T("enrol.tooManyAddresses", "There are more than {{.max}} addresses.", "max", limit.AddressesMax))
+		return fault.New(
+			fault.Invalid, "enrol.checkAddresses",
+			i18n.T("enrol.tooManyAddresses", "There are more than {{.max}} addresses.", "max", limit.AddressesMax),
+		)
 	}
 	for _, a := range addresses {
 		if tooLong(a) {

@@ -270,7 +270,11 @@ func (i *Issuer) checkSimilarNames(issued IssuedInvite, r *request, person recor
 	return fault.New(
 		PersonKnown,
 		"enrol.Issuer.join",
-		i18n.T("enrol.similarNames", "Did you mean {{.names}}? If so, ask for an invitation for that person, so that you keep your tickets and roles on this device. If not, confirm that you are a new person.", "names", i18n.Or(i18n.Each(i18n.Verbatim, names[:min(len(names), similarNamesMax)])...)),
+		i18n.T(
+			"enrol.similarNames",
+			"Did you mean {{.names}}? If so, ask for an invitation for that person, so that you keep your tickets and roles on this device. If not, confirm that you are a new person.",
+			"names", i18n.Or(i18n.Each(i18n.Verbatim, names[:min(len(names), similarNamesMax)])...),
+		),
 	)
 }
 
@@ -308,7 +312,10 @@ func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, bi
 		return nil, err
 	}
 	if !verifyProof(key, deviceProof, binding, signed.Body, signed.DeviceProof) {
-		return nil, fault.New(NotEnrolled, "enrol.Issuer.renew", i18n.T("enrol.certificateUnproven", "The device could not prove that the certificate is its own."))
+		return nil, fault.New(
+			NotEnrolled, "enrol.Issuer.renew",
+			i18n.T("enrol.certificateUnproven", "The device could not prove that the certificate is its own."),
+		)
 	}
 	if err := i.checkNotRevoked(identity.Device); err != nil {
 		return nil, err
@@ -349,7 +356,10 @@ func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key
 			err,
 			fault.Unavailable,
 			"enrol.Issuer.certify",
-			i18n.T("enrol.registerFailed", "The cluster could not register this device right now. Try again in a moment with the same invitation."),
+			i18n.T(
+				"enrol.registerFailed",
+				"The cluster could not register this device right now. Try again in a moment with the same invitation.",
+			),
 		)
 	}
 	peers := i.Peers()

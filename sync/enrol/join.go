@@ -59,7 +59,10 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error)
 		}
 		return fault.New(
 			WrongAuthority, "enrol.Join",
-			i18n.T("enrol.wrongAuthority", "The device that answered does not belong to the cluster of this invitation. Check the address, and ask for a new invitation."),
+			i18n.T(
+				"enrol.wrongAuthority",
+				"The device that answered does not belong to the cluster of this invitation. Check the address, and ask for a new invitation.",
+			),
 		)
 	}
 	sign := func(binding []byte) signedRequest {
@@ -96,7 +99,9 @@ func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string)
 		if authority.Fingerprint() == trust.Fingerprint() {
 			return nil
 		}
-		return fault.New(OtherCluster, "enrol.Renew", i18n.T("enrol.answerFromOtherCluster", "The device that answered belongs to another cluster."))
+		return fault.New(
+			OtherCluster, "enrol.Renew", i18n.T("enrol.answerFromOtherCluster", "The device that answered belongs to another cluster."),
+		)
 	}
 	sign := func(binding []byte) signedRequest {
 		return signedRequest{Body: body, DeviceProof: a.Device.Sign(proofText(deviceProof, binding, body))}
@@ -129,7 +134,9 @@ func (a Applicant) tryAddresses(
 			}
 		}
 		if ctx.Err() != nil {
-			return nil, fault.Wrap(err, fault.Unavailable, op, i18n.T("enrol.joinCancelled", "Joining was cancelled before it finished. You can try again."))
+			return nil, fault.Wrap(
+				err, fault.Unavailable, op, i18n.T("enrol.joinCancelled", "Joining was cancelled before it finished. You can try again."),
+			)
 		}
 		if fault.Is(err, fault.ClockSkewed) || fault.Is(err, fault.NewerFormat) {
 			return nil, err
@@ -145,7 +152,11 @@ func (a Applicant) tryAddresses(
 		return nil, failures[0]
 	}
 	return nil, fault.Wrap(errors.Join(failures...), fault.Unavailable, op,
-		i18n.T("enrol.noAnswer", "No device could be reached at {{.addresses}}. Check the network and that the device is running, then try again.", "addresses", strings.Join(addresses, ", ")))
+		i18n.T(
+			"enrol.noAnswer",
+			"No device could be reached at {{.addresses}}. Check the network and that the device is running, then try again.", "addresses",
+			strings.Join(addresses, ", "),
+		))
 }
 
 // refusal returns the issuer's reason for refusing, or nil if the request was granted.
@@ -195,7 +206,10 @@ func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(bi
 		return nil, unreachableError(err, address)
 	}
 	if hello.Protocol != protocolVersion {
-		return nil, fault.New(fault.NewerFormat, "enrol.converse", i18n.T("enrol.peerNewer", "The other device runs a newer version of Holdfast. Update this device first."))
+		return nil, fault.New(
+			fault.NewerFormat, "enrol.converse",
+			i18n.T("enrol.peerNewer", "The other device runs a newer version of Holdfast. Update this device first."),
+		)
 	}
 	if err := CompareClocks(a.Wall(), time.UnixMilli(hello.Millis)); err != nil {
 		return nil, err
@@ -216,7 +230,10 @@ func unreachableError(err error, address string) error {
 	if errors.As(err, &f) {
 		return err
 	}
-	return fault.Wrap(err, fault.Unavailable, "enrol.ask", i18n.T("enrol.unreachable", "The device at {{.address}} could not be reached.", "address", address))
+	return fault.Wrap(
+		err, fault.Unavailable, "enrol.ask",
+		i18n.T("enrol.unreachable", "The device at {{.address}} could not be reached.", "address", address),
+	)
 }
 
 // clientConfig returns a TLS configuration that verifies the issuer with check instead of host names and validity dates.
@@ -227,7 +244,9 @@ func clientConfig(check func(*Trust, Identity) error) *tls.Config {
 		InsecureSkipVerify: true, // VerifyConnection verifies instead
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if len(state.PeerCertificates) != 2 {
-				return fault.New(NotEnrolled, "enrol.clientConfig", i18n.T("enrol.notHoldfast", "The device that answered is not a Holdfast device."))
+				return fault.New(
+					NotEnrolled, "enrol.clientConfig", i18n.T("enrol.notHoldfast", "The device that answered is not a Holdfast device."),
+				)
 			}
 			trust, err := NewTrust(state.PeerCertificates[1].Raw)
 			if err != nil {
@@ -252,7 +271,10 @@ func (a Applicant) verifyResponse(granted *response, pinned Fingerprint) (*JoinR
 	if err != nil {
 		return nil, err
 	}
-	wrong := fault.New(WrongAuthority, "enrol.accept", i18n.T("enrol.cannotAdmit", "The device that answered cannot enrol devices in this cluster. Ask for a new invitation."))
+	wrong := fault.New(
+		WrongAuthority, "enrol.accept",
+		i18n.T("enrol.cannotAdmit", "The device that answered cannot enrol devices in this cluster. Ask for a new invitation."),
+	)
 	if credentials.Identity().Cluster != granted.Cluster || credentials.current.Load().trust.Fingerprint() != pinned {
 		return nil, wrong
 	}

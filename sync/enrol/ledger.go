@@ -65,7 +65,11 @@ func (i *IssuedInvite) use(device record.DeviceID, at time.Time) error {
 		return fault.New(
 			InviteUsed,
 			"enrol.Ledger.Use",
-			i18n.T("enrol.inviteUsedOn", "This invitation was used by another device on {{.at}}. Each invitation is valid for one device; ask for a new one.", "at", formatTime(i.UsedAt)),
+			i18n.T(
+				"enrol.inviteUsedOn",
+				"This invitation was used by another device on {{.at}}. Each invitation is valid for one device; ask for a new one.", "at",
+				formatTime(i.UsedAt),
+			),
 		)
 	}
 	i.UsedBy, i.UsedAt = device, at.UTC()
@@ -101,7 +105,11 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 			err,
 			diskfile.Code(err),
 			op,
-			i18n.T("enrol.ledgerUnreadable", "The list of invitations {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", path),
+			i18n.T(
+				"enrol.ledgerUnreadable",
+				"The list of invitations {{.path}} could not be read. Give this user read permission. The file was not changed.", "path",
+				path,
+			),
 		)
 	}
 	var stored ledgerFile
@@ -110,12 +118,20 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 			err,
 			fault.Corrupt,
 			op,
-			i18n.T("enrol.ledgerDamaged", "The list of invitations {{.path}} is damaged. Move the file elsewhere: open invitations become invalid, but nothing else is lost.", "path", path),
+			i18n.T(
+				"enrol.ledgerDamaged",
+				"The list of invitations {{.path}} is damaged. Move the file elsewhere: open invitations become invalid, but nothing else is lost.",
+				"path", path,
+			),
 		)
 	}
 	if stored.Format > ledgerFormat {
 		return nil, fault.New(
-			fault.NewerFormat, op, i18n.T("enrol.ledgerNewer", "The list of invitations {{.path}} was written by a newer version of Holdfast. Start the newer version.", "path", path),
+			fault.NewerFormat, op,
+			i18n.T(
+				"enrol.ledgerNewer",
+				"The list of invitations {{.path}} was written by a newer version of Holdfast. Start the newer version.", "path", path,
+			),
 		)
 	}
 	for _, i := range stored.Invites {

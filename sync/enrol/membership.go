@@ -90,12 +90,17 @@ func LoadMembership(path string) (*Membership, error) {
 // fault.Corrupt, and those of the disk.
 func readMembership(path string) (*Membership, error) {
 	raw, err := readStored(
-		path, "enrol.LoadMembership", i18n.T("enrol.notJoined", "This device has not joined a cluster yet. Create a site, or join with an invitation."),
+		path, "enrol.LoadMembership",
+		i18n.T("enrol.notJoined", "This device has not joined a cluster yet. Create a site, or join with an invitation."),
 	)
 	if err != nil {
 		return nil, err
 	}
-	damaged := i18n.T("enrol.membershipDamaged", "The membership file {{.path}} is damaged. Restore it from a copy, or join again with a new invitation. The file was not changed.", "path", path)
+	damaged := i18n.T(
+		"enrol.membershipDamaged",
+		"The membership file {{.path}} is damaged. Restore it from a copy, or join again with a new invitation. The file was not changed.",
+		"path", path,
+	)
 	var m Membership
 	if err := json.Unmarshal(raw, &m); err != nil {
 		return nil, fault.Wrap(err, fault.Corrupt, "enrol.LoadMembership", damaged)
@@ -129,14 +134,24 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, error) {
 	return diskfile.Load(path, secretMode, func(path string) (*Authority, error) {
 		sealed, err := readStored(
-			path, "enrol.LoadAuthority", i18n.T("enrol.noAuthority", "This device cannot enrol other devices because it does not have the cluster's CA key. Use a node."),
+			path, "enrol.LoadAuthority",
+			i18n.T(
+				"enrol.noAuthority", "This device cannot enrol other devices because it does not have the cluster's CA key. Use a node.",
+			),
 		)
 		if err != nil {
 			return nil, err
 		}
 		authority, err := OpenAuthority(device, sealed, random)
 		if fault.Is(err, fault.Corrupt) {
-			err = fault.Wrap(err, fault.Corrupt, "enrol.LoadAuthority", i18n.T("enrol.authorityFileDamaged", "The file {{.path}}, which this device needs to enrol other devices, is damaged or belongs to another device. Restore it from a copy of this folder, or run holdfast rejoin if the cluster has other nodes. The file was not changed.", "path", path))
+			err = fault.Wrap(
+				err, fault.Corrupt, "enrol.LoadAuthority",
+				i18n.T(
+					"enrol.authorityFileDamaged",
+					"The file {{.path}}, which this device needs to enrol other devices, is damaged or belongs to another device. Restore it from a copy of this folder, or run holdfast rejoin if the cluster has other nodes. The file was not changed.",
+					"path", path,
+				),
+			)
 		}
 		return authority, err
 	})
@@ -149,6 +164,10 @@ func readStored(path, op string, absent i18n.Text) ([]byte, error) {
 		return nil, fault.Wrap(err, fault.NotFound, op, absent)
 	}
 	return raw, fault.Wrap(
-		err, diskfile.Code(err), op, i18n.T("enrol.fileUnreadable", "The file {{.path}} could not be read. Give this user read permission. The file was not changed.", "path", path),
+		err, diskfile.Code(err), op,
+		i18n.T(
+			"enrol.fileUnreadable", "The file {{.path}} could not be read. Give this user read permission. The file was not changed.",
+			"path", path,
+		),
 	)
 }

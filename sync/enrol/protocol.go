@@ -112,7 +112,10 @@ func receive(r io.Reader, into any) error {
 	}
 	n := binary.BigEndian.Uint32(length[:])
 	if n > limit.EnrolmentBytesMax {
-		return fault.New(fault.Invalid, "enrol.receive", i18n.T("enrol.receiveTooLarge", "The other device sent an enrolment message that is too large."))
+		return fault.New(
+			fault.Invalid, "enrol.receive",
+			i18n.T("enrol.receiveTooLarge", "The other device sent an enrolment message that is too large."),
+		)
 	}
 	raw := make([]byte, n)
 	if _, err := io.ReadFull(r, raw); err != nil {

@@ -65,7 +65,10 @@ func (k RecoveryKey) checksum() []byte {
 // Error: NotARecoveryKey.
 func ParseRecoveryKey(text string) (RecoveryKey, error) {
 	refused := fault.New(NotARecoveryKey, "enrol.ParseRecoveryKey",
-		i18n.T("enrol.notARecoveryKey", "This is not a recovery key, or it contains a typing error. A recovery key is HK1 followed by eight groups of five letters and digits. Compare it with your copy."))
+		i18n.T(
+			"enrol.notARecoveryKey",
+			"This is not a recovery key, or it contains a typing error. A recovery key is HK1 followed by eight groups of five letters and digits. Compare it with your copy.",
+		))
 	if len(text) > recoveryTextMax {
 		return RecoveryKey{}, refused
 	}
@@ -115,7 +118,10 @@ func wrongRecoveryKeyError(err error) error {
 		err,
 		RecoveryKeyWrong,
 		"enrol.RecoveryKey",
-		i18n.T("enrol.wrongRecoveryKey", "This recovery key belongs to another cluster, or a newer one has replaced it. Use this cluster's most recent key. Nothing was changed."),
+		i18n.T(
+			"enrol.wrongRecoveryKey",
+			"This recovery key belongs to another cluster, or a newer one has replaced it. Use this cluster's most recent key. Nothing was changed.",
+		),
 	)
 }
 

@@ -100,7 +100,10 @@ func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	s.Format = format
 	slices.SortFunc(s.Bases, func(a, b Base) int { return cmp.Compare(a.Space, b.Space) })
 	if problem := s.validate(); problem != "" {
-		return nil, fault.New(fault.Invalid, "generation.Sign", i18n.T("generation.invalid", "The cluster recovery cannot be recorded ({{.detail}}).", "detail", problem))
+		return nil, fault.New(
+			fault.Invalid, "generation.Sign",
+			i18n.T("generation.invalid", "The cluster recovery cannot be recorded ({{.detail}}).", "detail", problem),
+		)
 	}
 	body, err := record.Encode(s)
 	if err != nil {
@@ -108,7 +111,10 @@ func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	}
 	raw, err := record.Encode(signedStatement{body, sign(append([]byte(purpose), body...))})
 	if err == nil && len(raw) > BytesMax {
-		err = fault.New(fault.Invalid, "generation.Sign", i18n.T("generation.tooLarge", "The cluster recovery cannot be recorded because its description is too large."))
+		err = fault.New(
+			fault.Invalid, "generation.Sign",
+			i18n.T("generation.tooLarge", "The cluster recovery cannot be recorded because its description is too large."),
+		)
 	}
 	return raw, err
 }
@@ -119,10 +125,13 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 	const op = "generation.Open"
 	refused := func(err error) error {
 		return &fault.Fault{
-			Code:    Unproven,
-			Op:      op,
-			Err:     err,
-			Message: i18n.T("generation.unproven", "A message claims that the cluster was recovered, but it is not signed with the cluster's CA key. It was ignored."),
+			Code: Unproven,
+			Op:   op,
+			Err:  err,
+			Message: i18n.T(
+				"generation.unproven",
+				"A message claims that the cluster was recovered, but it is not signed with the cluster's CA key. It was ignored.",
+			),
 		}
 	}
 	var outer signedStatement
@@ -135,7 +144,11 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 	}
 	if s.Format > format {
 		return nil, fault.New(
-			fault.NewerFormat, op, i18n.T("generation.newer", "The cluster was recovered by a newer version of Holdfast. Install the newer version. Nothing was changed."),
+			fault.NewerFormat, op,
+			i18n.T(
+				"generation.newer",
+				"The cluster was recovered by a newer version of Holdfast. Install the newer version. Nothing was changed.",
+			),
 		)
 	}
 	if problem := s.validate(); problem != "" || s.Cluster != cluster {

@@ -82,7 +82,10 @@ func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record
 	}
 	edit, stored := t.cfg.Store.PendingEdit(header.Edit)
 	if !stored || edit.Space != s.space || edit.Sealed.Hash() != header.Hash {
-		return nil, fault.New(fault.Conflict, "lostcommit.replay", i18n.T("lostCommit.idTaken", "This node has a different edit with the same ID as a lost one."))
+		return nil, fault.New(
+			fault.Conflict, "lostcommit.replay",
+			i18n.T("lostCommit.idTaken", "This node has a different edit with the same ID as a lost one."),
+		)
 	}
 	return edit, nil
 }

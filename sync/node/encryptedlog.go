@@ -63,7 +63,10 @@ func (l encryptedLog) GetLog(index uint64, into *raft.Log) error {
 			err,
 			fault.Corrupt,
 			"node.GetLog",
-			i18n.T("syncNode.wrongLogKey", "An entry in this node's log was encrypted with another key. Restore the folder “device” in the data folder. Nothing was changed."),
+			i18n.T(
+				"syncNode.wrongLogKey",
+				"An entry in this node's log was encrypted with another key. Restore the folder “device” in the data folder. Nothing was changed.",
+			),
 		)
 	}
 	into.Data = data

@@ -40,7 +40,11 @@ func (f formats) decode(raw []byte, into *record.Entry) error {
 		return fault.New(
 			fault.NewerFormat,
 			op,
-			i18n.T("syncNode.newerEntry", "The cluster's log was written by a newer version of Holdfast (format {{.format}}). Install the newer version on this node. It will resume where it stopped, and no data is lost.", "format", number),
+			i18n.T(
+				"syncNode.newerEntry",
+				"The cluster's log was written by a newer version of Holdfast (format {{.format}}). Install the newer version on this node. It will resume where it stopped, and no data is lost.",
+				"format", number,
+			),
 		)
 	}
 	return f[number-1].Decode(raw, into)
@@ -97,7 +101,11 @@ func (n *Node) checkVoterFormat(member raft.ServerID) error {
 		return fault.New(
 			fault.NewerFormat,
 			op,
-			i18n.T("syncNode.olderNode", "The node runs an older version of Holdfast that cannot read this cluster's log (it reads format {{.reads}}, the cluster writes {{.writes}}). Install the newer version on it first.", "reads", reads, "writes", clusterFormat),
+			i18n.T(
+				"syncNode.olderNode",
+				"The node runs an older version of Holdfast that cannot read this cluster's log (it reads format {{.reads}}, the cluster writes {{.writes}}). Install the newer version on it first.",
+				"reads", reads, "writes", clusterFormat,
+			),
 		)
 	}
 }

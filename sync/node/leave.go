@@ -55,7 +55,10 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 	}
 	switch {
 	case err != nil:
-		return "", fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.noAnswer", "The node at {{.address}} did not answer. Holdfast will try again.", "address", address))
+		return "", fault.Wrap(
+			err, fault.Unavailable, op,
+			i18n.T("syncNode.noAnswer", "The node at {{.address}} did not answer. Holdfast will try again.", "address", address),
+		)
 	case response.Granted || response.Leader != "":
 		return response.Leader, nil
 	}
@@ -161,12 +164,18 @@ func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped
 		n.notifyWatchers()
 		return err
 	case nonVoters > 0:
-		return fault.New(fault.Unavailable, op, i18n.T("syncNode.otherRebuilding", "Another node is being rebuilt. This node will follow as soon as that has finished."))
+		return fault.New(
+			fault.Unavailable, op,
+			i18n.T("syncNode.otherRebuilding", "Another node is being rebuilt. This node will follow as soon as that has finished."),
+		)
 	case healthyVoters <= otherVoters/2:
 		return fault.New(
 			fault.Unavailable,
 			op,
-			i18n.T("syncNode.voteNeeded", "The cluster needs this node's vote while other nodes are not responding. Start those nodes; this node will then rebuild its data automatically."),
+			i18n.T(
+				"syncNode.voteNeeded",
+				"The cluster needs this node's vote while other nodes are not responding. Start those nodes; this node will then rebuild its data automatically.",
+			),
 		)
 	}
 	return nil

@@ -47,7 +47,11 @@ func isOnlyVoter(members raft.Configuration, device record.DeviceID) bool {
 
 func damagedLogError(dir string, cause error) error {
 	return fault.Wrap(
-		cause, fault.Corrupt, "node.New", i18n.T("syncNode.logDamaged", "The Raft log in {{.folder}} is damaged. Remove the node from the cluster and add it again.", "folder", dir),
+		cause, fault.Corrupt, "node.New",
+		i18n.T(
+			"syncNode.logDamaged", "The Raft log in {{.folder}} is damaged. Remove the node from the cluster and add it again.", "folder",
+			dir,
+		),
 	)
 }
 
@@ -87,7 +91,10 @@ func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration,
 	// a newer format includes its number in the sum, so a matching sum means that only the number is damaged
 	case f.Format > markFormat && !summed:
 		return f, members, fault.New(
-			fault.NewerFormat, "node.New", i18n.T("syncNode.newer", "This node was last run by a newer version of Holdfast. Start the newer version. Nothing was changed."),
+			fault.NewerFormat, "node.New",
+			i18n.T(
+				"syncNode.newer", "This node was last run by a newer version of Holdfast. Start the newer version. Nothing was changed.",
+			),
 		)
 	case f.Format != markFormat, f.Checksum != 0 && !summed, f.ID != fmt.Sprintf("%d-%d", f.Term, f.Index), f.ConfigurationIndex > f.Index:
 		return f, members, damagedLogError(dir, errors.New("the snapshot mark fails its checks"))

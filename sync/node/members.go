@@ -93,7 +93,8 @@ func SizeWarning(members []Member) string {
 func (n *Node) Join(ctx context.Context, device record.DeviceID, address string) error {
 	if n.Embedded() {
 		return fault.New(
-			fault.Conflict, "node.Join", i18n.T("syncNode.embedded", "This device runs standalone, without a port that other nodes could reach. Make it a node first."),
+			fault.Conflict, "node.Join",
+			i18n.T("syncNode.embedded", "This device runs standalone, without a port that other nodes could reach. Make it a node first."),
 		)
 	}
 	server, found, err := n.findMember(device)
@@ -136,7 +137,11 @@ func (n *Node) Promote(ctx context.Context, device record.DeviceID, memberCommit
 			return fault.New(
 				fault.Unavailable,
 				op,
-				i18n.T("syncNode.catchingUp", "The node is still catching up ({{.held}} of {{.total}} commits). Try again when it has caught up.", "held", memberCommit(f.Space), "total", f.Commit),
+				i18n.T(
+					"syncNode.catchingUp",
+					"The node is still catching up ({{.held}} of {{.total}} commits). Try again when it has caught up.", "held",
+					memberCommit(f.Space), "total", f.Commit,
+				),
 			)
 		}
 	}
@@ -170,7 +175,10 @@ func (n *Node) Remove(ctx context.Context, device record.DeviceID) error {
 	case !found:
 		return fault.New(fault.NotFound, op, i18n.T("syncNode.notAMember", "This device is not a node of the cluster."))
 	case voter && voters == 1:
-		return fault.New(fault.Conflict, op, i18n.T("syncNode.onlyVoter", "This is the only voting node; without it no edits can be committed. Add another node first."))
+		return fault.New(
+			fault.Conflict, op,
+			i18n.T("syncNode.onlyVoter", "This is the only voting node; without it no edits can be committed. Add another node first."),
+		)
 	}
 	return n.await(ctx, n.raft.RemoveServer(transport.RaftID(device), 0, n.cfg.Timing.Apply), op)
 }

@@ -106,7 +106,9 @@ type closableTransport interface {
 // fault.NewerFormat, fault.Conflict (the store belongs to another Raft cluster), fault.DiskFull, fault.ReadOnly.
 func New(ctx context.Context, cfg Config) (*Node, error) {
 	if cfg.Store == nil || cfg.Decider == nil || cfg.Device.IsZero() || cfg.Dir == "" {
-		return nil, fault.New(fault.Invalid, "node.New", i18n.T("syncNode.incompleteConfig", "A node needs a store, a decider, its device and a folder."))
+		return nil, fault.New(
+			fault.Invalid, "node.New", i18n.T("syncNode.incompleteConfig", "A node needs a store, a decider, its device and a folder."),
+		)
 	}
 	cfg.Timing.setDefaults()
 	if cfg.Wall == nil {
@@ -224,7 +226,8 @@ func (n *Node) await(ctx context.Context, future raft.Future, op string) error {
 		return n.wrapRaftError(err, op)
 	case <-ctx.Done():
 		return fault.Wrap(
-			ctx.Err(), fault.Unavailable, op, i18n.T("syncNode.timeout", "The nodes did not answer in time. The operation may still complete; check again later."),
+			ctx.Err(), fault.Unavailable, op,
+			i18n.T("syncNode.timeout", "The nodes did not answer in time. The operation may still complete; check again later."),
 		)
 	}
 }
@@ -236,16 +239,24 @@ func (n *Node) wrapRaftError(err error, op string) error {
 		return nil
 	case raft.ErrNotLeader, raft.ErrLeadershipLost, raft.ErrLeadershipTransferInProgress:
 		if l := n.Leader(); l.Address != "" && !l.Self {
-			return fault.Wrap(err, NotLeader, op, i18n.T("syncNode.notLeader", "Another node is the leader. Use the node at {{.address}}.", "address", l.Address))
+			return fault.Wrap(
+				err, NotLeader, op,
+				i18n.T("syncNode.notLeader", "Another node is the leader. Use the node at {{.address}}.", "address", l.Address),
+			)
 		}
 		return fault.Wrap(
 			err, NotLeader, op,
-			i18n.T("syncNode.noLeader", "The cluster has no leader right now. Try again in a moment. If this persists, a majority of the nodes is not responding."),
+			i18n.T(
+				"syncNode.noLeader",
+				"The cluster has no leader right now. Try again in a moment. If this persists, a majority of the nodes is not responding.",
+			),
 		)
 	case raft.ErrRaftShutdown:
 		return fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.closing", "This node is shutting down."))
 	}
-	return fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.unavailable", "The cluster could not complete the operation right now. Try again."))
+	return fault.Wrap(
+		err, fault.Unavailable, op, i18n.T("syncNode.unavailable", "The cluster could not complete the operation right now. Try again."),
+	)
 }
 
 // isWatchedObservation reports whether an observation is a change of leader or a failed or resumed heartbeat.

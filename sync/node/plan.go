@@ -333,7 +333,9 @@ func (b *entryBuilder) callDecider(
 	}
 	outcome, states, err = b.planner.Decider.Decide(ctx, b, e, b.input.Now)
 	if err == nil && outcome == nil {
-		err = fault.New(fault.Internal, "node.Plan", i18n.T("syncNode.undecided", "An edit was left without a decision. Holdfast will try again."))
+		err = fault.New(
+			fault.Internal, "node.Plan", i18n.T("syncNode.undecided", "An edit was left without a decision. Holdfast will try again."),
+		)
 	}
 	return outcome, states, err
 }
@@ -370,7 +372,14 @@ func (b *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome
 	return &record.Outcome{
 		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why,
 		Effective: min(e.Time, b.input.Now.Add(limit.ClockTolerance)),
-		Reason:    record.NewReason(record.ReasonPoison, i18n.T("syncNode.poison", "This edit cannot be applied. It is kept and does not block other edits. Details: {{.detail}}", "detail", why), nil),
+		Reason: record.NewReason(
+			record.ReasonPoison,
+			i18n.T(
+				"syncNode.poison", "This edit cannot be applied. It is kept and does not block other edits. Details: {{.detail}}", "detail",
+				why,
+			),
+			nil,
+		),
 	}
 }
 

@@ -41,7 +41,9 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 			return fault.Wrap(err, fault.Unavailable, op, i18n.T("syncNode.closing", "This node is shutting down."))
 		}
 		if plan.Empty() || plan.Waiting > 0 {
-			return fault.New(fault.Conflict, op, i18n.T("syncNode.missingDependency", "An edit depends on data that this node does not have."))
+			return fault.New(
+				fault.Conflict, op, i18n.T("syncNode.missingDependency", "An edit depends on data that this node does not have."),
+			)
 		}
 		encoded, err := n.cfg.Formats[n.commonFormat()-1].Encode(&plan.Entry)
 		if err != nil {

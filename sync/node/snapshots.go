@@ -97,7 +97,11 @@ func folderError(err error, dir string) error {
 		err,
 		diskfile.Code(err),
 		"node",
-		i18n.T("syncNode.folderFailed", "The node's folder {{.folder}} could not be used. Check that this user has write permission and that the disk has free space.", "folder", dir),
+		i18n.T(
+			"syncNode.folderFailed",
+			"The node's folder {{.folder}} could not be used. Check that this user has write permission and that the disk has free space.",
+			"folder", dir,
+		),
 	)
 }
 
@@ -233,7 +237,9 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	newest, hasContent := s.newest, s.hasContent
 	s.mu.Unlock()
 	if newest == nil || newest.ID != id {
-		return nil, nil, fault.New(fault.NotFound, "node.snapshots", i18n.T("syncNode.snapshotReplaced", "The snapshot was replaced by a newer one."))
+		return nil, nil, fault.New(
+			fault.NotFound, "node.snapshots", i18n.T("syncNode.snapshotReplaced", "The snapshot was replaced by a newer one."),
+		)
 	}
 	meta := *newest
 	file, err := s.openContent(&meta, hasContent)
@@ -268,7 +274,10 @@ func (s *snapshotStore) spool(from uint64) (snapshotFile, error) {
 	defer snapshot.Close()
 	if snapshot.Position().Index < from {
 		return nil, fault.New(
-			fault.Corrupt, "node.snapshots", i18n.T("syncNode.dataOlderThanLog", "This node's data is older than its log. Remove the node from the cluster and add it again."),
+			fault.Corrupt, "node.snapshots",
+			i18n.T(
+				"syncNode.dataOlderThanLog", "This node's data is older than its log. Remove the node from the cluster and add it again.",
+			),
 		)
 	}
 	file, err := s.files.createTemp("stream")

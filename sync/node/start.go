@@ -160,10 +160,14 @@ func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStor
 	}
 	switch {
 	case hasState && last < position && position > snapshots.ahead:
-		return n.logMismatchError(i18n.T("syncNode.logOlderThanData", "This node's log is older than its data, for example because only part of its folder was restored."))
+		return n.logMismatchError(i18n.T(
+			"syncNode.logOlderThanData",
+			"This node's log is older than its data, for example because only part of its folder was restored.",
+		))
 	case !hasState && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
 		return fault.New(
-			fault.Conflict, "node.New", i18n.T("syncNode.otherCluster", "This data folder belonged to another Raft cluster. Let the node join with an empty folder."),
+			fault.Conflict, "node.New",
+			i18n.T("syncNode.otherCluster", "This data folder belonged to another Raft cluster. Let the node join with an empty folder."),
 		)
 	}
 	return nil
@@ -219,7 +223,11 @@ func (n *Node) logMismatchError(reason i18n.Text) error {
 	return fault.New(
 		fault.Corrupt,
 		"node.New",
-		i18n.T("syncNode.logMismatch", "{{.reason}} Remove the node from the cluster and add it again with an empty folder; the other nodes have all committed edits.", "reason", reason),
+		i18n.T(
+			"syncNode.logMismatch",
+			"{{.reason}} Remove the node from the cluster and add it again with an empty folder; the other nodes have all committed edits.",
+			"reason", reason,
+		),
 	)
 }
 
@@ -329,7 +337,11 @@ func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fault.New(
-				fault.Corrupt, "node.New", i18n.T("syncNode.logUnusable", "The node's log cannot be used: {{.detail}}. Remove the node from the cluster and add it again.", "detail", p),
+				fault.Corrupt, "node.New",
+				i18n.T(
+					"syncNode.logUnusable",
+					"The node's log cannot be used: {{.detail}}. Remove the node from the cluster and add it again.", "detail", p,
+				),
 			)
 		}
 	}()

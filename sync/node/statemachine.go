@@ -103,7 +103,12 @@ func (m *stateMachine) applyWithRetry(entry record.Entry, at store.RaftPosition)
 func (m *stateMachine) tryApply(entries []record.Entry, at store.RaftPosition) (v applyResult) {
 	defer func() {
 		if r := recover(); r != nil {
-			v = applyResult{err: fault.New(fault.Invalid, "node.Apply", i18n.T("syncNode.applyFailed", "A committed entry could not be written: {{.detail}}.", "detail", r))}
+			v = applyResult{
+				err: fault.New(
+					fault.Invalid, "node.Apply",
+					i18n.T("syncNode.applyFailed", "A committed entry could not be written: {{.detail}}.", "detail", r),
+				),
+			}
 		}
 	}()
 	applied, err := m.store.ApplyRun(m.lifetime, entries, at)
@@ -143,7 +148,10 @@ func divergedError() error {
 	return fault.New(
 		Diverged,
 		"node.Apply",
-		i18n.T("syncNode.diverged", "This node's data is damaged: it is missing edits that the other nodes committed. No data is lost. The node rebuilds its data from them automatically and does not vote in the meantime."),
+		i18n.T(
+			"syncNode.diverged",
+			"This node's data is damaged: it is missing edits that the other nodes committed. No data is lost. The node rebuilds its data from them automatically and does not vote in the meantime.",
+		),
 	)
 }
 
@@ -215,7 +223,10 @@ func (m *stateMachine) Restore(from io.ReadCloser) (err error) {
 	defer from.Close()
 	defer func() {
 		if r := recover(); r != nil {
-			err = fault.New(fault.Internal, "node.Restore", i18n.T("syncNode.restoreFailed", "Installing another node's snapshot failed: {{.detail}}.", "detail", r))
+			err = fault.New(
+				fault.Internal, "node.Restore",
+				i18n.T("syncNode.restoreFailed", "Installing another node's snapshot failed: {{.detail}}.", "detail", r),
+			)
 		}
 	}()
 	if err := m.store.Restore(m.lifetime, from); err != nil {

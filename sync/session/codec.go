@@ -56,7 +56,9 @@ var messageConstructors = map[Kind]func() Message{
 func Encode(m Message) ([]byte, error) {
 	body, err := record.Encode(m)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "session.Encode", i18n.T("syncSession.encodeFailed", "A message to another device could not be encoded."))
+		return nil, fault.Wrap(
+			err, fault.Internal, "session.Encode", i18n.T("syncSession.encodeFailed", "A message to another device could not be encoded."),
+		)
 	}
 	frame := make([]byte, 0, 1+len(body))
 	return append(append(frame, byte(m.Kind())), body...), nil

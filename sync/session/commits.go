@@ -50,7 +50,8 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 		}
 	}
 	return fault.New(
-		fault.Unavailable, "session.Commits", i18n.T("syncSession.historyChanging", "The committed history kept changing during the sync. Holdfast will try again."),
+		fault.Unavailable, "session.Commits",
+		i18n.T("syncSession.historyChanging", "The committed history kept changing during the sync. Holdfast will try again."),
 	)
 }
 

@@ -22,15 +22,31 @@ const (
 
 // errorMessages holds the user-facing message for each code, whichever side detected the error.
 var errorMessages = map[fault.Code]i18n.Text{
-	CodeDone:             i18n.T("syncSession.done", "The sync has finished."),
-	CodeViolation:        i18n.T("syncSession.violation", "The other device sent a message that violates the sync protocol. The sync was stopped, and the message had no effect."),
-	CodeProtocol:         i18n.T("syncSession.incompatible", "The two devices run incompatible versions of Holdfast. Update the older one."),
-	CodeSameDevice:       i18n.T("syncSession.sameDevice", "This device connected to itself. Check the address of the other device."),
-	CodeWrongDevice:      i18n.T("syncSession.wrongDevice", "The other device is not the one named in its certificate. Nothing was synced."),
-	CodeOtherCluster:     i18n.T("syncSession.otherCluster", "The other device belongs to another organisation's cluster. Nothing was synced."),
-	CodeGenerationBehind: i18n.T("syncSession.generationBehind", "The cluster was recovered after one of the two devices last synced. That device must catch up with a node first, which happens automatically."),
-	CodeHistoryDiffers:   i18n.T("syncSession.historyDiffers", "The two devices have different histories. Nothing was synced; check both devices."),
-	CodeFailure:          i18n.T("syncSession.peerFailed", "The sync failed on the other device. No data was lost, and Holdfast will try again."),
+	CodeDone: i18n.T("syncSession.done", "The sync has finished."),
+	CodeViolation: i18n.T(
+		"syncSession.violation",
+		"The other device sent a message that violates the sync protocol. The sync was stopped, and the message had no effect.",
+	),
+	CodeProtocol: i18n.T(
+		"syncSession.incompatible", "The two devices run incompatible versions of Holdfast. Update the older one.",
+	),
+	CodeSameDevice: i18n.T("syncSession.sameDevice", "This device connected to itself. Check the address of the other device."),
+	CodeWrongDevice: i18n.T(
+		"syncSession.wrongDevice", "The other device is not the one named in its certificate. Nothing was synced.",
+	),
+	CodeOtherCluster: i18n.T(
+		"syncSession.otherCluster", "The other device belongs to another organisation's cluster. Nothing was synced.",
+	),
+	CodeGenerationBehind: i18n.T(
+		"syncSession.generationBehind",
+		"The cluster was recovered after one of the two devices last synced. That device must catch up with a node first, which happens automatically.",
+	),
+	CodeHistoryDiffers: i18n.T(
+		"syncSession.historyDiffers", "The two devices have different histories. Nothing was synced; check both devices.",
+	),
+	CodeFailure: i18n.T(
+		"syncSession.peerFailed", "The sync failed on the other device. No data was lost, and Holdfast will try again.",
+	),
 }
 
 // sessionError returns the error for one of the codes that end a session.

@@ -140,7 +140,10 @@ func (pr prober) probeDueCandidates() time.Duration {
 func (pr prober) probe(address string, c *candidate) {
 	conn, err := pr.cfg.Dialer.Dial(pr.lifetime, address, transport.Session, record.DeviceID{})
 	if err == nil && !pr.sharesSite(conn.Peer().Identity) {
-		err = fault.New(fault.Forbidden, "syncer.meetAt", i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address))
+		err = fault.New(
+			fault.Forbidden, "syncer.meetAt",
+			i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address),
+		)
 	}
 	if !pr.recordProbe(address, c, conn, err) && conn != nil {
 		_ = conn.Close() // it was only needed to identify the device

@@ -34,12 +34,19 @@ func (s *Syncer) connectTo(ctx context.Context, address string) error {
 		return err
 	}
 	if !s.prober().sharesSite(conn.Peer().Identity) {
-		return errors.Join(fault.New(fault.Forbidden, op, i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address)), conn.Close())
+		return errors.Join(
+			fault.New(
+				fault.Forbidden, op, i18n.T("syncer.otherSite", "The device at {{.address}} belongs to another site.", "address", address),
+			),
+			conn.Close(),
+		)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.paused || s.lifetime.Err() != nil {
-		return errors.Join(fault.New(fault.Conflict, op, i18n.T("syncer.paused", "This device is set to work offline. Go online first.")), conn.Close())
+		return errors.Join(
+			fault.New(fault.Conflict, op, i18n.T("syncer.paused", "This device is set to work offline. Go online first.")), conn.Close(),
+		)
 	}
 	s.recordVerifiedPeer(conn.Peer(), address)
 	s.running.Go(func() {

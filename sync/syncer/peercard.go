@@ -150,7 +150,8 @@ func decodeCard(raw []byte) (peerCard, error) {
 	var c peerCard
 	if len(raw) > cardBytesMax {
 		return c, fault.New(
-			fault.Invalid, "syncer.decodeCard", i18n.T("syncer.cardTooLarge", "The other device sent more data than the sync protocol allows. Nothing was synced."),
+			fault.Invalid, "syncer.decodeCard",
+			i18n.T("syncer.cardTooLarge", "The other device sent more data than the sync protocol allows. Nothing was synced."),
 		)
 	}
 	return c, record.Decode(raw, &c)

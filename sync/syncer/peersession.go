@@ -223,7 +223,8 @@ func wrapConnectionError(err error) error {
 		return err
 	}
 	return fault.Wrap(
-		err, fault.Unavailable, "syncer.talk", i18n.T("syncer.connectionClosed", "The other device closed the connection; it may be working offline. Holdfast will try again."),
+		err, fault.Unavailable, "syncer.talk",
+		i18n.T("syncer.connectionClosed", "The other device closed the connection; it may be working offline. Holdfast will try again."),
 	)
 }
 

@@ -78,7 +78,8 @@ type Files interface {
 func (c *Config) validateAndSetDefaults() error {
 	if c.Store == nil || c.Credentials == nil || c.Dialer == nil || c.Devices == nil {
 		return fault.New(
-			fault.Invalid, "syncer.New", i18n.T("syncer.incompleteConfig", "Syncing needs a store, this device's certificate, a dialer and the cluster's devices."),
+			fault.Invalid, "syncer.New",
+			i18n.T("syncer.incompleteConfig", "Syncing needs a store, this device's certificate, a dialer and the cluster's devices."),
 		)
 	}
 	if c.Addresses == nil {

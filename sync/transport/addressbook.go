@@ -41,7 +41,10 @@ func NewAddressBook() *AddressBook { return &AddressBook{known: map[record.Devic
 func OpenAddressBook(raw []byte) (*AddressBook, error) {
 	var entries []bookEntry
 	if err := record.Decode(raw, &entries); err != nil {
-		return nil, fault.Wrap(err, fault.Corrupt, "transport.OpenBook", i18n.T("transport.addressBookDamaged", "The list of known addresses is damaged and will be rebuilt."))
+		return nil, fault.Wrap(
+			err, fault.Corrupt, "transport.OpenBook",
+			i18n.T("transport.addressBookDamaged", "The list of known addresses is damaged and will be rebuilt."),
+		)
 	}
 	b := NewAddressBook()
 	for _, e := range entries {
@@ -139,14 +142,20 @@ func later(a, b time.Time) time.Time {
 func ReachableAddresses(address string) ([]string, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, "transport.Reachable", i18n.T("transport.invalidAddress", "The address {{.address}} is not valid.", "address", address))
+		return nil, fault.Wrap(
+			err, fault.Invalid, "transport.Reachable",
+			i18n.T("transport.invalidAddress", "The address {{.address}} is not valid.", "address", address),
+		)
 	}
 	if ip := net.ParseIP(host); host != "" && (ip == nil || !ip.IsUnspecified()) {
 		return []string{address}, nil
 	}
 	interfaces, err := net.InterfaceAddrs()
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Unavailable, "transport.Reachable", i18n.T("transport.noInterfaces", "This computer's network addresses could not be listed."))
+		return nil, fault.Wrap(
+			err, fault.Unavailable, "transport.Reachable",
+			i18n.T("transport.noInterfaces", "This computer's network addresses could not be listed."),
+		)
 	}
 	var network, linkLocal, loopback []string
 	for _, a := range interfaces {

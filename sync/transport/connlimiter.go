@@ -51,9 +51,14 @@ func (c *connLimiter) admit(raw net.Conn) (*trackedConn, error) {
 	case c.closed:
 		return nil, net.ErrClosed
 	case len(c.conns) >= c.connectionsMax:
-		return nil, fault.New(fault.Unavailable, "transport.enter", i18n.T("transport.tooManyConnections", "This device has reached its connection limit."))
+		return nil, fault.New(
+			fault.Unavailable, "transport.enter", i18n.T("transport.tooManyConnections", "This device has reached its connection limit."),
+		)
 	case c.handshakes >= c.handshakesMax, host != "" && c.fromHost[host] >= max(1, c.handshakesMax/4):
-		return nil, fault.New(fault.Unavailable, "transport.enter", i18n.T("transport.tooManyUnauthenticated", "Too many unauthenticated connections are open."))
+		return nil, fault.New(
+			fault.Unavailable, "transport.enter",
+			i18n.T("transport.tooManyUnauthenticated", "Too many unauthenticated connections are open."),
+		)
 	}
 	g := &trackedConn{Conn: raw, limiter: c, host: host, inHandshake: true}
 	c.conns[g] = struct{}{}
@@ -82,7 +87,9 @@ func (t *trackedConn) identify(device record.DeviceID) error {
 		return net.ErrClosed
 	}
 	if device.IsZero() && c.anonymous >= max(1, c.connectionsMax/2) {
-		return fault.New(fault.Unavailable, "transport.settle", i18n.T("transport.tooManyBrowsers", "Too many browsers are connected at once."))
+		return fault.New(
+			fault.Unavailable, "transport.settle", i18n.T("transport.tooManyBrowsers", "Too many browsers are connected at once."),
+		)
 	}
 	c.endHandshake(t)
 	if t.device, t.anonymous = device, device.IsZero(); t.anonymous {
@@ -184,7 +191,9 @@ func (l *protocolListener) offer(ctx context.Context, conn net.Conn) error {
 	case <-l.closed:
 		return net.ErrClosed
 	case <-ctx.Done():
-		return fault.Wrap(ctx.Err(), fault.Unavailable, "transport.offer", i18n.T("transport.notAccepted", "The connection was not accepted in time."))
+		return fault.Wrap(
+			ctx.Err(), fault.Unavailable, "transport.offer", i18n.T("transport.notAccepted", "The connection was not accepted in time."),
+		)
 	}
 }
 

@@ -40,7 +40,10 @@ func ConsoleCertificate(path string, hosts []string, now time.Time) (*tls.Certif
 		return &stored, nil
 	}
 	if raw, err = createConsoleCertificate(hosts, now); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "transport.ConsoleCertificate", i18n.T("transport.browserCertificate", "A certificate for browsers could not be created."))
+		return nil, fault.Wrap(
+			err, fault.Internal, "transport.ConsoleCertificate",
+			i18n.T("transport.browserCertificate", "A certificate for browsers could not be created."),
+		)
 	}
 	if err := diskfile.Replace(path, raw, 0o600); err != nil {
 		return nil, err

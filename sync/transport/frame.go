@@ -136,7 +136,10 @@ func (r *FrameReader) readChunk(chunk []byte) error {
 }
 
 func badFrameError(why string) error {
-	return fault.New(fault.Invalid, "transport.ReadFrame", i18n.T("transport.badFrame", "The other device sent an invalid message ({{.detail}}). Nothing was changed.", "detail", why))
+	return fault.New(
+		fault.Invalid, "transport.ReadFrame",
+		i18n.T("transport.badFrame", "The other device sent an invalid message ({{.detail}}). Nothing was changed.", "detail", why),
+	)
 }
 
 // FrameWriter writes frames. It is safe for concurrent use: frames never mix.
@@ -157,7 +160,9 @@ func NewFrameWriter(to io.Writer, codec *Codec) *FrameWriter {
 // WriteFrame sends one payload of at most limit.FrameBytesMax. After an error the connection is unusable.
 func (w *FrameWriter) WriteFrame(payload []byte) error {
 	if len(payload) > limit.FrameBytesMax {
-		return fault.New(fault.Internal, "transport.WriteFrame", i18n.T("transport.frameTooLarge", "A message to another device is too large to send."))
+		return fault.New(
+			fault.Internal, "transport.WriteFrame", i18n.T("transport.frameTooLarge", "A message to another device is too large to send."),
+		)
 	}
 	frame := w.encode(payload)
 	w.mu.Lock()

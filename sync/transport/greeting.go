@@ -69,7 +69,10 @@ func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now t
 		return revokedError(peer.Name)
 	case enrol.Inactive:
 		if credentials.Identity().Role != enrol.Node {
-			return fault.New(enrol.PersonInactive, "transport.objection", i18n.T("transport.personInactive", "The user of the device {{.device}} is inactive.", "device", peer.Name))
+			return fault.New(
+				enrol.PersonInactive, "transport.objection",
+				i18n.T("transport.personInactive", "The user of the device {{.device}} is inactive.", "device", peer.Name),
+			)
 		}
 	case enrol.ToBeWiped:
 		return fault.New(
@@ -85,7 +88,10 @@ func revokedError(device string) error {
 	return fault.New(
 		enrol.DeviceRevoked,
 		"transport.objection",
-		i18n.T("transport.revoked", "The device {{.device}} has been revoked. Its work is still saved on it. Contact an administrator.", "device", device),
+		i18n.T(
+			"transport.revoked", "The device {{.device}} has been revoked. Its work is still saved on it. Contact an administrator.",
+			"device", device,
+		),
 	)
 }
 
@@ -97,7 +103,11 @@ func checkExpiry(peer enrol.Identity, now time.Time) error {
 	return fault.New(
 		enrol.CertificateExpired,
 		"transport.expiry",
-		i18n.T("transport.expired", "The certificate of {{.device}} expired on {{.date}}. It is renewed as soon as that device reaches a node; its work is still saved.", "device", peer.Name, "date", i18n.Date(peer.Expires.UTC())),
+		i18n.T(
+			"transport.expired",
+			"The certificate of {{.device}} expired on {{.date}}. It is renewed as soon as that device reaches a node; its work is still saved.",
+			"device", peer.Name, "date", i18n.Date(peer.Expires.UTC()),
+		),
 	)
 }
 
@@ -108,7 +118,10 @@ func sendGreeting(w io.Writer, g greeting) error {
 		return err
 	}
 	if len(raw) > greetingBytesMax {
-		return fault.New(fault.Internal, "transport.sendGreeting", i18n.T("transport.refusalTooLong", "The reason for refusing the connection is too long to send."))
+		return fault.New(
+			fault.Internal, "transport.sendGreeting",
+			i18n.T("transport.refusalTooLong", "The reason for refusing the connection is too long to send."),
+		)
 	}
 	_, err = w.Write(append(binary.BigEndian.AppendUint16(nil, uint16(len(raw))), raw...))
 	return err
@@ -122,7 +135,10 @@ func receiveGreeting(r io.Reader, into *greeting) error {
 	}
 	n := binary.BigEndian.Uint16(length[:])
 	if n > greetingBytesMax {
-		return fault.New(fault.Invalid, "transport.receiveGreeting", i18n.T("transport.notHoldfast", "The other device does not use Holdfast's protocol."))
+		return fault.New(
+			fault.Invalid, "transport.receiveGreeting",
+			i18n.T("transport.notHoldfast", "The other device does not use Holdfast's protocol."),
+		)
 	}
 	raw := make([]byte, n)
 	if _, err := io.ReadFull(r, raw); err != nil {

@@ -40,7 +40,10 @@ type Config struct {
 // limits.
 func (c *Config) validateAndSetDefaults() error {
 	if len(c.Addresses) == 0 && c.Socket == nil || len(c.Protocols) == 0 || c.Credentials == nil {
-		return fault.New(fault.Invalid, "transport.Listen", i18n.T("transport.incompleteConfig", "A listener needs an address, a protocol and this device's certificate."))
+		return fault.New(
+			fault.Invalid, "transport.Listen",
+			i18n.T("transport.incompleteConfig", "A listener needs an address, a protocol and this device's certificate."),
+		)
 	}
 	if c.ConnectionsMax == 0 {
 		c.ConnectionsMax = limit.ConnectionsMax
@@ -282,10 +285,26 @@ func wrapListenError(err error, address string) error {
 			err,
 			fault.PortInUse,
 			op,
-			i18n.T("transport.portInUse", "Another program is already listening on {{.address}}. Stop it, or choose another port: with --peers for holdfast serve, or with --listen for holdfast node.", "address", address),
+			i18n.T(
+				"transport.portInUse",
+				"Another program is already listening on {{.address}}. Stop it, or choose another port: with --peers for holdfast serve, or with --listen for holdfast node.",
+				"address", address,
+			),
 		)
 	case errors.Is(err, syscall.EACCES), onWindows && number == windowsForbidden:
-		return fault.Wrap(err, fault.Forbidden, op, i18n.T("transport.portForbidden", "This user may not listen on {{.address}}. Choose a port above 1023 with --listen.", "address", address))
+		return fault.Wrap(
+			err, fault.Forbidden, op,
+			i18n.T(
+				"transport.portForbidden", "This user may not listen on {{.address}}. Choose a port above 1023 with --listen.", "address",
+				address,
+			),
+		)
 	}
-	return fault.Wrap(err, fault.Invalid, op, i18n.T("transport.listenFailed", "Holdfast cannot listen on {{.address}}. Check that the address belongs to this computer.", "address", address))
+	return fault.Wrap(
+		err, fault.Invalid, op,
+		i18n.T(
+			"transport.listenFailed", "Holdfast cannot listen on {{.address}}. Check that the address belongs to this computer.", "address",
+			address,
+		),
+	)
 }

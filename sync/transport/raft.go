@@ -28,7 +28,10 @@ func RaftAddress(device record.DeviceID, address string) raft.ServerAddress {
 func ParseRaftAddress(text raft.ServerAddress) (device record.DeviceID, address string, err error) {
 	name, address, found := strings.Cut(string(text), "@")
 	if !found {
-		return device, "", fault.New(fault.Invalid, "transport.ParseRaftAddress", i18n.T("transport.notANodeAddress", "“{{.address}}” is not the address of a node.", "address", text))
+		return device, "", fault.New(
+			fault.Invalid, "transport.ParseRaftAddress",
+			i18n.T("transport.notANodeAddress", "“{{.address}}” is not the address of a node.", "address", text),
+		)
 	}
 	device, err = record.ParseDevice(name)
 	return device, address, err

@@ -65,7 +65,8 @@ func isPeerProtocol(protocol string) bool { return protocol == Session || isNode
 func verifyPeer(credentials *enrol.Credentials, presented []*x509.Certificate) (enrol.Identity, error) {
 	if len(presented) == 0 {
 		return enrol.Identity{}, fault.New(
-			enrol.NotEnrolled, "transport.peerOf", i18n.T("transport.noCertificate", "The other device presented no certificate: it has not joined this cluster."),
+			enrol.NotEnrolled, "transport.peerOf",
+			i18n.T("transport.noCertificate", "The other device presented no certificate: it has not joined this cluster."),
 		)
 	}
 	return credentials.Verify(presented[0].Raw)
@@ -99,12 +100,19 @@ func checkExpected(peer enrol.Identity, protocol string, own, expect record.Devi
 		return fault.New(
 			OwnDevice,
 			op,
-			i18n.T("transport.sameDevice", "This address leads back to this device. If it is another computer, its disk is a copy of this one's, and it must join again as a new device."),
+			i18n.T(
+				"transport.sameDevice",
+				"This address leads back to this device. If it is another computer, its disk is a copy of this one's, and it must join again as a new device.",
+			),
 		)
 	}
 	if !expect.IsZero() && peer.Device != expect {
 		return fault.New(
-			WrongPeer, op, i18n.T("transport.wrongPeer", "An unexpected device ({{.device}}) answered at this address. The address may have changed.", "device", peer.Name),
+			WrongPeer, op,
+			i18n.T(
+				"transport.wrongPeer", "An unexpected device ({{.device}}) answered at this address. The address may have changed.",
+				"device", peer.Name,
+			),
 		)
 	}
 	if isNodesOnly(protocol) && peer.Role != enrol.Node {
@@ -114,7 +122,10 @@ func checkExpected(peer enrol.Identity, protocol string, own, expect record.Devi
 }
 
 func notANodeError(op string) error {
-	return fault.New(fault.Forbidden, op, i18n.T("transport.notANode", "Only nodes replicate the cluster's log, and one of the two devices is a desktop."))
+	return fault.New(
+		fault.Forbidden, op,
+		i18n.T("transport.notANode", "Only nodes replicate the cluster's log, and one of the two devices is a desktop."),
+	)
 }
 
 // wrapDialError gives a dial or handshake error a code and a user-facing message. Errors that already have a code are returned
@@ -127,14 +138,24 @@ func wrapDialError(err error, op, address string) error {
 	case err == nil || errors.As(err, &f):
 		return err
 	case isAlert && strings.HasSuffix(refused.Err.Error(), "no application protocol"):
-		return fault.Wrap(err, fault.Unavailable, op, i18n.T("transport.protocolNotOffered", "The device at {{.address}} does not offer the requested service.", "address", address))
+		return fault.Wrap(
+			err, fault.Unavailable, op,
+			i18n.T("transport.protocolNotOffered", "The device at {{.address}} does not offer the requested service.", "address", address),
+		)
 	case isAlert:
 		return fault.Wrap(
 			err, enrol.NotEnrolled, op,
-			i18n.T("transport.certificateRefused", "The device at {{.address}} rejected this device's certificate: the two belong to different clusters.", "address", address),
+			i18n.T(
+				"transport.certificateRefused",
+				"The device at {{.address}} rejected this device's certificate: the two belong to different clusters.", "address", address,
+			),
 		)
 	}
 	return fault.Wrap(
-		err, fault.Unavailable, op, i18n.T("transport.unreachable", "The device at {{.address}} could not be reached or closed the connection. Holdfast will try again.", "address", address),
+		err, fault.Unavailable, op,
+		i18n.T(
+			"transport.unreachable", "The device at {{.address}} could not be reached or closed the connection. Holdfast will try again.",
+			"address", address,
+		),
 	)
 }

@@ -95,9 +95,14 @@ func writeFault(err error, op, path string) error {
 	message := i18n.T("diskFile.writeFailed", "The file {{.path}} could not be written. Check the disk, then try again.", "path", path)
 	switch code {
 	case fault.DiskFull:
-		message = i18n.T("diskFile.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No data was lost.", "path", path)
+		message = i18n.T(
+			"diskFile.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No data was lost.", "path", path,
+		)
 	case fault.ReadOnly:
-		message = i18n.T("diskFile.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path", path)
+		message = i18n.T(
+			"diskFile.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path",
+			path,
+		)
 	}
 	return fault.Wrap(err, code, op, message)
 }

@@ -87,7 +87,8 @@ func TestEveryLanguageLoads(t *testing.T) {
 }
 
 func TestPseudoLocaleKeepsArguments(t *testing.T) {
-	if got, want := For(PseudoTag).Text(T("test.open", "Open the file {{.name}}", "name", "notes")), "⟦Ópén thé fílé notes ··⟧"; got != want {
+	if got, want := For(PseudoTag).Text(T("test.open", "Open the file {{.name}}", "name", "notes")),
+		"⟦Ópén thé fílé notes ··⟧"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

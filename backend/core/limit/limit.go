@@ -29,8 +29,6 @@ const (
 	AttachmentsMax    = 500
 	FileNameBytesMax  = 255
 	MediaTypeBytesMax = 127
-	// WaitingEditsMax bounds the edits of one peer that wait for an unknown base.
-	WaitingEditsMax = 10_000
 	// PageRowsMax bounds one page of a list.
 	PageRowsMax = 200
 	// NestingMax bounds the nesting of decoded CBOR.

@@ -57,18 +57,30 @@ func (f *File) Check() error {
 	switch {
 	case f.Size < 0 || f.Size > limit.BlobBytesMax:
 		return fault.New(
-			fault.Invalid, op, i18n.T("attachmentFile.tooLarge", "The file is larger than {{.max}} MiB. Split it, or store it elsewhere and add a link.", "max", limit.BlobBytesMax>>20),
+			fault.Invalid, op,
+			i18n.T(
+				"attachmentFile.tooLarge", "The file is larger than {{.max}} MiB. Split it, or store it elsewhere and add a link.", "max",
+				limit.BlobBytesMax>>20,
+			),
 		)
 	case f.Name == "" || f.Name != SanitiseName(f.Name):
-		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.invalidName", "The file needs a name without folders or control characters."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("attachmentFile.invalidName", "The file needs a name without folders or control characters."),
+		)
 	case f.Media != NormaliseMediaType(f.Media):
 		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.invalidType", "“{{.type}}” is not a valid file type.", "type", f.Media))
 	case (f.Signer == "") != (f.Signed == ""):
-		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureIncomplete", "A signature needs the signer's name and the text that is being signed."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("attachmentFile.signatureIncomplete", "A signature needs the signer's name and the text that is being signed."),
+		)
 	case f.Signer != "" && !IsSafeImage(f.Media):
 		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureNotImage", "A signature must be an image."))
 	case len(f.Signer) > limit.FileNameBytesMax || len(f.Signed) > signedBytesMax:
-		return fault.New(fault.Invalid, op, i18n.T("attachmentFile.signatureTooMuch", "This is too much for one signature. Have the visits signed one at a time."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("attachmentFile.signatureTooMuch", "This is too much for one signature. Have the visits signed one at a time."),
+		)
 	}
 	return nil
 }

@@ -95,7 +95,10 @@ func VerifyPack(pack []byte) (*Report, error) {
 	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) ||
 		!ed25519.Verify(key, claimed.signedMessage(), signature) {
 		return nil, errPackAltered(
-			i18n.T("auditLog.sealInvalid", "The seal in its last line is missing or changed. Copy the file as it is: saving it from an editor or a browser changes it."),
+			i18n.T(
+				"auditLog.sealInvalid",
+				"The seal in its last line is missing or changed. Copy the file as it is: saving it from an editor or a browser changes it.",
+			),
 		)
 	}
 	if found := digestOf(content); found != claimed {
@@ -122,14 +125,21 @@ func errPackAltered(how i18n.Text) error {
 // describeDifference explains how the content differs from the sealed digest.
 func (d digest) describeDifference(found digest, content []byte) i18n.Text {
 	if found.Length != d.Length {
-		return i18n.T("auditLog.packLength", "There are {{.found}} bytes before its seal instead of {{.expected}}.", "found", found.Length, "expected", d.Length)
+		return i18n.T(
+			"auditLog.packLength", "There are {{.found}} bytes before its seal instead of {{.expected}}.", "found", found.Length,
+			"expected", d.Length,
+		)
 	}
 	by := found.Sum - d.Sum
 	if at := (found.Weighted - d.Weighted) / cmp.Or(by, 1); at >= 0 && at < d.Length {
 		repaired := bytes.Clone(content)
 		if repaired[at] -= byte(by); sha256.Sum256(repaired) == d.Hash {
 			line, around := bytes.Count(content[:at], []byte("\n"))+1, content[max(at-20, 0):min(at+20, d.Length)]
-			return i18n.T("auditLog.packByte", "Byte {{.position}}, in line {{.line}}, is {{.found}} and was {{.expected}}, within {{.context}}.", "position", at+1, "line", line, "found", strconv.QuoteRune(rune(content[at])), "expected", strconv.QuoteRune(rune(repaired[at])), "context", strconv.Quote(string(around)))
+			return i18n.T(
+				"auditLog.packByte", "Byte {{.position}}, in line {{.line}}, is {{.found}} and was {{.expected}}, within {{.context}}.",
+				"position", at+1, "line", line, "found", strconv.QuoteRune(rune(content[at])), "expected",
+				strconv.QuoteRune(rune(repaired[at])), "context", strconv.Quote(string(around)),
+			)
 		}
 	}
 	return i18n.T("auditLog.packBytes", "Several bytes were changed.")

@@ -66,7 +66,8 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 			return v.report, v.errAltered(i18n.T("auditLog.lineTooLong", "The line is longer than any valid entry."))
 		}
 		return v.report, fault.Wrap(
-			err, fault.Unavailable, opVerify, i18n.T("auditLog.readFailed", "The file could not be read completely. Copy it again and repeat the check."),
+			err, fault.Unavailable, opVerify,
+			i18n.T("auditLog.readFailed", "The file could not be read completely. Copy it again and repeat the check."),
 		)
 	}
 	switch {
@@ -76,7 +77,11 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 		return v.report, fault.New(
 			Altered,
 			opVerify,
-			i18n.T("auditLog.truncated", "The file ends after entry {{.number}} of “{{.space}}”: its end is missing. Everything up to that point is as it was committed.", "number", v.space.commits, "space", v.space.name),
+			i18n.T(
+				"auditLog.truncated",
+				"The file ends after entry {{.number}} of “{{.space}}”: its end is missing. Everything up to that point is as it was committed.",
+				"number", v.space.commits, "space", v.space.name,
+			),
 		)
 	}
 	return v.report, nil
@@ -151,7 +156,12 @@ func (v *verifier) verifyHead(h Head, err error) error {
 	case err != nil || h.Format == 0:
 		return notAHistory(err)
 	case h.Format > FormatVersion:
-		return fault.New(fault.NewerFormat, opVerify, i18n.T("auditLog.newer", "This history was exported by a newer version of Holdfast. Verify it with that version or a later one."))
+		return fault.New(
+			fault.NewerFormat, opVerify,
+			i18n.T(
+				"auditLog.newer", "This history was exported by a newer version of Holdfast. Verify it with that version or a later one.",
+			),
+		)
 	}
 	v.report.Head = h
 	return nil
@@ -176,7 +186,13 @@ func (v *verifier) verifyCommit(c *Commit) error {
 	}
 	s := v.space
 	if c.Space != s.name || c.Number != s.commits+1 {
-		return v.errAlteredAt(c, i18n.T("auditLog.outOfOrder", "The entry does not follow entry {{.number}} of “{{.space}}”: entries are missing or out of order.", "number", s.commits, "space", s.name))
+		return v.errAlteredAt(
+			c,
+			i18n.T(
+				"auditLog.outOfOrder", "The entry does not follow entry {{.number}} of “{{.space}}”: entries are missing or out of order.",
+				"number", s.commits, "space", s.name,
+			),
+		)
 	}
 	sealed := record.Sealed{Header: c.Header, Payload: c.Payload, Signature: c.Signature}
 	edit, err := record.Open(sealed)
@@ -194,7 +210,13 @@ func (v *verifier) verifyCommit(c *Commit) error {
 		return v.errAlteredAt(c, why)
 	}
 	if edit.Redacted() != c.Removed {
-		return v.errAlteredAt(c, i18n.T("auditLog.erasureMismatch", "The content is missing without being marked as erased, or is present although it is marked as erased."))
+		return v.errAlteredAt(
+			c,
+			i18n.T(
+				"auditLog.erasureMismatch",
+				"The content is missing without being marked as erased, or is present although it is marked as erased.",
+			),
+		)
 	}
 	v.authors[edit.ID.Device] = true
 	return v.verifyChain(c, &outcome)
@@ -267,10 +289,16 @@ func (v *verifier) verifyEnd(e *End) error {
 	case s == nil:
 		return v.errAltered(i18n.T("auditLog.emptySection", "The line ends a section that has no entries."))
 	case e.Space != s.name || e.Last != s.commits:
-		return v.errAltered(i18n.T("auditLog.entryCount", "The line says that “{{.space}}” has {{.claimed}} entries, but there are {{.found}}.", "space", e.Space, "claimed", e.Last, "found", s.commits))
+		return v.errAltered(i18n.T(
+			"auditLog.entryCount", "The line says that “{{.space}}” has {{.claimed}} entries, but there are {{.found}}.", "space", e.Space,
+			"claimed", e.Last, "found", s.commits,
+		))
 	case len(s.removed) > 0:
 		first := slices.Min(slices.Collect(maps.Keys(s.removed)))
-		return v.errAltered(i18n.T("auditLog.unconfirmedErasure", "The line ends “{{.space}}”, but no decision in it erased the content of entry {{.number}}.", "space", e.Space, "number", first))
+		return v.errAltered(i18n.T(
+			"auditLog.unconfirmedErasure", "The line ends “{{.space}}”, but no decision in it erased the content of entry {{.number}}.",
+			"space", e.Space, "number", first,
+		))
 	case e.Chain != s.chain.String():
 		return v.errAltered(i18n.T("auditLog.wrongEnd", "The line does not name the last entry of “{{.space}}”.", "space", e.Space))
 	}
@@ -285,10 +313,19 @@ func (v *verifier) verifyEnd(e *End) error {
 
 // errAltered returns the Altered fault for the current line. why says what is wrong with it.
 func (v *verifier) errAltered(why i18n.Text) error {
-	return fault.New(Altered, opVerify, i18n.T("auditLog.altered", "The history was altered at line {{.line}}. {{.finding}}", "line", v.number, "finding", why))
+	return fault.New(
+		Altered, opVerify,
+		i18n.T("auditLog.altered", "The history was altered at line {{.line}}. {{.finding}}", "line", v.number, "finding", why),
+	)
 }
 
 // errAlteredAt is errAltered for a line that holds a commit, and also names the commit's number and space.
 func (v *verifier) errAlteredAt(c *Commit, why i18n.Text) error {
-	return fault.New(Altered, opVerify, i18n.T("auditLog.alteredAt", "The history was altered at entry {{.number}} of “{{.space}}” (line {{.line}}). {{.finding}}", "number", c.Number, "space", c.Space, "line", v.number, "finding", why))
+	return fault.New(
+		Altered, opVerify,
+		i18n.T(
+			"auditLog.alteredAt", "The history was altered at entry {{.number}} of “{{.space}}” (line {{.line}}). {{.finding}}", "number",
+			c.Number, "space", c.Space, "line", v.number, "finding", why,
+		),
+	)
 }

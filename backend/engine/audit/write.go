@@ -43,7 +43,11 @@ func (w *Writer) WriteCommit(c *Commit, after record.Hash) error {
 func (w *Writer) WriteEnd(f record.Frontier) error {
 	if w.chain != f.Chain {
 		return fault.New(Altered, "audit.Writer.End",
-			i18n.T("auditLog.localAltered", "The history of “{{.space}}” on this device differs from the committed one. Run “holdfast doctor”, and export the history on another device.", "space", f.Space))
+			i18n.T(
+				"auditLog.localAltered",
+				"The history of “{{.space}}” on this device differs from the committed one. Run “holdfast doctor”, and export the history on another device.",
+				"space", f.Space,
+			))
 	}
 	return w.out.Encode(End{Space: f.Space, Last: f.Commit, Chain: f.Chain.String()})
 }

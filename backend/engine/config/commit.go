@@ -72,7 +72,13 @@ func (r *Repository) applyEdits(ctx context.Context, s *filesystem.Storage, befo
 			return nil, fault.New(fault.Invalid, op, i18n.T("config.notText", "The file “{{.file}}” is not a text file.", "file", c.Path))
 		}
 		if len(c.Content) > maxFileBytes {
-			return nil, fault.New(fault.Invalid, op, i18n.T("config.namedFileTooLarge", "The file “{{.file}}” is larger than {{.limit}} KiB.", "file", c.Path, "limit", maxFileBytes>>10))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"config.namedFileTooLarge", "The file “{{.file}}” is larger than {{.limit}} KiB.", "file", c.Path, "limit",
+					maxFileBytes>>10,
+				),
+			)
 		}
 		after[c.Path] = plumbing.ZeroHash
 	}

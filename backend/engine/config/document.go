@@ -108,7 +108,9 @@ func (d *Document) parse() (ast.Node, bool) {
 		return nil, false
 	}
 	if len(file.Docs) != 1 || file.Docs[0].Body == nil {
-		d.AddProblemAt(Position{1, 1}, i18n.T("config.oneDocument", "The file must contain exactly one YAML document, which must not be empty."), nil)
+		d.AddProblemAt(
+			Position{1, 1}, i18n.T("config.oneDocument", "The file must contain exactly one YAML document, which must not be empty."), nil,
+		)
 		return nil, false
 	}
 	return file.Docs[0].Body, true
@@ -209,7 +211,14 @@ func (d *Document) addYAMLError(err error) {
 		d.AddProblemAt(Position{1, 1}, i18n.T("config.invalidYAML", "The file cannot be read as YAML."), nil)
 		return
 	}
-	d.AddProblemAt(tokenPosition(detailed.GetToken()), i18n.T("config.invalidYAMLDetail", "The file cannot be read as YAML: {{.detail}}", "detail", firstLineAsSentence(detailed.GetMessage())), nil)
+	d.AddProblemAt(
+		tokenPosition(detailed.GetToken()),
+		i18n.T(
+			"config.invalidYAMLDetail", "The file cannot be read as YAML: {{.detail}}", "detail",
+			firstLineAsSentence(detailed.GetMessage()),
+		),
+		nil,
+	)
 }
 
 // firstLineAsSentence returns the first line of a message, ending in a full stop.
@@ -259,7 +268,10 @@ func (d *Document) DropUnknown(path string, entries, known []string, unknown Unk
 			kept = append(kept, entry)
 			continue
 		}
-		d.AddNoticeAt(d.Locate(fmt.Sprintf("%s[%d]", path, i)), i18n.T("config.ignored", "{{.problem}} It is ignored.", "problem", unknown(entry)), known)
+		d.AddNoticeAt(
+			d.Locate(fmt.Sprintf("%s[%d]", path, i)), i18n.T("config.ignored", "{{.problem}} It is ignored.", "problem", unknown(entry)),
+			known,
+		)
 	}
 	return kept
 }

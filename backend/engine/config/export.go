@@ -21,7 +21,13 @@ func (r *Repository) Export(ctx context.Context, commit Hash, dir string) error 
 		return err
 	}
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
-		return fault.New(fault.Invalid, op, i18n.T("config.exportFolderNotEmpty", "The folder {{.folder}} is not empty. Choose an empty folder, so that nothing is overwritten.", "folder", dir))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"config.exportFolderNotEmpty",
+				"The folder {{.folder}} is not empty. Choose an empty folder, so that nothing is overwritten.", "folder", dir,
+			),
+		)
 	}
 	for _, path := range sortedKeys(tree) {
 		if err := ctx.Err(); err != nil {
@@ -34,7 +40,11 @@ func (r *Repository) Export(ctx context.Context, commit Hash, dir string) error 
 		}
 		if err != nil {
 			return fault.Wrap(
-				err, diskfile.Code(err), op, i18n.T("config.exportFailed", "The file {{.file}} could not be written. Check the disk and the folder's permissions.", "file", file),
+				err, diskfile.Code(err), op,
+				i18n.T(
+					"config.exportFailed", "The file {{.file}} could not be written. Check the disk and the folder's permissions.", "file",
+					file,
+				),
 			)
 		}
 	}

@@ -31,10 +31,14 @@ func (s *Schema) ReadFolder(ctx context.Context, dir string) (Folder, error) {
 	const op = "config.ReadFolder"
 	info, err := os.Stat(dir)
 	if err != nil {
-		return Folder{}, fault.Wrap(err, fault.NotFound, op, i18n.T("config.folderNotFound", "The configuration folder {{.folder}} does not exist.", "folder", dir))
+		return Folder{}, fault.Wrap(
+			err, fault.NotFound, op, i18n.T("config.folderNotFound", "The configuration folder {{.folder}} does not exist.", "folder", dir),
+		)
 	}
 	if !info.IsDir() {
-		return Folder{}, fault.New(fault.Invalid, op, i18n.T("config.notAFolder", "{{.path}} is a file. Specify the configuration folder.", "path", dir))
+		return Folder{}, fault.New(
+			fault.Invalid, op, i18n.T("config.notAFolder", "{{.path}} is a file. Specify the configuration folder.", "path", dir),
+		)
 	}
 	for _, repository := range []string{filepath.Join(dir, "configuration.git"), dir} {
 		if isBareRepository(repository) {
@@ -96,7 +100,13 @@ func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 		return err
 	})
 	if err != nil {
-		return nil, fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.folderUnreadable", "The configuration in {{.folder}} cannot be read. Check the permissions of its files.", "folder", dir))
+		return nil, fault.Wrap(
+			err, diskfile.Code(err), op,
+			i18n.T(
+				"config.folderUnreadable", "The configuration in {{.folder}} cannot be read. Check the permissions of its files.", "folder",
+				dir,
+			),
+		)
 	}
 	return tree, nil
 }
@@ -109,7 +119,11 @@ func readBounded(file string) (string, error) {
 	}
 	if !info.Mode().IsRegular() || info.Size() > maxFileBytes {
 		return "", fault.New(
-			fault.Invalid, "config.ReadFolder", i18n.T("config.notAConfigurationFile", "{{.file}} is not a configuration file: it is too large or not a regular file.", "file", file),
+			fault.Invalid, "config.ReadFolder",
+			i18n.T(
+				"config.notAConfigurationFile", "{{.file}} is not a configuration file: it is too large or not a regular file.", "file",
+				file,
+			),
 		)
 	}
 	content, err := os.ReadFile(file)
@@ -133,22 +147,39 @@ func (t Tree) CalendarNamed(name string) (*sla.Calendar, error) {
 	l.loadEach(filesCalendar, l.loadCalendar)
 	keys := sortedKeys(l.config.Calendars)
 	if len(keys) == 0 {
-		return nil, fault.New(fault.NotFound, op, i18n.T("config.noCalendars", "There is no calendar in this folder. Calendars are files such as calendars/office.yaml."))
+		return nil, fault.New(
+			fault.NotFound, op,
+			i18n.T("config.noCalendars", "There is no calendar in this folder. Calendars are files such as calendars/office.yaml."),
+		)
 	}
 	at := slices.Index(keys, name)
 	if at < 0 {
 		at = slices.IndexFunc(keys, func(key string) bool { c := l.config.Calendars[key]; return c != nil && c.Label() == name })
 	}
 	if at < 0 {
-		return nil, fault.New(fault.NotFound, op, i18n.T("config.calendarNotFound", "There is no calendar “{{.name}}”. Available calendars: {{.available}}.", "name", name, "available", strings.Join(keys, ", ")))
+		return nil, fault.New(
+			fault.NotFound, op,
+			i18n.T(
+				"config.calendarNotFound", "There is no calendar “{{.name}}”. Available calendars: {{.available}}.", "name", name,
+				"available", strings.Join(keys, ", "),
+			),
+		)
 	}
 	if calendar := l.config.Calendars[keys[at]]; calendar != nil {
 		return calendar, nil
 	}
 	for _, p := range l.problems {
 		if KeyOf(p.File) == keys[at] {
-			return nil, fault.New(fault.Invalid, op, i18n.T("config.calendarInvalid", "The calendar has an error in {{.file}}, line {{.line}}: {{.problem}}", "file", p.File, "line", p.Line, "problem", p.What))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"config.calendarInvalid", "The calendar has an error in {{.file}}, line {{.line}}: {{.problem}}", "file", p.File,
+					"line", p.Line, "problem", p.What,
+				),
+			)
 		}
 	}
-	return nil, fault.New(fault.Invalid, op, i18n.T("config.calendarUnreadable", "The calendar “{{.name}}” cannot be read.", "name", keys[at]))
+	return nil, fault.New(
+		fault.Invalid, op, i18n.T("config.calendarUnreadable", "The calendar “{{.name}}” cannot be read.", "name", keys[at]),
+	)
 }

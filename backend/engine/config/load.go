@@ -114,7 +114,9 @@ func (l *Loader) checkFileNames() {
 	for _, s := range l.schema.cachedFiles() {
 		known[path.Dir(s.Pattern)] = true
 		if _, exists := l.tree[s.Pattern]; s.Required && !exists {
-			l.problems = append(l.problems, fileProblem(s.Pattern, i18n.T("config.fileMissing", "The file is missing. {{.purpose}}", "purpose", s.Means)))
+			l.problems = append(
+				l.problems, fileProblem(s.Pattern, i18n.T("config.fileMissing", "The file is missing. {{.purpose}}", "purpose", s.Means)),
+			)
 		}
 	}
 	for _, file := range sortedKeys(l.tree) {
@@ -124,7 +126,11 @@ func (l *Loader) checkFileNames() {
 		if stored := l.schema.StoredPath(file); stored != file {
 			l.config.Notices = append(l.config.Notices, fileProblem(
 				file,
-				i18n.T("config.fileBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.", "path", stored),
+				i18n.T(
+					"config.fileBreaksFirstRelease",
+					"Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.",
+					"path", stored,
+				),
 			))
 			continue
 		}

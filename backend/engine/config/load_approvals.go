@@ -97,7 +97,14 @@ func (l *Loader) loadApprovals(file string) {
 	}
 	defer l.Collect(d)
 	if kinds := l.schema.approvableKinds(); !slices.Contains(kinds, KeyOf(file)) {
-		d.AddNoticeAt(Position{1, 1}, i18n.T("config.notApprovable", "Records of the type “{{.kind}}” do not support approvals, so this file has no effect.", "kind", KeyOf(file)), kinds)
+		d.AddNoticeAt(
+			Position{1, 1},
+			i18n.T(
+				"config.notApprovable", "Records of the type “{{.kind}}” do not support approvals, so this file has no effect.", "kind",
+				KeyOf(file),
+			),
+			kinds,
+		)
 		return
 	}
 	if l.config.Approvals == nil {

@@ -14,7 +14,8 @@ import (
 func automationShape() Shape {
 	conditions := func(description string) Shape {
 		return MapOf(
-			description, List("any of these values matches", Text("a choice's key, a name, part of a text, yes, no, or none for an empty field")),
+			description,
+			List("any of these values matches", Text("a choice's key, a name, part of a text, yes, no, or none for an empty field")),
 		)
 	}
 	return Object(
@@ -93,10 +94,16 @@ func (l *Loader) loadAutomationRule(file string) {
 	}
 	quiet := slices.Contains(rule.On, automation.Quiet)
 	if rule.After = d.parseTarget("after", content.After); quiet != (content.After != "") {
-		d.AddProblem("when", i18n.T("config.quietNeedsAfter", "Use “quiet” and “after” together: “after” sets how long the record must be inactive."), nil)
+		d.AddProblem(
+			"when",
+			i18n.T("config.quietNeedsAfter", "Use “quiet” and “after” together: “after” sets how long the record must be inactive."), nil,
+		)
 	}
 	if slices.Contains(rule.On, automation.Changed) && len(content.If)+len(content.Unless) == 0 {
-		d.AddProblem("when", i18n.T("config.changedNeedsCondition", "Add a condition under “if”. Without one, the rule would run on every edit."), nil)
+		d.AddProblem(
+			"when", i18n.T("config.changedNeedsCondition", "Add a condition under “if”. Without one, the rule would run on every edit."),
+			nil,
+		)
 	}
 	rule.If, rule.Unless = l.parseConditions(d, "if", &rule, content.If), l.parseConditions(d, "unless", &rule, content.Unless)
 	rule.Do = l.parseAction(d, rule.Kinds[0], &content.Then)

@@ -93,7 +93,9 @@ func (l *Loader) loadCustomFields(file string) {
 	defer l.Collect(d)
 	names := l.schema.KindNames()
 	if len(content.Kinds) == 0 && len(d.invalidPaths) == 0 {
-		d.AddNoticeAt(d.Locate("kinds"), i18n.T("config.fieldsWithoutKind", "No record type is listed, so these fields are not used."), names)
+		d.AddNoticeAt(
+			d.Locate("kinds"), i18n.T("config.fieldsWithoutKind", "No record type is listed, so these fields are not used."), names,
+		)
 	}
 	kinds := d.DropUnknown("kinds", content.Kinds, names, UnknownKind)
 	for i, custom := range content.Fields {
@@ -103,7 +105,14 @@ func (l *Loader) loadCustomFields(file string) {
 		}
 		for _, kind := range kinds {
 			if slices.ContainsFunc(l.config.Fields[kind], func(f record.Definition) bool { return f.Name == definition.Name }) {
-				d.AddProblem(fmt.Sprintf("fields[%d].key", i), i18n.T("config.duplicateField", "“{{.key}}” is defined twice for the record type {{.kind}}.", "key", custom.Key, "kind", kind), nil)
+				d.AddProblem(
+					fmt.Sprintf("fields[%d].key", i),
+					i18n.T(
+						"config.duplicateField", "“{{.key}}” is defined twice for the record type {{.kind}}.", "key", custom.Key, "kind",
+						kind,
+					),
+					nil,
+				)
 				continue
 			}
 			l.config.Fields[kind] = append(l.config.Fields[kind], definition)
@@ -130,7 +139,14 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 		return definition, false
 	}
 	if !customFieldKey.MatchString(f.Key) {
-		return reject("key", i18n.T("config.invalidKey", "“{{.key}}” is not a valid key. Use lowercase letters, digits and _, and start with a letter.", "key", f.Key), nil)
+		return reject(
+			"key",
+			i18n.T(
+				"config.invalidKey", "“{{.key}}” is not a valid key. Use lowercase letters, digits and _, and start with a letter.", "key",
+				f.Key,
+			),
+			nil,
+		)
 	}
 	if f.Unit != "" {
 		definition.Label += " (" + f.Unit + ")"
@@ -193,14 +209,21 @@ func (l *Loader) resolveFieldConditions() {
 		name := kind.ResolveFieldName(dependency.on)
 		if _, exists := kind.Field(name); !exists {
 			notice := dependency.at
-			notice.What = i18n.T("config.conditionFieldUnknown", "The record type “{{.kind}}” has no field “{{.on}}”, so “{{.field}}” is never shown there.", "kind", i18n.Term(kind.Label), "on", dependency.on, "field", i18n.Term(field.Label))
+			notice.What = i18n.T(
+				"config.conditionFieldUnknown", "The record type “{{.kind}}” has no field “{{.on}}”, so “{{.field}}” is never shown there.",
+				"kind", i18n.Term(kind.Label), "on", dependency.on, "field", i18n.Term(field.Label),
+			)
 			l.config.Notices = append(l.config.Notices, notice)
 		}
 		if choices := l.possibleValues(kind, name); len(choices) > 0 {
 			for _, value := range dependency.values {
 				if !slices.Contains(choices, value) {
 					notice := dependency.at
-					notice.What = i18n.T("config.conditionValueUnknown", "The field “{{.on}}” of the record type “{{.kind}}” is never “{{.value}}”, so this value never shows “{{.field}}”.", "on", dependency.on, "kind", i18n.Term(kind.Label), "value", value, "field", i18n.Term(field.Label))
+					notice.What = i18n.T(
+						"config.conditionValueUnknown",
+						"The field “{{.on}}” of the record type “{{.kind}}” is never “{{.value}}”, so this value never shows “{{.field}}”.",
+						"on", dependency.on, "kind", i18n.Term(kind.Label), "value", value, "field", i18n.Term(field.Label),
+					)
 					notice.Allowed = choices
 					l.config.Notices = append(l.config.Notices, notice)
 				}

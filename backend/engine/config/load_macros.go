@@ -42,13 +42,23 @@ func (l *Loader) loadMacro(file string) {
 		return
 	}
 	if macro.Digit < 0 || macro.Digit > automation.MaxDigit {
-		d.AddProblem("digit", i18n.T("config.digitOutOfRange", "The shortcut digit must be between 1 and {{.max}}.", "max", automation.MaxDigit), nil)
+		d.AddProblem(
+			"digit", i18n.T("config.digitOutOfRange", "The shortcut digit must be between 1 and {{.max}}.", "max", automation.MaxDigit),
+			nil,
+		)
 	}
 	for i := range l.config.Macros {
 		other := &l.config.Macros[i]
 		shared := slices.ContainsFunc(other.Kinds, func(kind string) bool { return slices.Contains(macro.Kinds, kind) })
 		if macro.Digit != 0 && macro.Digit == other.Digit && shared {
-			d.AddProblem("digit", i18n.T("config.digitInUse", "The macro “{{.macro}}” already uses this digit. Choose another digit or leave it out.", "macro", other.Label), nil)
+			d.AddProblem(
+				"digit",
+				i18n.T(
+					"config.digitInUse", "The macro “{{.macro}}” already uses this digit. Choose another digit or leave it out.", "macro",
+					other.Label,
+				),
+				nil,
+			)
 		}
 	}
 	macro.Do = l.parseAction(d, macro.Kinds[0], &content.Then)

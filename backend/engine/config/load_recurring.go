@@ -66,7 +66,10 @@ func (l *Loader) loadRecurring(file string) {
 	}
 	calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 	if calendar == nil && content.Calendar == noCalendar {
-		d.AddProblem("calendar", i18n.T("config.recurringNeedsCalendar", "Choose a calendar. Its time zone applies to the time of day."), l.CalendarKeys())
+		d.AddProblem(
+			"calendar", i18n.T("config.recurringNeedsCalendar", "Choose a calendar. Its time zone applies to the time of day."),
+			l.CalendarKeys(),
+		)
 	}
 	schedule, err := automation.NewSchedule(when, calendar)
 	d.AddError("days", err)

@@ -40,7 +40,11 @@ func (d *Document) warnAboutLaterActions(path string, may []string, later []poli
 		if slices.ContainsFunc(later, func(a policy.Action) bool { return a.Name == granted }) {
 			d.AddNoticeAt(
 				d.Locate(fmt.Sprintf("%s[%d]", path, i)),
-				i18n.T("config.permissionBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of “{{.permission}}”. Grant it in a file in the folder rights/ instead.", "permission", granted),
+				i18n.T(
+					"config.permissionBreaksFirstRelease",
+					"Devices that run the first release of Holdfast stop receiving configuration updates because of “{{.permission}}”. Grant it in a file in the folder rights/ instead.",
+					"permission", granted,
+				),
 				nil,
 			)
 		}

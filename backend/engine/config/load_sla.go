@@ -69,7 +69,10 @@ func (l *Loader) loadCalendar(file string) {
 func (d *Document) parseZone(path, name string) *time.Location {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
-		d.AddProblem(path, i18n.T("config.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name), nil)
+		d.AddProblem(
+			path, i18n.T("config.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name),
+			nil,
+		)
 		return nil
 	}
 	return zone
@@ -101,7 +104,10 @@ func (d *Document) parseWindows(path string, texts []string) []sla.Window {
 		from, okFrom := ParseTimeOfDay(open)
 		to, okTo := ParseTimeOfDay(close)
 		if !okFrom || !okTo || from == SecondsPerDay || from == to {
-			d.AddProblem(fmt.Sprintf("%s[%d]", path, i), i18n.T("config.invalidHours", "“{{.text}}” is not a time range such as 08:00-18:00.", "text", text), nil)
+			d.AddProblem(
+				fmt.Sprintf("%s[%d]", path, i),
+				i18n.T("config.invalidHours", "“{{.text}}” is not a time range such as 08:00-18:00.", "text", text), nil,
+			)
 			continue
 		}
 		if to < from {
@@ -167,7 +173,14 @@ func (l *Loader) loadSLA(file string) {
 		path := fmt.Sprintf("promises[%d]", i)
 		l.checkPriority(d, path+".priority", targets.Priority)
 		if slices.Contains(priorities, targets.Priority) {
-			d.AddProblem(path+".priority", i18n.T("config.duplicateTargets", "The SLA targets for the priority “{{.priority}}” are defined twice.", "priority", targets.Priority), nil)
+			d.AddProblem(
+				path+".priority",
+				i18n.T(
+					"config.duplicateTargets", "The SLA targets for the priority “{{.priority}}” are defined twice.", "priority",
+					targets.Priority,
+				),
+				nil,
+			)
 		}
 		priorities = append(priorities, targets.Priority)
 		calendar := standard
@@ -240,7 +253,11 @@ func (l *Loader) checkDefaultSLAs() {
 		}
 		if other, twice := first[p.Kind]; twice {
 			l.problems = append(l.problems, fileProblem(
-				"sla/"+p.Key+".yaml", i18n.T("config.duplicateDefaultSLA", "Only one SLA policy can be the default for {{.kind}}, and “{{.other}}” already is.", "kind", p.Kind, "other", other),
+				"sla/"+p.Key+".yaml",
+				i18n.T(
+					"config.duplicateDefaultSLA", "Only one SLA policy can be the default for {{.kind}}, and “{{.other}}” already is.",
+					"kind", p.Kind, "other", other,
+				),
 			))
 		}
 		first[p.Kind] = p.Key

@@ -43,7 +43,9 @@ const defaultApprovalState = "awaiting_approval"
 func slaOptionsShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	return Object("",
-		Optional("keep_informed", Flag("whether each reply restarts the next-update target, even without a new message from the requester")),
+		Optional(
+			"keep_informed", Flag("whether each reply restarts the next-update target, even without a new message from the requester"),
+		),
 		Optional(
 			"when_reopened",
 			OneOf(
@@ -89,7 +91,11 @@ func (l *Loader) loadSLAOptions(file string) {
 	at := slices.IndexFunc(l.config.SLA, func(p sla.Policy) bool { return p.Key == KeyOf(file) })
 	if at < 0 {
 		d.AddNoticeAt(
-			Position{1, 1}, i18n.T("config.optionsWithoutSLA", "There is no SLA policy “{{.key}}” in sla/, so this file has no effect.", "key", KeyOf(file)), l.slaKeys(),
+			Position{1, 1},
+			i18n.T(
+				"config.optionsWithoutSLA", "There is no SLA policy “{{.key}}” in sla/, so this file has no effect.", "key", KeyOf(file),
+			),
+			l.slaKeys(),
 		)
 		return
 	}

@@ -32,7 +32,11 @@ func (l *Loader) loadTemplate(file string) {
 	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
 		l.config.Notices = append(l.config.Notices, fileProblem(
 			file,
-			i18n.T("config.fileBreaksFirstRelease", "Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.", "path", "templates/kinds/"+path.Base(file)),
+			i18n.T(
+				"config.fileBreaksFirstRelease",
+				"Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.",
+				"path", "templates/kinds/"+path.Base(file),
+			),
 		))
 	}
 	for i := range content.Tasks {
@@ -139,7 +143,10 @@ func (l *Loader) loadMapping(file string) {
 	layout, ok := dateLayout(m.DateFormat)
 	if !ok {
 		d.addFindings(finding.Finding{
-			Path: "date_format", What: i18n.T("config.invalidDateFormat", "“{{.format}}” is not a date format such as DD-MM-YYYY hh:mm.", "format", m.DateFormat),
+			Path: "date_format",
+			What: i18n.T(
+				"config.invalidDateFormat", "“{{.format}}” is not a date format such as DD-MM-YYYY hh:mm.", "format", m.DateFormat,
+			),
 		})
 	}
 	loaded.DateLayout = layout
@@ -177,7 +184,14 @@ func (l *Loader) loadRunbook(file string) {
 	head, body, ended := strings.Cut(rest, "\n"+fence)
 	if !begun || !ended {
 		l.problems = append(
-			l.problems, fileProblem(file, i18n.T("config.runbookFrontMatter", "A runbook must start with front matter between two lines of three dashes, which contains its title.")),
+			l.problems,
+			fileProblem(
+				file,
+				i18n.T(
+					"config.runbookFrontMatter",
+					"A runbook must start with front matter between two lines of three dashes, which contains its title.",
+				),
+			),
 		)
 		return
 	}
@@ -192,10 +206,14 @@ func (l *Loader) loadRunbook(file string) {
 		d.parseDate("review", loaded.Review)
 	}
 	if loaded.Minutes < 0 {
-		d.addFindings(finding.Finding{Path: "minutes", What: i18n.T("config.runbookNegativeDuration", "The duration of a runbook cannot be negative.")})
+		d.addFindings(finding.Finding{
+			Path: "minutes", What: i18n.T("config.runbookNegativeDuration", "The duration of a runbook cannot be negative."),
+		})
 	}
 	if strings.TrimSpace(loaded.Body) == "" {
-		d.addFindings(finding.Finding{Path: "title", What: i18n.T("config.runbookEmpty", "The runbook has no content after its front matter.")})
+		d.addFindings(finding.Finding{
+			Path: "title", What: i18n.T("config.runbookEmpty", "The runbook has no content after its front matter."),
+		})
 	}
 	l.config.Runbooks = append(l.config.Runbooks, loaded)
 }

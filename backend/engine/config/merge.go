@@ -101,7 +101,10 @@ func (r *Repository) Revert(ctx context.Context, head, commit Hash, info CommitI
 		return MergeResult{}, err
 	}
 	if c.NumParents() == 0 {
-		return MergeResult{}, fault.New(fault.Invalid, "config.Revert", i18n.T("config.revertFirst", "The first version cannot be reverted, because there is no earlier version."))
+		return MergeResult{}, fault.New(
+			fault.Invalid, "config.Revert",
+			i18n.T("config.revertFirst", "The first version cannot be reverted, because there is no earlier version."),
+		)
 	}
 	return r.mergeAndCommit(ctx, s, commit, head, Hash(c.ParentHashes[0].String()), []Hash{head}, info)
 }
@@ -201,8 +204,9 @@ func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 	}
 	if file, other, found := findCollision(sortedKeys(merged)); found && len(conflicts) == 0 {
 		conflicts = append(conflicts, FileConflict{
-			Path: strings.TrimSuffix(file, "/"), What: "Its name collides with " + other + " on some operating systems. Rename one of the files.",
-			Base: base[file], Ours: ours[file], Theirs: theirs[file], Missing: missingSides(file, base, ours, theirs), Merged: merged[file],
+			Path: strings.TrimSuffix(file, "/"),
+			What: "Its name collides with " + other + " on some operating systems. Rename one of the files.", Base: base[file],
+			Ours: ours[file], Theirs: theirs[file], Missing: missingSides(file, base, ours, theirs), Merged: merged[file],
 		})
 	}
 	return merged, conflicts

@@ -68,7 +68,8 @@ func TestMergeConflicts(t *testing.T) {
 			"same lines", "",
 		},
 		{
-			"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md", "removed in this version",
+			"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md",
+			"removed in this version",
 			"ours",
 		},
 		{

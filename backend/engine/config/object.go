@@ -27,11 +27,16 @@ func (r *Repository) writeObject(s *filesystem.Storage, kind plumbing.ObjectType
 			return hash, nil
 		}
 		if err := os.Remove(file); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return hash, fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.replaceFailed", "A damaged part of the configuration could not be replaced."))
+			return hash, fault.Wrap(
+				err, diskfile.Code(err), op, i18n.T("config.replaceFailed", "A damaged part of the configuration could not be replaced."),
+			)
 		}
 	}
 	if err := makeFolder(filepath.Dir(file)); err != nil {
-		return hash, fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.writeFailed", "The configuration could not be written. Check the disk and its permissions."))
+		return hash, fault.Wrap(
+			err, diskfile.Code(err), op,
+			i18n.T("config.writeFailed", "The configuration could not be written. Check the disk and its permissions."),
+		)
 	}
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
@@ -90,7 +95,10 @@ func readCommit(s *filesystem.Storage, hash Hash) (*object.Commit, error) {
 	commit, err := object.GetCommit(s, hash.object())
 	switch {
 	case errors.Is(err, plumbing.ErrObjectNotFound):
-		return nil, fault.New(fault.NotFound, op, i18n.T("config.versionNotFound", "Version {{.version}} of the configuration is not on this device.", "version", hash))
+		return nil, fault.New(
+			fault.NotFound, op,
+			i18n.T("config.versionNotFound", "Version {{.version}} of the configuration is not on this device.", "version", hash),
+		)
 	case err != nil:
 		return nil, wrapCorrupt(err, op)
 	}
@@ -106,6 +114,9 @@ func wrapCorrupt(err error, op string) error {
 		err,
 		fault.Corrupt,
 		op,
-		i18n.T("config.damaged", "The configuration folder is damaged. Holdfast restores the missing parts from another device or from the published version."),
+		i18n.T(
+			"config.damaged",
+			"The configuration folder is damaged. Holdfast restores the missing parts from another device or from the published version.",
+		),
 	)
 }

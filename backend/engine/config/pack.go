@@ -56,7 +56,13 @@ func (r *Repository) Pack(ctx context.Context, have, want []Hash) ([]byte, error
 		return nil, wrapCorrupt(err, op)
 	}
 	if out.Len() > maxPackBytes {
-		return nil, fault.New(fault.Invalid, op, i18n.T("config.publicationTooLarge", "The publication is larger than {{.limit}} MiB. Publish in smaller steps.", "limit", maxPackBytes>>20))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"config.publicationTooLarge", "The publication is larger than {{.limit}} MiB. Publish in smaller steps.", "limit",
+				maxPackBytes>>20,
+			),
+		)
 	}
 	return out.Bytes(), nil
 }
@@ -173,5 +179,8 @@ func sortByTypeAndHash(objects map[plumbing.Hash]packObject) []plumbing.Hash {
 }
 
 func invalidPackError(why string) error {
-	return fault.New(fault.Invalid, "config.Unpack", i18n.T("config.invalidPack", "The published configuration is invalid and cannot be applied. Details: {{.detail}}", "detail", why))
+	return fault.New(
+		fault.Invalid, "config.Unpack",
+		i18n.T("config.invalidPack", "The published configuration is invalid and cannot be applied. Details: {{.detail}}", "detail", why),
+	)
 }

@@ -44,11 +44,16 @@ func checkName(name string) i18n.Text {
 	case slices.Contains(reservedNames, strings.TrimRight(stem, " ")):
 		return i18n.T("config.nameReservedByWindows", "The name “{{.name}}” is reserved by Windows.", "name", name)
 	case strings.HasSuffix(name, ".") || strings.HasSuffix(name, " ") || strings.HasPrefix(name, " "):
-		return i18n.T("config.nameTrimmedByWindows", "The name “{{.name}}” starts or ends with a character that Windows removes.", "name", name)
+		return i18n.T(
+			"config.nameTrimmedByWindows", "The name “{{.name}}” starts or ends with a character that Windows removes.", "name", name,
+		)
 	}
 	for _, c := range name {
 		if strings.ContainsRune(`<>:"/\|?*`, c) || unicode.IsControl(c) || unicode.Is(unicode.Cf, c) {
-			return i18n.T("config.nameHasCharacter", "The name “{{.name}}” contains the invalid character {{.character}}.", "name", name, "character", strconv.QuoteRune(c))
+			return i18n.T(
+				"config.nameHasCharacter", "The name “{{.name}}” contains the invalid character {{.character}}.", "name", name, "character",
+				strconv.QuoteRune(c),
+			)
 		}
 	}
 	return i18n.Text{}
@@ -58,11 +63,17 @@ func checkName(name string) i18n.Text {
 func CheckPath(file string) error {
 	names := strings.Split(file, "/")
 	if len(names) > maxFolderDepth {
-		return fault.New(fault.Invalid, "config.CheckPath", i18n.T("config.pathTooDeep", "The path “{{.file}}” has too many folder levels.", "file", file))
+		return fault.New(
+			fault.Invalid, "config.CheckPath",
+			i18n.T("config.pathTooDeep", "The path “{{.file}}” has too many folder levels.", "file", file),
+		)
 	}
 	for _, name := range names {
 		if why := checkName(name); !why.IsZero() {
-			return fault.New(fault.Invalid, "config.CheckPath", i18n.T("config.pathInvalid", "The file “{{.file}}” cannot be saved. {{.reason}}", "file", file, "reason", why))
+			return fault.New(
+				fault.Invalid, "config.CheckPath",
+				i18n.T("config.pathInvalid", "The file “{{.file}}” cannot be saved. {{.reason}}", "file", file, "reason", why),
+			)
 		}
 	}
 	return nil
@@ -100,7 +111,9 @@ func findCollision(paths []string) (one, other string, found bool) {
 func checkPaths(paths []string) error {
 	const op = "config.checkPaths"
 	if len(paths) > maxFiles {
-		return fault.New(fault.Invalid, op, i18n.T("config.tooManyFiles", "A configuration can have at most {{.limit}} files.", "limit", maxFiles))
+		return fault.New(
+			fault.Invalid, op, i18n.T("config.tooManyFiles", "A configuration can have at most {{.limit}} files.", "limit", maxFiles),
+		)
 	}
 	for _, file := range paths {
 		if err := CheckPath(file); err != nil {
@@ -108,7 +121,13 @@ func checkPaths(paths []string) error {
 		}
 	}
 	if one, other, found := findCollision(paths); found {
-		return fault.New(fault.Invalid, op, i18n.T("config.pathsCollide", "The names “{{.one}}” and “{{.other}}” collide on some operating systems. Rename one of them.", "one", one, "other", other))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"config.pathsCollide", "The names “{{.one}}” and “{{.other}}” collide on some operating systems. Rename one of them.",
+				"one", one, "other", other,
+			),
+		)
 	}
 	return nil
 }

@@ -84,7 +84,9 @@ func (r *Repository) Repair() error {
 	defer r.mu.Unlock()
 	packs, err := filepath.Glob(filepath.Join(r.dir, "objects", "pack", "pack-*.pack"))
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "config.Repair", i18n.T("config.listPacksFailed", "The configuration's pack files could not be listed."))
+		return fault.Wrap(
+			err, fault.Internal, "config.Repair", i18n.T("config.listPacksFailed", "The configuration's pack files could not be listed."),
+		)
 	}
 	for _, pack := range packs {
 		index := strings.TrimSuffix(pack, ".pack") + ".idx"
@@ -118,7 +120,10 @@ func setAside(paths ...string) error {
 	for _, path := range paths {
 		if err := diskfile.Rename(path, path+damagedSuffix); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return fault.Wrap(
-				err, diskfile.Code(err), "config.Repair", i18n.T("config.quarantineFailed", "The damaged file {{.file}} could not be moved aside. Check its permissions.", "file", path),
+				err, diskfile.Code(err), "config.Repair",
+				i18n.T(
+					"config.quarantineFailed", "The damaged file {{.file}} could not be moved aside. Check its permissions.", "file", path,
+				),
 			)
 		}
 	}

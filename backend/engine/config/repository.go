@@ -35,7 +35,9 @@ type Hash string
 // ParseHash validates a commit hash. The error is an Invalid fault.
 func ParseHash(text string) (Hash, error) {
 	if !plumbing.IsHash(text) || len(text) != 40 {
-		return "", fault.New(fault.Invalid, "config.ParseHash", i18n.T("config.invalidVersion", "“{{.text}}” is not a valid version ID.", "text", text))
+		return "", fault.New(
+			fault.Invalid, "config.ParseHash", i18n.T("config.invalidVersion", "“{{.text}}” is not a valid version ID.", "text", text),
+		)
 	}
 	return Hash(text), nil
 }
@@ -67,7 +69,11 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Repository, error
 	}
 	if err := makeFolders(dir, "objects", filepath.Join("refs", "heads")); err != nil {
 		return nil, fault.Wrap(
-			err, diskfile.Code(err), op, i18n.T("config.createFolderFailed", "The configuration folder {{.folder}} could not be created. Check the disk and its permissions.", "folder", dir),
+			err, diskfile.Code(err), op,
+			i18n.T(
+				"config.createFolderFailed",
+				"The configuration folder {{.folder}} could not be created. Check the disk and its permissions.", "folder", dir,
+			),
 		)
 	}
 	for _, file := range []struct{ name, sign, content string }{
@@ -114,7 +120,8 @@ func (r *Repository) Empty() (bool, error) {
 	objects, err := os.ReadDir(filepath.Join(r.dir, "objects"))
 	if err != nil {
 		return false, fault.Wrap(
-			err, fault.Unavailable, "config.Empty", i18n.T("config.objectsUnreadable", "The configuration's object folder could not be read. Check its permissions."),
+			err, fault.Unavailable, "config.Empty",
+			i18n.T("config.objectsUnreadable", "The configuration's object folder could not be read. Check its permissions."),
 		)
 	}
 	_, missing := os.Stat(r.backupFile(Main))
@@ -165,7 +172,11 @@ func (r *Repository) head(branch string) (Hash, error) {
 	hash, parseErr := ParseHash(strings.TrimSpace(string(content)))
 	if err := errors.Join(err, parseErr); err != nil || hash.object().IsZero() {
 		return "", fault.Wrap(errors.Join(err, errDamagedHead), fault.Corrupt, op,
-			i18n.T("config.branchDamaged", "The reference file of the branch {{.branch}} is damaged. Holdfast restores it from the published version.", "branch", branch))
+			i18n.T(
+				"config.branchDamaged",
+				"The reference file of the branch {{.branch}} is damaged. Holdfast restores it from the published version.", "branch",
+				branch,
+			))
 	}
 	return hash, nil
 }
@@ -201,7 +212,11 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 	}
 	if now != from {
 		return fault.New(
-			fault.Conflict, "config.MoveHead", i18n.T("config.branchMoved", "The branch {{.branch}} has changed in the meantime. Review the new version and try again.", "branch", branch),
+			fault.Conflict, "config.MoveHead",
+			i18n.T(
+				"config.branchMoved", "The branch {{.branch}} has changed in the meantime. Review the new version and try again.", "branch",
+				branch,
+			),
 		)
 	}
 	return r.setHead(branch, to)
@@ -218,7 +233,10 @@ func (r *Repository) setHead(branch string, commit Hash) error {
 	}
 	folder := filepath.Join(r.dir, "refs", "heads")
 	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.branchFolderFailed", "The folder for the configuration's branches could not be created."))
+		return fault.Wrap(
+			err, diskfile.Code(err), op,
+			i18n.T("config.branchFolderFailed", "The folder for the configuration's branches could not be created."),
+		)
 	}
 	return diskfile.Replace(filepath.Join(folder, branch), []byte(string(commit)+"\n"), 0o644)
 }
@@ -239,7 +257,10 @@ func (r *Repository) BackUpBranch(ctx context.Context, branch string, have []Has
 		return err
 	}
 	if err := makeFolders(r.backupFolder(), ""); err != nil {
-		return fault.Wrap(err, diskfile.Code(err), "config.Keep", i18n.T("config.backupFolderFailed", "The folder for configuration backups could not be created."))
+		return fault.Wrap(
+			err, diskfile.Code(err), "config.Keep",
+			i18n.T("config.backupFolderFailed", "The folder for configuration backups could not be created."),
+		)
 	}
 	if err := diskfile.Replace(r.backupFile(branch), append([]byte(string(head)+"\n"), pack...), 0o644); err != nil {
 		return err
@@ -257,12 +278,18 @@ func (r *Repository) RestoreBranch(ctx context.Context, branch string) (Hash, er
 		content, err = os.ReadFile(r.legacyBackupFile(branch))
 	}
 	if err != nil {
-		return "", fault.Wrap(err, diskfile.Code(err), op, i18n.T("config.branchBackupMissing", "There is no backup of the branch {{.branch}}.", "branch", branch))
+		return "", fault.Wrap(
+			err, diskfile.Code(err), op,
+			i18n.T("config.branchBackupMissing", "There is no backup of the branch {{.branch}}.", "branch", branch),
+		)
 	}
 	name, pack, _ := bytes.Cut(content, []byte("\n"))
 	head, err := ParseHash(string(name))
 	if err != nil {
-		return "", fault.Wrap(err, fault.Corrupt, op, i18n.T("config.branchBackupDamaged", "The backup of the branch {{.branch}} is also damaged.", "branch", branch))
+		return "", fault.Wrap(
+			err, fault.Corrupt, op,
+			i18n.T("config.branchBackupDamaged", "The backup of the branch {{.branch}} is also damaged.", "branch", branch),
+		)
 	}
 	return head, r.Unpack(ctx, pack)
 }

@@ -19,7 +19,10 @@ import (
 func ParseYAML(text string) (any, error) {
 	var value any
 	if err := decode(quoteHours(text), &value); err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, "config.Value", i18n.T("config.fixYAMLFirst", "The file cannot be read as YAML. Correct it in the text editor first."))
+		return nil, fault.Wrap(
+			err, fault.Invalid, "config.Value",
+			i18n.T("config.fixYAMLFirst", "The file cannot be read as YAML. Correct it in the text editor first."),
+		)
 	}
 	return normalizeJSON(value), nil
 }
@@ -47,16 +50,24 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 	}
 	file, err := parseFile(quoteHours(text))
 	if err != nil || len(file.Docs) != 1 {
-		return "", fault.New(fault.Invalid, op, i18n.T("config.fixYAMLFirst", "The file cannot be read as YAML. Correct it in the text editor first."))
+		return "", fault.New(
+			fault.Invalid, op, i18n.T("config.fixYAMLFirst", "The file cannot be read as YAML. Correct it in the text editor first."),
+		)
 	}
 	entries, isMap := blockEntries(file.Docs[0].Body)
 	if !isMap {
-		return "", fault.New(fault.Invalid, op, i18n.T("config.notAMapping", "The file does not contain names and values. Correct it in the text editor first."))
+		return "", fault.New(
+			fault.Invalid, op,
+			i18n.T("config.notAMapping", "The file does not contain names and values. Correct it in the text editor first."),
+		)
 	}
 	w := rewriter{lines: strings.Split(strings.TrimRight(text, "\n"), "\n")}
 	written := strings.Join(w.rewriteMapping(entries, value, shape, 0, len(w.lines)), "\n") + "\n"
 	if now, err := ParseYAML(written); err != nil || !reflect.DeepEqual(now, any(value)) {
-		return "", fault.New(fault.Invalid, op, i18n.T("config.formUnsupported", "This file uses YAML syntax that the form cannot edit. Use the text editor instead."))
+		return "", fault.New(
+			fault.Invalid, op,
+			i18n.T("config.formUnsupported", "This file uses YAML syntax that the form cannot edit. Use the text editor instead."),
+		)
 	}
 	return written, nil
 }

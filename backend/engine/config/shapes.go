@@ -76,41 +76,94 @@ func (s *Schema) engineFiles() []FileShape {
 	return []FileShape{
 		{
 			filesLaterWorkflow,
-			i18n.T("config.aboutWorkflow", "A workflow that replaces the built-in workflow of a record type. The file name is the record type's key."), false,
-			WorkflowShape(), 30,
+			i18n.T(
+				"config.aboutWorkflow",
+				"A workflow that replaces the built-in workflow of a record type. The file name is the record type's key.",
+			),
+			false, WorkflowShape(), 30,
 		},
-		{filePriorities, i18n.T("config.aboutPriorities", "The impact, urgency and priority scales, and the priority matrix."), true, prioritiesShape(), 40},
+		{
+			filePriorities, i18n.T("config.aboutPriorities", "The impact, urgency and priority scales, and the priority matrix."), true,
+			prioritiesShape(), 40,
+		},
 		{fileTicketDefaults, i18n.T("config.aboutTicketDefaults", "Default values for new tickets."), false, ticketDefaultsShape(), 50},
 		{fileCategories, i18n.T("config.aboutCategories", "The ticket categories."), true, categoriesShape(), 60},
 		{fileChoices, i18n.T("config.aboutChoices", "The choices for other fields."), true, choicesShape(), 70},
 		{fileRoles, i18n.T("config.aboutRoles", "The roles and their permissions."), true, rolesShape(), 80},
-		{filesRights, i18n.T("config.aboutRights", "Permissions in addition to roles.yaml, for record types that were added in later releases."), false, s.rightsShape(), 90},
+		{
+			filesRights,
+			i18n.T("config.aboutRights", "Permissions in addition to roles.yaml, for record types that were added in later releases."),
+			false, s.rightsShape(), 90,
+		},
 		{filesFields, i18n.T("config.aboutFields", "Custom fields for any record type."), false, s.fieldsShape(), 100},
-		{filesCalendar, i18n.T("config.aboutCalendar", "A team's business hours. The file name is the calendar's key."), false, calendarShape(), 120},
-		{filesSLA, i18n.T("config.aboutSLA", "An SLA policy and its targets. The file name is the policy's key."), false, s.slaShape(), 130},
-		{filesSLAOptions, i18n.T("config.aboutSLAOptions", "Additional settings for the SLA policy of the same name."), false, slaOptionsShape(), 140},
+		{
+			filesCalendar, i18n.T("config.aboutCalendar", "A team's business hours. The file name is the calendar's key."), false,
+			calendarShape(), 120,
+		},
+		{
+			filesSLA, i18n.T("config.aboutSLA", "An SLA policy and its targets. The file name is the policy's key."), false, s.slaShape(),
+			130,
+		},
+		{
+			filesSLAOptions, i18n.T("config.aboutSLAOptions", "Additional settings for the SLA policy of the same name."), false,
+			slaOptionsShape(), 140,
+		},
 		{filesTemplate, i18n.T("config.aboutTemplate", "A ticket template."), false, templateShape(s.ticketKinds()...), 150},
 		{
 			filesLaterTemplate, i18n.T("config.aboutRecordTemplate", "A template for any record type, including its tasks."), false,
 			templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160,
 		},
-		{filesReply, i18n.T("config.aboutReply", "A canned response and the fields that it updates. Agents insert it by typing / in a reply."), false, replyShape(), 170},
-		{filesDashboard, i18n.T("config.aboutDashboard", "A dashboard: its metrics and the roles that it is for."), false, dashboardShape(s.Metrics), 190},
-		{filesMacro, i18n.T("config.aboutMacro", "A macro: several edits and a text, applied with one keystroke."), false, macroShape(), 200},
+		{
+			filesReply,
+			i18n.T("config.aboutReply", "A canned response and the fields that it updates. Agents insert it by typing / in a reply."),
+			false, replyShape(), 170,
+		},
+		{
+			filesDashboard, i18n.T("config.aboutDashboard", "A dashboard: its metrics and the roles that it is for."), false,
+			dashboardShape(s.Metrics), 190,
+		},
+		{
+			filesMacro, i18n.T("config.aboutMacro", "A macro: several edits and a text, applied with one keystroke."), false, macroShape(),
+			200,
+		},
 		{filesForm, i18n.T("config.aboutForm", "A request form in the service catalogue, and its approvers."), false, formShape(), 210},
-		{filesApprovals, i18n.T("config.aboutApprovals", "The approvers of records that are not requested through a form, such as contracts. The file name is the record type's key."), false,
+		{filesApprovals,
+			i18n.T(
+				"config.aboutApprovals",
+				"The approvers of records that are not requested through a form, such as contracts. The file name is the record type's key.",
+			),
+			false,
 			approvalShape("",
 				Optional(
-					"when", MapOf("only if each listed field has one of these values", List("", Text("a choice's key, such as a change's risk level"))),
+					"when",
+					MapOf(
+						"only if each listed field has one of these values",
+						List("", Text("a choice's key, such as a change's risk level")),
+					),
 				)),
 			220,
 		},
-		{fileLetterhead, i18n.T("config.aboutLetterhead", "The letterhead of exported and printed documents."), false, letterheadShape(), 260},
-		{filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false, automationShape(), 270},
-		{filesRecurring, i18n.T("config.aboutRecurring", "A record that is created on a recurring schedule."), false, s.recurringShape(), 280},
+		{
+			fileLetterhead, i18n.T("config.aboutLetterhead", "The letterhead of exported and printed documents."), false, letterheadShape(),
+			260,
+		},
+		{
+			filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false,
+			automationShape(), 270,
+		},
+		{
+			filesRecurring, i18n.T("config.aboutRecurring", "A record that is created on a recurring schedule."), false, s.recurringShape(),
+			280,
+		},
 		{filesMapping, i18n.T("config.aboutMapping", "A mapping for importing another system's incident log."), false, mappingShape(), 310},
-		{filesRunbook, i18n.T("config.aboutRunbook", "A procedure in Markdown, with front matter between two lines of three dashes."), false, runbookShape(), 320},
-		{fileReadme, i18n.T("config.aboutReadme", "Notes about these files. Holdfast does not read this file."), false, Text("Markdown"), 330},
+		{
+			filesRunbook, i18n.T("config.aboutRunbook", "A procedure in Markdown, with front matter between two lines of three dashes."),
+			false, runbookShape(), 320,
+		},
+		{
+			fileReadme, i18n.T("config.aboutReadme", "Notes about these files. Holdfast does not read this file."), false, Text("Markdown"),
+			330,
+		},
 	}
 }
 

@@ -51,7 +51,10 @@ func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth in
 	}
 	switch n.(type) {
 	case *ast.AnchorNode, *ast.AliasNode, *ast.TagNode, *ast.MergeKeyNode:
-		return s.reject(n, path, Shape{}, i18n.T("config.anchorsUnsupported", "YAML anchors, aliases and tags are not supported. Write the value out in full."))
+		return s.reject(
+			n, path, Shape{},
+			i18n.T("config.anchorsUnsupported", "YAML anchors, aliases and tags are not supported. Write the value out in full."),
+		)
 	case *ast.NullNode:
 		return s.reject(n, path, shape, i18n.Join(" ", emptyMessage(path), expectedMessage(path, shape)))
 	}
@@ -126,7 +129,10 @@ func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 			inner, known = shape.field(name)
 		}
 		if !known {
-			s.document.AddNoticeAt(startOf(pair), i18n.T("config.unknownKey", "“{{.name}}” is not recognised here and is ignored.", "name", name), shape.names())
+			s.document.AddNoticeAt(
+				startOf(pair), i18n.T("config.unknownKey", "“{{.name}}” is not recognised here and is ignored.", "name", name),
+				shape.names(),
+			)
 			continue
 		}
 		if value := s.validate(pair.Value, at, inner, depth+1); value != nil {

@@ -87,14 +87,23 @@ func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 			return nil, wrapCorrupt(err, op)
 		}
 		if len(files) > maxFiles || strings.Count(path, "/") >= maxFolderDepth {
-			return nil, fault.New(fault.Invalid, op, i18n.T("config.versionTooLarge", "Version {{.version}} has too many files or folders.", "version", commit))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T("config.versionTooLarge", "Version {{.version}} has too many files or folders.", "version", commit),
+			)
 		}
 		switch {
 		case entry.Mode == filemode.Dir:
 		case entry.Mode.IsFile() && entry.Mode != filemode.Symlink:
 			files[path] = entry.Hash
 		default:
-			return nil, fault.New(fault.Invalid, op, i18n.T("config.versionHasLink", "Version {{.version}} contains “{{.path}}”, which is a link instead of a file.", "version", commit, "path", path))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T(
+					"config.versionHasLink", "Version {{.version}} contains “{{.path}}”, which is a link instead of a file.", "version",
+					commit, "path", path,
+				),
+			)
 		}
 	}
 }

@@ -177,11 +177,20 @@ func Validate(state *record.State, m *record.Mutation) error {
 	files := slices.DeleteFunc(slices.Clone(x.files), func(f attachment.File) bool { return !slices.Contains(ids, f.ID.String()) })
 	switch {
 	case len(files) < len(slices.Compact(slices.Sorted(slices.Values(ids)))):
-		return fault.New(fault.Invalid, op, i18n.T("entryFile.notAttached", "One of the files is not attached to this record. Attach it first, or leave it out."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("entryFile.notAttached", "One of the files is not attached to this record. Attach it first, or leave it out."),
+		)
 	case reply && slices.ContainsFunc(files, func(f attachment.File) bool { return x.Internal(f.ID) }):
-		return fault.New(fault.Invalid, op, i18n.T("entryFile.internal", "A file of an internal note cannot be sent with a reply. Attach it to the reply as a new file."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("entryFile.internal", "A file of an internal note cannot be sent with a reply. Attach it to the reply as a new file."),
+		)
 	case reply && Size(files) > BytesMax:
-		return fault.New(fault.Invalid, op, i18n.T("entryFile.tooLarge", "The files of a reply can be at most 25 MiB in total. Remove some, or send a link instead."))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("entryFile.tooLarge", "The files of a reply can be at most 25 MiB in total. Remove some, or send a link instead."),
+		)
 	}
 	return nil
 }

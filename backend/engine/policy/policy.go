@@ -42,14 +42,17 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 			findings = append(findings, finding.Finding{Path: path, What: i18n.T("policy.roleWithoutKey", "This role has no key.")})
 		}
 		if slices.ContainsFunc(roles[:i], func(before Role) bool { return before.Key == r.Key }) {
-			findings = append(findings, finding.Finding{Path: path + ".key", What: i18n.T("policy.duplicateRole", "The role “{{.key}}” is defined twice.", "key", r.Key)})
+			findings = append(findings, finding.Finding{
+				Path: path + ".key", What: i18n.T("policy.duplicateRole", "The role “{{.key}}” is defined twice.", "key", r.Key),
+			})
 		}
 		findings = append(findings, CheckActions(path+".may", r.May, further...)...)
 		repairable = repairable || slices.ContainsFunc(r.May, func(action string) bool { return covers(action, ConfigPublish) })
 	}
 	if !repairable {
 		findings = append(findings, finding.Finding{
-			Path: "roles", What: i18n.T("policy.noPublisher", "No role has permission to publish the configuration, so nobody could change it again."),
+			Path: "roles",
+			What: i18n.T("policy.noPublisher", "No role has permission to publish the configuration, so nobody could change it again."),
 		})
 	}
 	return findings
@@ -62,7 +65,11 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 	for i, action := range may {
 		if !matchesKnownAction(action, known) {
 			findings = append(findings, finding.Finding{
-				Path: fmt.Sprintf("%s[%d]", path, i), What: i18n.T("policy.unknownPermission", "There is no permission “{{.permission}}”, so this entry grants nothing.", "permission", action),
+				Path: fmt.Sprintf("%s[%d]", path, i),
+				What: i18n.T(
+					"policy.unknownPermission", "There is no permission “{{.permission}}”, so this entry grants nothing.", "permission",
+					action,
+				),
 				Allowed: append(slices.Clip(known), Everything), Notice: true,
 			})
 		}
@@ -101,7 +108,13 @@ func (p *Policy) May(roleKeys []string, action string) Decision {
 			continue
 		}
 		if slices.Contains(roleKeys, r.Key) {
-			return Decision{true, i18n.T("policy.granted", "The role “{{.role}}” has the permission “{{.permission}}”.", "role", i18n.Term(p.labels[r.Key]), "permission", actionLabel(p.actions, action))}
+			return Decision{
+				true,
+				i18n.T(
+					"policy.granted", "The role “{{.role}}” has the permission “{{.permission}}”.", "role", i18n.Term(p.labels[r.Key]),
+					"permission", actionLabel(p.actions, action),
+				),
+			}
 		}
 		others = append(others, p.labels[r.Key])
 	}

@@ -47,7 +47,10 @@ func TestMay(t *testing.T) {
 		},
 		{"requester technician", policy.ArticleEdit, true, "The role “Technician” has the permission “edit articles”."},
 		{"admin", "something.new", true, "The role “admin” has the permission “something.new”."},
-		{"technician", "something.new", false, "Your role (Technician) does not have the permission “something.new”. Required role: admin."},
+		{
+			"technician", "something.new", false,
+			"Your role (Technician) does not have the permission “something.new”. Required role: admin.",
+		},
 		{
 			"",
 			policy.TicketEdit,
@@ -60,7 +63,10 @@ func TestMay(t *testing.T) {
 			false,
 			"You have no role at this site, so you do not have the permission “create tickets”. Required role: Requester, Technician, Service manager or admin.",
 		},
-		{"technician", "ticketing.edit", false, "Your role (Technician) does not have the permission “ticketing.edit”. Required role: admin."},
+		{
+			"technician", "ticketing.edit", false,
+			"Your role (Technician) does not have the permission “ticketing.edit”. Required role: admin.",
+		},
 	}
 	for _, c := range cases {
 		if got := p.May(strings.Fields(c.held), c.action); got.Allowed != c.allowed || got.Reason.String() != c.reason {

@@ -70,7 +70,9 @@ func checkScale(name string, levels []Level) []finding.Finding {
 			findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.levelWithoutKey", "This level has no key.")})
 		}
 		if indexOfLevel(levels[:i], l.Key) >= 0 {
-			findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.duplicateLevel", "The level “{{.key}}” is defined twice.", "key", l.Key)})
+			findings = append(findings, finding.Finding{
+				Path: path, What: i18n.T("priority.duplicateLevel", "The level “{{.key}}” is defined twice.", "key", l.Key),
+			})
 		}
 	}
 	return findings
@@ -83,7 +85,10 @@ func checkShape(d Definition) []finding.Finding {
 		return []finding.Finding{
 			{
 				Path: "matrix",
-				What: i18n.T("priority.rowCount", "The matrix needs one row for each impact. Rows: {{.rows}}, impacts: {{.impacts}}.", "rows", len(d.Matrix), "impacts", len(d.Impacts)),
+				What: i18n.T(
+					"priority.rowCount", "The matrix needs one row for each impact. Rows: {{.rows}}, impacts: {{.impacts}}.", "rows",
+					len(d.Matrix), "impacts", len(d.Impacts),
+				),
 			},
 		}
 	}
@@ -93,13 +98,19 @@ func checkShape(d Definition) []finding.Finding {
 				Path: fmt.Sprintf(
 					"matrix[%d]",
 					i,
-				), What: i18n.T("priority.columnCount", "This row needs one priority for each urgency. Priorities: {{.priorities}}, urgencies: {{.urgencies}}.", "priorities", len(row), "urgencies", len(d.Urgencies)),
+				),
+				What: i18n.T(
+					"priority.columnCount",
+					"This row needs one priority for each urgency. Priorities: {{.priorities}}, urgencies: {{.urgencies}}.", "priorities",
+					len(row), "urgencies", len(d.Urgencies),
+				),
 			})
 		}
 		for j, key := range row {
 			if indexOfLevel(d.Priorities, key) < 0 {
 				findings = append(findings, finding.Finding{
-					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: i18n.T("priority.unknownPriority", "There is no priority “{{.key}}”.", "key", key),
+					Path:    fmt.Sprintf("matrix[%d][%d]", i, j),
+					What:    i18n.T("priority.unknownPriority", "There is no priority “{{.key}}”.", "key", key),
 					Allowed: levelKeys(d.Priorities),
 				})
 			}
@@ -117,10 +128,22 @@ func checkMonotone(d Definition) []finding.Finding {
 		for j := range d.Urgencies {
 			path := fmt.Sprintf("matrix[%d][%d]", i, j)
 			if i > 0 && rank(i, j) < rank(i-1, j) {
-				findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.impactLowers", "Raising the impact from {{.from}} to {{.to}} would lower the priority here.", "from", i18n.Term(d.Impacts[i].Label), "to", i18n.Term(d.Impacts[i-1].Label))})
+				findings = append(findings, finding.Finding{
+					Path: path,
+					What: i18n.T(
+						"priority.impactLowers", "Raising the impact from {{.from}} to {{.to}} would lower the priority here.", "from",
+						i18n.Term(d.Impacts[i].Label), "to", i18n.Term(d.Impacts[i-1].Label),
+					),
+				})
 			}
 			if j > 0 && rank(i, j) < rank(i, j-1) {
-				findings = append(findings, finding.Finding{Path: path, What: i18n.T("priority.urgencyLowers", "Raising the urgency from {{.from}} to {{.to}} would lower the priority here.", "from", i18n.Term(d.Urgencies[j].Label), "to", i18n.Term(d.Urgencies[j-1].Label))})
+				findings = append(findings, finding.Finding{
+					Path: path,
+					What: i18n.T(
+						"priority.urgencyLowers", "Raising the urgency from {{.from}} to {{.to}} would lower the priority here.", "from",
+						i18n.Term(d.Urgencies[j].Label), "to", i18n.Term(d.Urgencies[j-1].Label),
+					),
+				})
 			}
 		}
 	}
@@ -155,7 +178,9 @@ func (m *Matrix) CheckDefaults(u Defaults) []finding.Finding {
 	}{{"impact", u.Impact, m.definition.Impacts}, {"urgency", u.Urgency, m.definition.Urgencies}} {
 		if chosen.key != "" && indexOfLevel(chosen.levels, chosen.key) < 0 {
 			findings = append(findings, finding.Finding{
-				Path: chosen.name, What: i18n.T("priority.unknownLevel", "There is no {{.scale}} “{{.key}}”.", "scale", chosen.name, "key", chosen.key), Allowed: levelKeys(chosen.levels),
+				Path:    chosen.name,
+				What:    i18n.T("priority.unknownLevel", "There is no {{.scale}} “{{.key}}”.", "scale", chosen.name, "key", chosen.key),
+				Allowed: levelKeys(chosen.levels),
 			})
 		}
 	}

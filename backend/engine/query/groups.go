@@ -49,7 +49,9 @@ func (t *Table) Board(q Request, facet string, keys []string) ([]Group, error) {
 		return nil, err
 	}
 	if t.facetIndex(facet) < 0 {
-		return nil, fault.New(fault.Invalid, op, i18n.T("query.cannotBoard", "This board cannot have columns by “{{.field}}”.", "field", facet))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("query.cannotBoard", "This board cannot have columns by “{{.field}}”.", "field", facet),
+		)
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
@@ -108,16 +110,24 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 // validateRequest returns the index of the request's sort order, or an Invalid fault if the table cannot answer the request.
 func (t *Table) validateRequest(op string, q *Request) (by int, err error) {
 	if q.Limit < 1 || q.Limit > limit.PageRowsMax || q.Offset < 0 {
-		return 0, fault.New(fault.Invalid, op, i18n.T("query.pageSize", "A page must have between 1 and {{.max}} rows.", "max", limit.PageRowsMax))
+		return 0, fault.New(
+			fault.Invalid, op, i18n.T("query.pageSize", "A page must have between 1 and {{.max}} rows.", "max", limit.PageRowsMax),
+		)
 	}
 	if by = t.orderIndex(q.Order); by < 0 {
 		return 0, fault.New(
-			fault.Invalid, op, i18n.T("query.cannotSort", "This list cannot be sorted by “{{.field}}”. Available sort orders: {{.available}}.", "field", q.Order, "available", strings.Join(t.Orders(), ", ")),
+			fault.Invalid, op,
+			i18n.T(
+				"query.cannotSort", "This list cannot be sorted by “{{.field}}”. Available sort orders: {{.available}}.", "field", q.Order,
+				"available", strings.Join(t.Orders(), ", "),
+			),
 		)
 	}
 	for name := range q.Filters {
 		if t.facetIndex(name) < 0 {
-			return 0, fault.New(fault.Invalid, op, i18n.T("query.cannotFilter", "This list cannot be filtered by “{{.field}}”.", "field", name))
+			return 0, fault.New(
+				fault.Invalid, op, i18n.T("query.cannotFilter", "This list cannot be filtered by “{{.field}}”.", "field", name),
+			)
 		}
 	}
 	for name := range q.Ranges {
@@ -126,7 +136,9 @@ func (t *Table) validateRequest(op string, q *Request) (by int, err error) {
 		}
 	}
 	if q.GroupBy != "" && t.facetIndex(q.GroupBy) < 0 {
-		return 0, fault.New(fault.Invalid, op, i18n.T("query.cannotGroup", "This list cannot be grouped by “{{.field}}”.", "field", q.GroupBy))
+		return 0, fault.New(
+			fault.Invalid, op, i18n.T("query.cannotGroup", "This list cannot be grouped by “{{.field}}”.", "field", q.GroupBy),
+		)
 	}
 	return by, nil
 }

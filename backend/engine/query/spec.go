@@ -35,7 +35,6 @@ const (
 	OrderTitle   = "title"
 	OrderCreated = "createdAt"
 	OrderChanged = "changedAt"
-	OrderStatus  = "status"
 	OrderDue     = "due"
 )
 

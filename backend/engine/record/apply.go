@@ -1,30 +1,5 @@
 package record
 
-// With returns a copy of the committed state with one write applied. s is nil if the write creates the record.
-func (s *State) With(w Write) *State {
-	next := s.copy(w.Record)
-	next.applyWrite(&w)
-	return next
-}
-
-// WithAll is like With for all the writes to record id. It ignores writes to other records.
-func (s *State) WithAll(id ID, writes []Write) *State {
-	var next *State
-	for i := range writes {
-		if writes[i].Record != id {
-			continue
-		}
-		if next == nil {
-			next = s.copy(id)
-		}
-		next.applyWrite(&writes[i])
-	}
-	if next == nil {
-		return s
-	}
-	return next
-}
-
 // applyWrite applies one write of an outcome to s in place. A list gains the write's items; any other field is replaced. Changed only
 // moves forward in time.
 func (s *State) applyWrite(w *Write) {

@@ -51,7 +51,12 @@ func (c Catalogue) Understands(e *Edit) bool {
 }
 
 func errInvalidCatalogue(format string, args ...any) error {
-	return fault.New(fault.Invalid, "record.Check", i18n.T("record.invalidCatalogue", "The record types are not defined correctly: {{.detail}}.", "detail", fmt.Sprintf(format, args...)))
+	return fault.New(
+		fault.Invalid, "record.Check",
+		i18n.T(
+			"record.invalidCatalogue", "The record types are not defined correctly: {{.detail}}.", "detail", fmt.Sprintf(format, args...),
+		),
+	)
 }
 
 // check validates one kind: field names are unique and not reserved, each merge rule suits its type, and the number and title fields

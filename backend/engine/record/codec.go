@@ -47,7 +47,8 @@ func Decode(raw []byte, into any) error {
 // errUnreadable wraps an error from decoding another device's data as an Invalid fault.
 func errUnreadable(err error) error {
 	return fault.Wrap(
-		err, fault.Invalid, "record.Decode", i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
+		err, fault.Invalid, "record.Decode",
+		i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
 	)
 }
 

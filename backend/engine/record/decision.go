@@ -35,7 +35,12 @@ func (e *evaluation) addEffects(o *Outcome) {
 
 // poisonOutcome returns the outcome for an edit that cannot be decoded or whose evaluation panicked. It writes nothing.
 func (e *evaluation) poisonOutcome() *Outcome {
-	return e.buildOutcome(Poison, NewReason(ReasonPoison, i18n.T("record.poison", "This edit cannot be read or applied. It is kept and does not block other edits."), nil))
+	return e.buildOutcome(
+		Poison,
+		NewReason(
+			ReasonPoison, i18n.T("record.poison", "This edit cannot be read or applied. It is kept and does not block other edits."), nil,
+		),
+	)
 }
 
 // buildWrites returns a write for every modified field and stamps the modified records.
@@ -177,7 +182,10 @@ const FieldNotes = "notes"
 // claimConflictReason returns the reason for rejecting a claim, naming whoever claimed the field first.
 func (e *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
-	message := i18n.T("record.claimReleased", "Someone else claimed this record first and has since released it. Check the record, and claim it again if necessary.")
+	message := i18n.T(
+		"record.claimReleased",
+		"Someone else claimed this record first and has since released it. Check the record, and claim it again if necessary.",
+	)
 	if len(f.Values) == 0 {
 		return NewReason(ReasonClaimed, message, nil)
 	}

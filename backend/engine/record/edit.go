@@ -1,10 +1,6 @@
 package record
 
-import (
-	"time"
-
-	"holdfast/backend/core/clock"
-)
+import "holdfast/backend/core/clock"
 
 // FormatVersion is the edit format that this release writes. It reads every version up to this one. Version 1 is the first.
 const FormatVersion = 1
@@ -100,14 +96,6 @@ type Edit struct {
 	Sealed Sealed
 	// Unreadable explains why a correctly signed payload could not be decoded. Mutations is then empty.
 	Unreadable string
-}
-
-// When returns the time of m: its own if it was imported, otherwise the edit's.
-func (e *Edit) When(m *Mutation) time.Time {
-	if m.On != 0 {
-		return m.On.Time()
-	}
-	return e.Time.Time()
 }
 
 // By returns the author of m: its own if it was imported, otherwise the edit's.

@@ -178,7 +178,8 @@ func decodeHeader(raw []byte, h *Header) error {
 func (r *cborReader) finish() error {
 	if r.failed || len(r.rest) != 0 {
 		return fault.New(
-			fault.Invalid, "record.Decode", i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
+			fault.Invalid, "record.Decode",
+			i18n.T("record.unreadable", "Data from another device could not be read and was ignored. Nothing was changed."),
 		)
 	}
 	return nil

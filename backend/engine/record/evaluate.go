@@ -109,7 +109,9 @@ func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clo
 // from it. It then numbers new records and marks duplicates of unique values. It returns a Reason if the edit is rejected.
 func (e *evaluation) run() (*Reason, error) {
 	if e.edit.Action == ActionRedact && !slices.ContainsFunc(e.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
-		return NewReason(ReasonMisfit, i18n.T("record.emptyErasure", "The edit is marked as a permanent erasure but erases nothing."), nil), nil
+		return NewReason(
+			ReasonMisfit, i18n.T("record.emptyErasure", "The edit is marked as a permanent erasure but erases nothing."), nil,
+		), nil
 	}
 	for i := range e.edit.Mutations {
 		if reason, err := e.applyMutation(&e.edit.Mutations[i]); reason != nil || err != nil {
@@ -159,7 +161,10 @@ func (e *evaluation) applyMutation(m *Mutation) (*Reason, error) {
 		if e.edit.MaySkip {
 			return nil, nil
 		}
-		return NewReason(ReasonNewer, i18n.T("record.newerEdit", "The edit was made by a newer version of Holdfast. Update the sync nodes, then retry it."), nil), nil
+		return NewReason(
+			ReasonNewer,
+			i18n.T("record.newerEdit", "The edit was made by a newer version of Holdfast. Update the sync nodes, then retry it."), nil,
+		), nil
 	case resolvesParkedEdit(m):
 		e.resolvedParked = append(e.resolvedParked, m.Seen...)
 		return nil, nil
@@ -193,7 +198,9 @@ func (e *evaluation) checkAccessible(s *State) *Reason {
 	case s == nil:
 		return NewReason(ReasonUnknown, i18n.T("record.unknownRecord", "The edited record does not exist."), nil)
 	case s.Space != e.edit.Space, Internal(s.Kind):
-		return NewReason(ReasonWrongSpace, i18n.T("record.wrongSpace", "The edited record belongs to another part of the organisation."), nil)
+		return NewReason(
+			ReasonWrongSpace, i18n.T("record.wrongSpace", "The edited record belongs to another part of the organisation."), nil,
+		)
 	}
 	return nil
 }
@@ -221,7 +228,10 @@ func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 		return NewReason(ReasonExists, i18n.T("record.exists", "This record has already been created."), nil), nil
 	}
 	if _, ok := e.kinds.Kind(m.Kind); !ok || Internal(m.Kind) {
-		return NewReason(ReasonUnknownKind, i18n.T("record.unknownKind", "The sync nodes do not know this record type. Update them, then retry the edit."), nil), nil
+		return NewReason(
+			ReasonUnknownKind,
+			i18n.T("record.unknownKind", "The sync nodes do not know this record type. Update them, then retry the edit."), nil,
+		), nil
 	}
 	s := (*State)(nil).copy(m.Record)
 	s.Fields = make(map[string]Field, len(e.edit.Mutations))
@@ -234,7 +244,10 @@ func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 // rule.
 func (e *evaluation) applyFieldMutation(s *State, m *Mutation) *Reason {
 	misfit := func() *Reason {
-		return NewReason(ReasonMisfit, i18n.T("record.misfit", "The edit does not match the type of a field. Update the device on which it was made."), nil)
+		return NewReason(
+			ReasonMisfit, i18n.T("record.misfit", "The edit does not match the type of a field. Update the device on which it was made."),
+			nil,
+		)
 	}
 	for _, pair := range m.With {
 		if !opSuitsRule(OpSet, e.mergeRule(s, pair.Field, OpSet)) {

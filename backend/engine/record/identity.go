@@ -44,7 +44,9 @@ func (d DeviceID) IsZero() bool { return d == DeviceID{} }
 func ParseDevice(text string) (DeviceID, error) {
 	raw, err := hex.DecodeString(text)
 	if err != nil || len(raw) != len(DeviceID{}) {
-		return DeviceID{}, fault.New(fault.Invalid, "record.ParseDevice", i18n.T("record.invalidDeviceID", "“{{.id}}” is not a valid device ID.", "id", text))
+		return DeviceID{}, fault.New(
+			fault.Invalid, "record.ParseDevice", i18n.T("record.invalidDeviceID", "“{{.id}}” is not a valid device ID.", "id", text),
+		)
 	}
 	return DeviceID(raw), nil
 }
@@ -107,7 +109,9 @@ func (e EditID) String() string {
 // ParseEditID parses the form "device.incarnation.sequence" that EditID.String returns, or fails with fault.Invalid.
 func ParseEditID(text string) (EditID, error) {
 	refuse := func() (EditID, error) {
-		return EditID{}, fault.New(fault.Invalid, "record.ParseEditID", i18n.T("record.invalidEditID", "“{{.id}}” is not a valid edit ID.", "id", text))
+		return EditID{}, fault.New(
+			fault.Invalid, "record.ParseEditID", i18n.T("record.invalidEditID", "“{{.id}}” is not a valid edit ID.", "id", text),
+		)
 	}
 	parts := strings.Split(text, ".")
 	if len(parts) != 3 {

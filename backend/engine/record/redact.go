@@ -44,7 +44,14 @@ type RedactedCommit struct {
 func (e *evaluation) redact(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	if len(e.edit.Mutations) != 1 || e.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
-		return NewReason(ReasonNothing, i18n.T("record.nothingToErase", "There is nothing here that can be erased permanently. Texts, values and list entries can be erased; statuses, numbers and totals cannot."), nil)
+		return NewReason(
+			ReasonNothing,
+			i18n.T(
+				"record.nothingToErase",
+				"There is nothing here that can be erased permanently. Texts, values and list entries can be erased; statuses, numbers and totals cannot.",
+			),
+			nil,
+		)
 	}
 	e.redaction = &Redaction{Record: s.ID, Field: m.Field, Item: m.Item}
 	switch {

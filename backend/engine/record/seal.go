@@ -18,10 +18,14 @@ func Seal(h Header, p Payload) (Sealed, error) {
 		return Sealed{}, err
 	}
 	if len(p.Mutations) > limit.MutationsMax {
-		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.tooManySteps", "The edit has too many steps. Save it in several parts."))
+		return Sealed{}, fault.New(
+			fault.Invalid, op, i18n.T("record.tooManySteps", "The edit has too many steps. Save it in several parts."),
+		)
 	}
 	if why := checkPayload(&p); why != "" {
-		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", why))
+		return Sealed{}, fault.New(
+			fault.Invalid, op, i18n.T("record.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", why),
+		)
 	}
 	if !hasWellFormedValues(&p) {
 		return Sealed{}, fault.New(fault.Invalid, op, i18n.T("record.invalidValue", "The edit contains a value that cannot be stored."))
@@ -54,7 +58,10 @@ func Open(s Sealed) (*Edit, error) {
 		return e, nil
 	}
 	if sha256.Sum256(s.Payload) != e.Header.Payload {
-		return nil, fault.New(fault.Corrupt, op, i18n.T("record.altered", "An edit was altered in transit and was ignored. It must be synced again from another device."))
+		return nil, fault.New(
+			fault.Corrupt, op,
+			i18n.T("record.altered", "An edit was altered in transit and was ignored. It must be synced again from another device."),
+		)
 	}
 	if err := decodePayload(s.Payload, &e.Payload); err != nil {
 		e.Payload, e.Unreadable = Payload{}, "its content cannot be decoded"
@@ -75,7 +82,9 @@ func (e *Edit) Redacted() bool { return len(e.Sealed.Payload) == 0 }
 func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 	const op = "record.VerifyBatch"
 	refuse := func(why string) error {
-		return fault.New(fault.Invalid, op, i18n.T("record.unverified", "Edits from another device could not be verified ({{.detail}}).", "detail", why))
+		return fault.New(
+			fault.Invalid, op, i18n.T("record.unverified", "Edits from another device could not be verified ({{.detail}}).", "detail", why),
+		)
 	}
 	if len(run) == 0 || len(key) != ed25519.PublicKeySize {
 		return refuse("there are no edits or no key")
@@ -108,7 +117,12 @@ const headerBytesMax = 1024
 
 // errTooLarge returns the Invalid fault for an edit that exceeds limit.EditBytesMax.
 func errTooLarge(op string) error {
-	return fault.New(fault.Invalid, op, i18n.T("record.tooLarge", "The edit is larger than {{.max}} KiB. Add large content as an attachment.", "max", limit.EditBytesMax>>10))
+	return fault.New(
+		fault.Invalid, op,
+		i18n.T(
+			"record.tooLarge", "The edit is larger than {{.max}} KiB. Add large content as an attachment.", "max", limit.EditBytesMax>>10,
+		),
+	)
 }
 
 // checkHeader returns an Invalid fault if a header lacks its format, edit id or space, or if the space or action is not a valid name.
@@ -119,9 +133,14 @@ func checkHeader(op string, h *Header) error {
 	case h.ID.Sequence == 0 || h.ID.Device.IsZero():
 		return fault.New(fault.Invalid, op, i18n.T("record.noDevice", "The edit does not name the device on which it was made."))
 	case !validName(string(h.Space)) || h.Space == "":
-		return fault.New(fault.Invalid, op, i18n.T("record.noSpace", "The edit does not name the part of the organisation that it belongs to."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("record.noSpace", "The edit does not name the part of the organisation that it belongs to."),
+		)
 	case !validName(h.Action):
-		return fault.New(fault.Invalid, op, i18n.T("record.actionTooLong", "The name of an action can have at most {{.max}} bytes.", "max", limit.NameBytesMax))
+		return fault.New(
+			fault.Invalid, op,
+			i18n.T("record.actionTooLong", "The name of an action can have at most {{.max}} bytes.", "max", limit.NameBytesMax),
+		)
 	}
 	return nil
 }

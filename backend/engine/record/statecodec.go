@@ -83,7 +83,10 @@ func DecodeState(raw []byte) (*State, error) {
 }
 
 func errDamaged(op string) error {
-	return fault.New(fault.Corrupt, op, i18n.T("record.damaged", "A stored record is damaged. Run holdfast doctor; the record can be repaired from another device."))
+	return fault.New(
+		fault.Corrupt, op,
+		i18n.T("record.damaged", "A stored record is damaged. Run holdfast doctor; the record can be repaired from another device."),
+	)
 }
 
 // field writes a field's merge rule, a byte of flags, and its non-empty parts.

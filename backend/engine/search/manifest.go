@@ -86,12 +86,16 @@ func openManifest(c *Config) (*manifest, error) {
 			err,
 			fault.ReadOnly,
 			op,
-			i18n.T("search.indexNotWritable", "The search index cannot be written. Check that the data folder is writable; your records are not affected."),
+			i18n.T(
+				"search.indexNotWritable",
+				"The search index cannot be written. Check that the data folder is writable; your records are not affected.",
+			),
 		)
 	}
 	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
 		return nil, fault.Wrap(
-			err, fault.ReadOnly, op, i18n.T("search.folderNotWritable", "The data folder cannot be written. Check its permissions and start Holdfast again."),
+			err, fault.ReadOnly, op,
+			i18n.T("search.folderNotWritable", "The data folder cannot be written. Check its permissions and start Holdfast again."),
 		)
 	}
 	return &manifest{}, nil

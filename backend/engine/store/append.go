@@ -56,7 +56,9 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 	select {
 	case s.requests <- r:
 	case <-ctx.Done():
-		return nil, fault.Wrap(ctx.Err(), fault.Unavailable, "store.Append", i18n.T("store.saveCancelled", "Saving was cancelled. Nothing was saved."))
+		return nil, fault.Wrap(
+			ctx.Err(), fault.Unavailable, "store.Append", i18n.T("store.saveCancelled", "Saving was cancelled. Nothing was saved."),
+		)
 	case <-s.stop:
 		return nil, errClosed
 	}
@@ -208,7 +210,10 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		}
 		tail, err := s.ownTailIn(d.Space, updated)
 		if err != nil {
-			return fault.Wrap(err, fault.Internal, "store.Append", i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."))
+			return fault.Wrap(
+				err, fault.Internal, "store.Append",
+				i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
+			)
 		}
 		b := batches[d.Space]
 		if b == nil {
@@ -222,7 +227,11 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		last := &r.edits[len(r.edits)-1].Sealed
 		if size += len(last.Header) + len(last.Payload); size > appendBytesMax {
 			return fault.New(
-				fault.Invalid, "store.Append", i18n.T("store.saveTooLarge", "More than {{.max}} MiB cannot be saved at once. Save it in several steps.", "max", appendBytesMax>>20),
+				fault.Invalid, "store.Append",
+				i18n.T(
+					"store.saveTooLarge", "More than {{.max}} MiB cannot be saved at once. Save it in several steps.", "max",
+					appendBytesMax>>20,
+				),
 			)
 		}
 	}
@@ -251,7 +260,10 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		p.Mutations = remapSeenIDs(d.Mutations, r.reissue[:at], r.ids)
 	}
 	if _, err := io.ReadFull(s.cfg.Random, p.Salt); err != nil {
-		return tail, fault.Wrap(err, fault.Internal, "store.Append", i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."))
+		return tail, fault.Wrap(
+			err, fault.Internal, "store.Append",
+			i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
+		)
 	}
 	sealed, err := record.Seal(h, p)
 	if err != nil {
@@ -269,7 +281,10 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 		return tail, err
 	}
 	if edit.Unreadable != "" {
-		return tail, fault.New(fault.Invalid, "store.Append", i18n.T("store.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", edit.Unreadable))
+		return tail, fault.New(
+			fault.Invalid, "store.Append",
+			i18n.T("store.invalidEdit", "The edit is not valid and was not saved ({{.detail}}).", "detail", edit.Unreadable),
+		)
 	}
 	r.addEdit(edit, at)
 	return ownTail{tail.Incarnation, h.ID.Sequence, hash}, nil

@@ -74,7 +74,11 @@ func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, err
 			return nil, fault.New(
 				fault.NewerFormat,
 				"store.Apply",
-				i18n.T("store.newerEntry", "The committed edits were written by a newer version of Holdfast (format {{.format}}). Install the newer version to apply them.", "format", entry.Format),
+				i18n.T(
+					"store.newerEntry",
+					"The committed edits were written by a newer version of Holdfast (format {{.format}}). Install the newer version to apply them.",
+					"format", entry.Format,
+				),
 			)
 		}
 		if len(entry.Edits) != len(entry.Outcomes) {
@@ -92,7 +96,10 @@ func errInvalidEntry(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid,
 		"store.Apply",
-		i18n.T("store.invalidEntry", "A committed log entry is not valid: {{.detail}}. Nothing was changed.", "detail", fmt.Sprintf(format, args...)),
+		i18n.T(
+			"store.invalidEntry", "A committed log entry is not valid: {{.detail}}. Nothing was changed.", "detail",
+			fmt.Sprintf(format, args...),
+		),
 	)
 }
 
@@ -232,7 +239,11 @@ func (d *decision) decodeEdit() error {
 		return fault.New(
 			fault.NotFound,
 			"store.Apply",
-			i18n.T("store.contentMissing", "The edit {{.edit}} arrived without its content, which this device does not have. It must be requested again with its content.", "edit", d.outcome.Edit),
+			i18n.T(
+				"store.contentMissing",
+				"The edit {{.edit}} arrived without its content, which this device does not have. It must be requested again with its content.",
+				"edit", d.outcome.Edit,
+			),
 		)
 	default:
 		edit, err := record.Open(d.sealed)

@@ -86,7 +86,10 @@ func (a *applier) writeCommit(d *decision) error {
 	set := &a.update.set
 	row, err := record.Encode(Commit{Outcome: d.raw, Sealed: d.sealed, Time: a.entry.Time, Generation: a.entry.Generation})
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "store.Apply", i18n.T("store.outcomeFailed", "The outcome of an edit could not be stored. Nothing was changed."))
+		return fault.Wrap(
+			err, fault.Internal, "store.Apply",
+			i18n.T("store.outcomeFailed", "The outcome of an edit could not be stored. Nothing was changed."),
+		)
 	}
 	set.put(numberKey(famCommit, a.entry.Space, o.Commit), row)
 	set.put(editKey(famEdit, a.entry.Space, o.Edit), binary.BigEndian.AppendUint64(nil, o.Commit))

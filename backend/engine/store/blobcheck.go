@@ -60,7 +60,9 @@ func (b *Blobs) openVerified(h record.Hash) (blobFile, error) {
 	}
 	sum := sha256.New()
 	if _, err = io.Copy(sum, f); err == nil && record.Hash(sum.Sum(nil)) != h {
-		err = fault.New(fault.Corrupt, "store.Blobs.Open", i18n.T("store.blobHash", "The content of an attachment does not match its hash."))
+		err = fault.New(
+			fault.Corrupt, "store.Blobs.Open", i18n.T("store.blobHash", "The content of an attachment does not match its hash."),
+		)
 	}
 	if err == nil {
 		_, err = f.Seek(0, io.SeekStart)
@@ -88,7 +90,10 @@ func (b *Blobs) openError(h record.Hash, err error) error {
 // errDamagedBlob returns the NotFound fault for a blob that was found damaged and has not been downloaded again yet.
 func errDamagedBlob() error {
 	return fault.New(fault.NotFound, "store.Blobs",
-		i18n.T("store.blobRedownload", "This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected."))
+		i18n.T(
+			"store.blobRedownload",
+			"This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected.",
+		))
 }
 
 // moveDamagedAside renames the file that failed verification and requests the blob again. It does nothing if the file has been replaced

@@ -82,7 +82,10 @@ func (b *Blobs) Holder(h record.Hash) (record.DeviceID, bool) {
 func (b *Blobs) Drop(blob BlobRef) error {
 	const op = "store.Blobs.Drop"
 	if _, known := b.Holder(blob.Hash); !known {
-		return fault.New(fault.Conflict, op, i18n.T("store.blobOnlyCopy", "No other device is known to have this attachment, so it stays on this device."))
+		return fault.New(
+			fault.Conflict, op,
+			i18n.T("store.blobOnlyCopy", "No other device is known to have this attachment, so it stays on this device."),
+		)
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -209,7 +209,10 @@ func (b *Blobs) notFoundError(err error) error {
 			err,
 			fault.NotFound,
 			"store.Blobs",
-			i18n.T("store.blobNotHere", "The attachment is not on this device yet. It will be downloaded at the next sync with a device that has it."),
+			i18n.T(
+				"store.blobNotHere",
+				"The attachment is not on this device yet. It will be downloaded at the next sync with a device that has it.",
+			),
 		)
 	}
 	return folderFault(err, "store.Blobs", b.folder)
@@ -267,7 +270,9 @@ func (b *Blobs) forgetDownload(h record.Hash) {
 func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (done bool, err error) {
 	const op = "store.Blobs.WriteChunk"
 	if total < 0 || total > limit.BlobBytesMax || offset < 0 || offset+int64(len(chunk)) > total {
-		return false, fault.New(fault.Invalid, op, i18n.T("store.chunkSize", "A chunk of an attachment does not match the attachment's size and was rejected."))
+		return false, fault.New(
+			fault.Invalid, op, i18n.T("store.chunkSize", "A chunk of an attachment does not match the attachment's size and was rejected."),
+		)
 	}
 	if b.isRedacted(h) { // erased during the transfer
 		return false, errBlobErased(op)
@@ -283,7 +288,13 @@ func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 		return false, b.resetCorruptDownload(op, h)
 	}
 	if offset != d.size {
-		return false, fault.New(fault.Conflict, op, i18n.T("store.chunkOffset", "The chunk starts at byte {{.offset}}, but {{.size}} bytes of the file have been received.", "offset", offset, "size", d.size))
+		return false, fault.New(
+			fault.Conflict, op,
+			i18n.T(
+				"store.chunkOffset", "The chunk starts at byte {{.offset}}, but {{.size}} bytes of the file have been received.", "offset",
+				offset, "size", d.size,
+			),
+		)
 	}
 	if err := b.appendChunk(ctx, d, b.partialPath(h), chunk); err != nil {
 		return false, err
@@ -302,7 +313,10 @@ func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 // requested.
 func (b *Blobs) resetCorruptDownload(op string, h record.Hash) error {
 	return errors.Join(
-		fault.New(fault.Corrupt, op, i18n.T("store.downloadDamaged", "The attachment was damaged in transit. It was discarded and will be downloaded again.")),
+		fault.New(
+			fault.Corrupt, op,
+			i18n.T("store.downloadDamaged", "The attachment was damaged in transit. It was discarded and will be downloaded again."),
+		),
 		os.Truncate(b.partialPath(h), 0))
 }
 

@@ -228,6 +228,8 @@ func sealedFault(err error) error {
 	}
 	return fault.Wrap(
 		err, fault.Corrupt, "store.Blobs",
-		i18n.T("store.blobUnreadable", "An attachment on this device is damaged and cannot be read. Other devices may have an intact copy."),
+		i18n.T(
+			"store.blobUnreadable", "An attachment on this device is damaged and cannot be read. Other devices may have an intact copy.",
+		),
 	)
 }

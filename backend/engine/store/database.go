@@ -171,7 +171,9 @@ func openFault(err error, folder string) error {
 }
 
 func errCorruptDatabase(err error, folder string) error {
-	return fault.Wrap(err, fault.Corrupt, "store.Open", i18n.T("store.databaseDamaged", "The database in {{.folder}} is damaged.", "folder", folder))
+	return fault.Wrap(
+		err, fault.Corrupt, "store.Open", i18n.T("store.databaseDamaged", "The database in {{.folder}} is damaged.", "folder", folder),
+	)
 }
 
 // readFault wraps a Badger read error as fault.Corrupt. Nil and existing faults pass through.
@@ -187,7 +189,11 @@ func (db *database) readFault(err error, op string) error {
 		err,
 		fault.Corrupt,
 		op,
-		i18n.T("store.databaseUnreadable", "The database in {{.folder}} could not be read: it is damaged, or the disk is failing. Restart Holdfast to repair it.", "folder", db.folder),
+		i18n.T(
+			"store.databaseUnreadable",
+			"The database in {{.folder}} could not be read: it is damaged, or the disk is failing. Restart Holdfast to repair it.",
+			"folder", db.folder,
+		),
 	)
 }
 
@@ -284,7 +290,10 @@ func (w *writeSet) remove(key []byte) {
 func (w *writeSet) putEncoded(key []byte, v any) error {
 	raw, err := record.Encode(v)
 	if err != nil {
-		return fault.Wrap(err, fault.Internal, "store", i18n.T("store.encodeFailed", "A value could not be encoded for the database. Nothing was changed."))
+		return fault.Wrap(
+			err, fault.Internal, "store",
+			i18n.T("store.encodeFailed", "A value could not be encoded for the database. Nothing was changed."),
+		)
 	}
 	w.put(key, raw)
 	return nil
@@ -337,7 +346,10 @@ func writeFault(err error, folder string) error {
 		return nil
 	}
 	if errors.Is(err, badger.ErrTxnTooBig) {
-		return fault.Wrap(err, fault.Internal, "store", i18n.T("store.transactionTooLarge", "An edit was too large for one database transaction. Nothing was changed."))
+		return fault.Wrap(
+			err, fault.Internal, "store",
+			i18n.T("store.transactionTooLarge", "An edit was too large for one database transaction. Nothing was changed."),
+		)
 	}
 	return folderFault(err, "store", folder)
 }

@@ -59,7 +59,8 @@ func (r *deferredRows) sortedRows() ([]Row, error) {
 			var err error
 			if value, err = record.Encode(row.edit.Sealed); err != nil {
 				return nil, fault.Wrap(
-					err, fault.Internal, "store.payOwed", i18n.T("store.copyFailed", "A saved edit could not be copied to the database. It is safe in the journal."),
+					err, fault.Internal, "store.payOwed",
+					i18n.T("store.copyFailed", "A saved edit could not be copied to the database. It is safe in the journal."),
 				)
 			}
 		}

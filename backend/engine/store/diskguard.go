@@ -64,7 +64,11 @@ func checkDiskForClose(files FileSystem, dir string) error {
 		return fault.New(
 			fault.DiskFull,
 			"store.Close",
-			i18n.T("store.diskFullAtClose", "The disk that holds {{.folder}} is full, so the database was left as it is. No saved data was lost. Free some space, then start Holdfast again.", "folder", dir),
+			i18n.T(
+				"store.diskFullAtClose",
+				"The disk that holds {{.folder}} is full, so the database was left as it is. No saved data was lost. Free some space, then start Holdfast again.",
+				"folder", dir,
+			),
 		)
 	}
 	return nil
@@ -73,6 +77,9 @@ func checkDiskForClose(files FileSystem, dir string) error {
 func errDiskFull(dir string) error {
 	return fault.New(
 		fault.DiskFull, "store",
-		i18n.T("store.diskNearlyFull", "The disk that holds {{.folder}} is nearly full. Free some space, then try again. No saved data was lost.", "folder", dir),
+		i18n.T(
+			"store.diskNearlyFull",
+			"The disk that holds {{.folder}} is nearly full. Free some space, then try again. No saved data was lost.", "folder", dir,
+		),
 	)
 }

@@ -114,7 +114,12 @@ func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, inclu
 
 func errLogTrimmed(op string, from uint64, space record.Space) error {
 	return fault.New(
-		Trimmed, op, i18n.T("store.logTrimmed", "The log of “{{.space}}” no longer contains the edits from commit {{.commit}} onwards. A snapshot is needed instead.", "commit", from, "space", space),
+		Trimmed, op,
+		i18n.T(
+			"store.logTrimmed",
+			"The log of “{{.space}}” no longer contains the edits from commit {{.commit}} onwards. A snapshot is needed instead.", "commit",
+			from, "space", space,
+		),
 	)
 }
 

@@ -22,7 +22,10 @@ func (s *Store) FullSnapshot(ctx context.Context) (*Snapshot, error) {
 		return nil, fault.New(
 			fault.DiskFull,
 			"store.WholeSnapshot",
-			i18n.T("store.dataDiskFull", "The disk that holds the data folder is full. Free some space, then try again. No saved data was lost."),
+			i18n.T(
+				"store.dataDiskFull",
+				"The disk that holds the data folder is full. Free some space, then try again. No saved data was lost.",
+			),
 		)
 	}
 	return s.Snapshot(ctx)

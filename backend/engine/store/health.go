@@ -123,10 +123,18 @@ const (
 // clockWarning returns a message if the wall clock looks wrong, or empty.
 func clockWarning(now time.Time, newest clock.Stamp) i18n.Text {
 	if newest != 0 && newest.Time().Sub(now) > clockBehindMax {
-		return i18n.T("store.clockBehind", "This computer's clock says {{.now}}, but this device already has edits from {{.newest}}. Correct the clock. You can continue working in the meantime.", "now", i18n.Date(now), "newest", i18n.Date(newest.Time()))
+		return i18n.T(
+			"store.clockBehind",
+			"This computer's clock says {{.now}}, but this device already has edits from {{.newest}}. Correct the clock. You can continue working in the meantime.",
+			"now", i18n.Date(now), "newest", i18n.Date(newest.Time()),
+		)
 	}
 	if now.Year() > releaseYear+clockAheadMax {
-		return i18n.T("store.clockAhead", "This computer's clock says {{.now}}, which is far in the future. Correct the clock. You can continue working in the meantime.", "now", i18n.Date(now))
+		return i18n.T(
+			"store.clockAhead",
+			"This computer's clock says {{.now}}, which is far in the future. Correct the clock. You can continue working in the meantime.",
+			"now", i18n.Date(now),
+		)
 	}
 	return i18n.Text{}
 }
@@ -136,7 +144,11 @@ func networkWarning(dir string) i18n.Text {
 	if !onNetwork(dir) && !strings.HasPrefix(dir, `\\`) {
 		return i18n.Text{}
 	}
-	return i18n.T("store.networkDrive", "The data folder {{.folder}} is on a network drive. Holdfast may lose work there if the network fails. Move it to a local disk.", "folder", dir)
+	return i18n.T(
+		"store.networkDrive",
+		"The data folder {{.folder}} is on a network drive. Holdfast may lose work there if the network fails. Move it to a local disk.",
+		"folder", dir,
+	)
 }
 
 // Finding is one problem that Verify found.
@@ -156,7 +168,14 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	var found []Finding
 	report := func(space record.Space, what i18n.Text) { found = append(found, Finding{space, what}) }
 	if !s.tablesIntact(r.db) {
-		report("", i18n.T("store.checksums", "The database in {{.folder}} fails its checksums. Restart Holdfast: it moves the damaged data aside and recovers what is missing. A node in a cluster of several nodes does this automatically.", "folder", r.db.folder))
+		report(
+			"",
+			i18n.T(
+				"store.checksums",
+				"The database in {{.folder}} fails its checksums. Restart Holdfast: it moves the damaged data aside and recovers what is missing. A node in a cluster of several nodes does this automatically.",
+				"folder", r.db.folder,
+			),
+		)
 	}
 	for _, what := range s.health.damage {
 		report("", what)

@@ -94,7 +94,11 @@ func classifyKeyFault(err error, keyVerified bool, folder string) error {
 		err,
 		KeyUncertain,
 		"store.Open",
-		i18n.T("store.keyOrRegistry", "The data cannot be decrypted with this folder's key. If the key belongs to another folder, restore device/vault.json from a copy of this folder. Otherwise the file {{.path}} is damaged and must be restored. Nothing was changed.", "path", filepath.Join(folder, badger.KeyRegistryFileName)),
+		i18n.T(
+			"store.keyOrRegistry",
+			"The data cannot be decrypted with this folder's key. If the key belongs to another folder, restore device/vault.json from a copy of this folder. Otherwise the file {{.path}} is damaged and must be restored. Nothing was changed.",
+			"path", filepath.Join(folder, badger.KeyRegistryFileName),
+		),
 	)
 }
 
@@ -117,7 +121,10 @@ func repairRegistry(folder string, key []byte) (message i18n.Text, err error) {
 			return i18n.Text{}, err
 		}
 	}
-	return i18n.T("store.registryRepaired", "The database file {{.file}} was damaged and has been restored from its spare copy. No data was lost.", "file", badger.KeyRegistryFileName), nil
+	return i18n.T(
+		"store.registryRepaired", "The database file {{.file}} was damaged and has been restored from its spare copy. No data was lost.",
+		"file", badger.KeyRegistryFileName,
+	), nil
 }
 
 // canOpenRegistry reports whether Badger can read the folder's registry with key. The lengths are checked first, because Badger trusts

@@ -55,7 +55,11 @@ func checkFormat(dir string) error {
 		return fault.New(
 			fault.Corrupt,
 			"store.Open",
-			i18n.T("store.formatFilesDamaged", "The files {{.path}} and {{.spare}} are damaged: they should contain a number. Restore one of them from a copy of this folder. No other file was changed.", "path", path, "spare", path+diskfile.BackupSuffix),
+			i18n.T(
+				"store.formatFilesDamaged",
+				"The files {{.path}} and {{.spare}} are damaged: they should contain a number. Restore one of them from a copy of this folder. No other file was changed.",
+				"path", path, "spare", path+diskfile.BackupSuffix,
+			),
 		)
 	}
 	version := formatVersion
@@ -72,7 +76,11 @@ func readFormat(path string) (int, error) {
 		return 0, fault.New(
 			fault.NewerFormat,
 			"store.Open",
-			i18n.T("store.newerFormat", "The data in {{.folder}} was written by a newer version of Holdfast (format {{.format}}; this version reads up to {{.supported}}). Install the newer version. Nothing was changed.", "folder", filepath.Dir(path), "format", version, "supported", formatVersion),
+			i18n.T(
+				"store.newerFormat",
+				"The data in {{.folder}} was written by a newer version of Holdfast (format {{.format}}; this version reads up to {{.supported}}). Install the newer version. Nothing was changed.",
+				"folder", filepath.Dir(path), "format", version, "supported", formatVersion,
+			),
 		)
 	}
 	return version, err
@@ -88,7 +96,10 @@ func readNumber(path string) (int, error) {
 	line, complete := strings.CutSuffix(string(raw), "\n")
 	number, err := strconv.Atoi(strings.TrimSpace(line))
 	if err != nil || number < 1 || !complete {
-		return 0, fault.New(fault.Corrupt, "store.Open", i18n.T("store.numberFileDamaged", "The file {{.path}} is damaged: it should contain a number.", "path", path))
+		return 0, fault.New(
+			fault.Corrupt, "store.Open",
+			i18n.T("store.numberFileDamaged", "The file {{.path}} is damaged: it should contain a number.", "path", path),
+		)
 	}
 	return number, nil
 }
@@ -184,14 +195,25 @@ func folderFault(err error, op, path string) error {
 		return err
 	}
 	code := diskfile.Code(err)
-	message := i18n.T("store.folderFailed", "The data folder {{.path}} cannot be used right now. Check the disk, then try again. No data was lost.", "path", path)
+	message := i18n.T(
+		"store.folderFailed", "The data folder {{.path}} cannot be used right now. Check the disk, then try again. No data was lost.",
+		"path", path,
+	)
 	switch code {
 	case fault.DiskFull:
-		message = i18n.T("store.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No saved data was lost.", "path", path)
+		message = i18n.T(
+			"store.diskFull", "The disk that holds {{.path}} is full. Free some space, then try again. No saved data was lost.", "path",
+			path,
+		)
 	case fault.ReadOnly:
-		message = i18n.T("store.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path", path)
+		message = i18n.T(
+			"store.readOnly", "Holdfast cannot write to {{.path}}. Give this user write permission, or choose another folder.", "path",
+			path,
+		)
 	case fault.NotFound:
-		message = i18n.T("store.fileMissing", "A file that should be in {{.path}} is missing. Check that the disk is connected.", "path", path)
+		message = i18n.T(
+			"store.fileMissing", "A file that should be in {{.path}} is missing. Check that the disk is connected.", "path", path,
+		)
 	}
 	return fault.Wrap(err, code, op, message)
 }

@@ -33,7 +33,11 @@ func (s *Store) checkNotRetired(space record.Space) error {
 	return fault.New(
 		fault.Forbidden,
 		"store.Append",
-		i18n.T("store.siteLeft", "This device no longer belongs to the site {{.site}}, so nothing was saved there. Contact an administrator if it should.", "site", space.Site()),
+		i18n.T(
+			"store.siteLeft",
+			"This device no longer belongs to the site {{.site}}, so nothing was saved there. Contact an administrator if it should.",
+			"site", space.Site(),
+		),
 	)
 }
 
@@ -64,7 +68,12 @@ func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 		if key.Device == s.device && slices.Contains(spaces, key.space) {
 			s.mu.RUnlock()
 			return fault.New(
-				fault.Conflict, op, i18n.T("store.pendingInSpace", "This device has edits in “{{.space}}” that are not committed yet, so it keeps that data until they are.", "space", key.space),
+				fault.Conflict, op,
+				i18n.T(
+					"store.pendingInSpace",
+					"This device has edits in “{{.space}}” that are not committed yet, so it keeps that data until they are.", "space",
+					key.space,
+				),
 			)
 		}
 	}

@@ -167,7 +167,10 @@ func (s *Store) setTentative(edits []*record.Edit) {
 		return cmp.Or(cmp.Compare(a.Space, b.Space), a.ID.Compare(b.ID))
 	})
 	s.pending = newPendingSet()
-	missing := i18n.T("store.journalGap", "Some of this device's edits are missing from its journal. They will be recovered from other devices that have them.")
+	missing := i18n.T(
+		"store.journalGap",
+		"Some of this device's edits are missing from its journal. They will be recovered from other devices that have them.",
+	)
 	for _, e := range edits {
 		tail := s.pending.tails[spaceIncarnation{e.Space, e.ID.Incarnation}]
 		if n := len(tail); n > 0 && (tail[n-1].ID.Sequence+1 != e.ID.Sequence || tail[n-1].Sealed.Hash() != e.Previous) {

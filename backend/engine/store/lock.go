@@ -23,9 +23,15 @@ func lockFolder(dir string) (*os.File, error) {
 		return nil, fault.New(
 			fault.InUse,
 			"store.Open",
-			i18n.T("store.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Use the open window, or close it first.", "folder", dir),
+			i18n.T(
+				"store.alreadyRunning", "Holdfast is already running on this folder ({{.folder}}). Use the open window, or close it first.",
+				"folder", dir,
+			),
 		)
 	}
 	return nil, fault.Wrap(err, fault.Unavailable, "store.Open",
-		i18n.T("store.cannotLock", "The folder {{.folder}} cannot be locked. It may be on a network drive; choose a folder on a local disk.", "folder", dir))
+		i18n.T(
+			"store.cannotLock", "The folder {{.folder}} cannot be locked. It may be on a network drive; choose a folder on a local disk.",
+			"folder", dir,
+		))
 }

@@ -81,7 +81,9 @@ func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string
 	const op = "store.Parked"
 	from, err := hex.DecodeString(cursor)
 	if err != nil {
-		return nil, "", fault.New(fault.Invalid, op, i18n.T("store.invalidCursor", "The cursor does not belong to this list. Start from the first page."))
+		return nil, "", fault.New(
+			fault.Invalid, op, i18n.T("store.invalidCursor", "The cursor does not belong to this list. Start from the first page."),
+		)
 	}
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})

@@ -23,7 +23,10 @@ func (s *Store) TrimLog(ctx context.Context, space record.Space, before uint64) 
 			return err
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "store.TrimLog", i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."))
+			return fault.Wrap(
+				err, fault.Unavailable, "store.TrimLog",
+				i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."),
+			)
 		}
 	}
 }
@@ -96,7 +99,10 @@ func (s *Store) DropOwn(ctx context.Context, space record.Space, generation, thr
 			return err
 		}
 		if err := ctx.Err(); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "store.DropOwn", i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."))
+			return fault.Wrap(
+				err, fault.Unavailable, "store.DropOwn",
+				i18n.T("store.cleanupCancelled", "The clean-up was cancelled. It can be resumed at any time."),
+			)
 		}
 	}
 }

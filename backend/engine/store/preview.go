@@ -41,7 +41,8 @@ func (i *SpaceImport) Preview(states [][]byte) error {
 		}
 		if err != nil {
 			return fault.Wrap(
-				err, fault.Invalid, "store.ImportSpace", i18n.T("store.previewUnreadable", "The first records from the other device cannot be read and were rejected."),
+				err, fault.Invalid, "store.ImportSpace",
+				i18n.T("store.previewUnreadable", "The first records from the other device cannot be read and were rejected."),
 			)
 		}
 		c.previews[state.ID] = state

@@ -59,7 +59,10 @@ func (s *Store) failSaves(saves []*appendRequest, published bool, err error) {
 		s.ownTails = map[record.Space]ownTail{}
 		err = fault.Wrap(
 			err, fault.CodeOf(err), "store.Append",
-			i18n.T("store.saveUncertain", "{{.reason}} Before you save again, check whether the edit was saved after all.", "reason", fault.MessageOf(err)),
+			i18n.T(
+				"store.saveUncertain", "{{.reason}} Before you save again, check whether the edit was saved after all.", "reason",
+				fault.MessageOf(err),
+			),
 		)
 	}
 	if published {

@@ -27,7 +27,11 @@ func (s *Store) Receive(
 	key := keys(edits[0].ID.Device)
 	if key == nil {
 		return Received{}, fault.New(
-			fault.Forbidden, op, i18n.T("store.unknownDevice", "The device {{.device}} is not known here. Its edits will be accepted once it is.", "device", edits[0].ID.Device),
+			fault.Forbidden, op,
+			i18n.T(
+				"store.unknownDevice", "The device {{.device}} is not known here. Its edits will be accepted once it is.", "device",
+				edits[0].ID.Device,
+			),
 		)
 	}
 	if err := record.VerifyBatch(key, run); err != nil {
@@ -54,7 +58,13 @@ func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]
 	}
 	for _, e := range edits {
 		if e.Space != space {
-			return nil, fault.New(fault.Invalid, "store.Receive", i18n.T("store.wrongSpace", "An edit of “{{.actual}}” was sent as an edit of “{{.claimed}}” and was rejected.", "actual", e.Space, "claimed", space))
+			return nil, fault.New(
+				fault.Invalid, "store.Receive",
+				i18n.T(
+					"store.wrongSpace", "An edit of “{{.actual}}” was sent as an edit of “{{.claimed}}” and was rejected.", "actual",
+					e.Space, "claimed", space,
+				),
+			)
 		}
 	}
 	return edits, nil
@@ -69,7 +79,11 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	result.Held = held
 	if edits[0].ID.Sequence > held+1 {
 		return result, fault.New(
-			Gap, "store.Receive", i18n.T("store.gap", "Edits are missing before number {{.number}} of device {{.device}}.", "number", edits[0].ID.Sequence, "device", incarnation.Device),
+			Gap, "store.Receive",
+			i18n.T(
+				"store.gap", "Edits are missing before number {{.number}} of device {{.device}}.", "number", edits[0].ID.Sequence, "device",
+				incarnation.Device,
+			),
 		)
 	}
 	afterGap := s.editsAfterGap(space, incarnation, held)

@@ -95,7 +95,11 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 	})
 	if err == nil && len(found) > redactedCommitsMax {
 		return fault.New(
-			fault.Invalid, op, i18n.T("store.tooManyToErase", "This value was edited more than {{.max}} times, which is too often to erase it in one step.", "max", redactedCommitsMax),
+			fault.Invalid, op,
+			i18n.T(
+				"store.tooManyToErase", "This value was edited more than {{.max}} times, which is too often to erase it in one step.",
+				"max", redactedCommitsMax,
+			),
 		)
 	}
 	if err == nil && len(found) > 0 {

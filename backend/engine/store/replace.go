@@ -32,7 +32,10 @@ func (i *SpaceImport) canReplace(local record.Frontier) bool {
 
 // errAlreadyCommitted returns the Conflict fault for importing a state of a space that is not ahead of this device's.
 func errAlreadyCommitted(space record.Space) error {
-	return fault.New(fault.Conflict, "store.ImportSpace", i18n.T("store.alreadyCommitted", "This device already has these committed edits of “{{.space}}”.", "space", space))
+	return fault.New(
+		fault.Conflict, "store.ImportSpace",
+		i18n.T("store.alreadyCommitted", "This device already has these committed edits of “{{.space}}”.", "space", space),
+	)
 }
 
 // rebuild fills a new database, rebases the tentative edits on it and atomically makes it the current one. Readers see the old database
@@ -118,7 +121,10 @@ func (s *Store) copyRows(ctx context.Context, op string, w *rowCopier, mapKey fu
 				}
 			}
 			if err := ctx.Err(); err != nil {
-				return fault.Wrap(err, fault.Unavailable, op, i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."))
+				return fault.Wrap(
+					err, fault.Unavailable, op,
+					i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."),
+				)
 			}
 			return nil
 		})
@@ -185,7 +191,10 @@ func (i *SpaceImport) checkExtendsLocalHistory() error {
 			next, found := decodeSequence(raw)
 			if !found || next.Sequence < local.Sequence || next.Sequence == local.Sequence && next.Hash != local.Hash {
 				return fault.New(HistoryDiffers, "store.ImportSpace",
-					i18n.T("store.historyDiffers", "The other device has a different history from this one. Nothing was imported. An administrator should compare both devices with a node."))
+					i18n.T(
+						"store.historyDiffers",
+						"The other device has a different history from this one. Nothing was imported. An administrator should compare both devices with a node.",
+					))
 			}
 			return nil
 		})

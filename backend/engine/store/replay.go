@@ -274,7 +274,11 @@ func (j *journal) moveSegmentAside(number int) error {
 	aside := j.path(number) + damagedMark + "0"
 	j.damage = append(
 		j.damage,
-		i18n.T("store.segmentDamaged", "The file {{.file}} was damaged and has been renamed to {{.renamed}}. Everything that could be read from it was kept.", "file", filepath.Base(j.path(number)), "renamed", filepath.Base(aside)),
+		i18n.T(
+			"store.segmentDamaged",
+			"The file {{.file}} was damaged and has been renamed to {{.renamed}}. Everything that could be read from it was kept.", "file",
+			filepath.Base(j.path(number)), "renamed", filepath.Base(aside),
+		),
 	)
 	if err := j.files.Rename(j.path(number), aside); err != nil {
 		return err

@@ -221,7 +221,11 @@ func readSalvage(path string) (string, error) {
 		return "", fault.New(
 			fault.Corrupt,
 			"store.Open",
-			i18n.T("store.salvageFileDamaged", "The file {{.path}} is damaged: it should name a folder in {{.folder}}. Enter the name of the most recent folder that was moved aside into the file.", "path", path, "folder", filepath.Join(filepath.Dir(path), databasesName)),
+			i18n.T(
+				"store.salvageFileDamaged",
+				"The file {{.path}} is damaged: it should name a folder in {{.folder}}. Enter the name of the most recent folder that was moved aside into the file.",
+				"path", path, "folder", filepath.Join(filepath.Dir(path), databasesName),
+			),
 		)
 	}
 	return name, nil

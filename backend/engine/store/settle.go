@@ -16,7 +16,10 @@ func (s *Store) Settle(ctx context.Context) error {
 	case <-s.stop:
 		return errClosed
 	case <-ctx.Done():
-		return fault.Wrap(ctx.Err(), fault.Unavailable, "store.Settle", i18n.T("store.waitCancelled", "Waiting was cancelled. The operation continues in the background."))
+		return fault.Wrap(
+			ctx.Err(), fault.Unavailable, "store.Settle",
+			i18n.T("store.waitCancelled", "Waiting was cancelled. The operation continues in the background."),
+		)
 	}
 	<-done
 	return nil

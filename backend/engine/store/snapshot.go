@@ -73,7 +73,9 @@ func (s *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	if out.err == nil {
 		out.err = out.w.Flush()
 	}
-	return out.written, fault.Wrap(out.err, fault.Unavailable, "store.Snapshot", i18n.T("store.snapshotIncomplete", "The snapshot could not be written completely."))
+	return out.written, fault.Wrap(
+		out.err, fault.Unavailable, "store.Snapshot", i18n.T("store.snapshotIncomplete", "The snapshot could not be written completely."),
+	)
 }
 
 // writeFamily streams all rows of one key family, except the committed rows of spaces that are only partly imported.

@@ -182,7 +182,9 @@ func (i *SpaceImport) Add(ctx context.Context, c Chunk) error {
 	last, digest, records := i.lastKey, i.digest, i.records
 	for _, row := range c.Rows {
 		if !i.isSpaceRow(row.Key) || !i.order.follows(row.Key, last) || row.Value == nil {
-			return fault.New(fault.Invalid, "store.ImportSpace", i18n.T("store.snapshotOrder", "The snapshot arrived out of order and was rejected."))
+			return fault.New(
+				fault.Invalid, "store.ImportSpace", i18n.T("store.snapshotOrder", "The snapshot arrived out of order and was rejected."),
+			)
 		}
 		last = row.Key
 		if row.Key[0] == famState {
@@ -239,7 +241,10 @@ func (i *SpaceImport) revealRecords(ctx context.Context) error {
 // dropAsCorrupt deletes the rows of an import whose digest is wrong and returns a Corrupt fault.
 func (i *SpaceImport) dropAsCorrupt(ctx context.Context) error {
 	return errors.Join(
-		fault.New(fault.Corrupt, "store.ImportSpace", i18n.T("store.snapshotTransit", "The snapshot was damaged in transit. It was discarded and will be downloaded again.")),
+		fault.New(
+			fault.Corrupt, "store.ImportSpace",
+			i18n.T("store.snapshotTransit", "The snapshot was damaged in transit. It was discarded and will be downloaded again."),
+		),
 		i.drop(ctx),
 	)
 }

@@ -48,7 +48,10 @@ func (s *Store) SnapshotSpace(ctx context.Context, space record.Space, logCommit
 	defer s.mu.RUnlock()
 	f, found := s.frontiers[space]
 	if !found {
-		return nil, fault.New(fault.NotFound, "store.SnapshotSpace", i18n.T("store.nothingCommitted", "Nothing has been committed in “{{.space}}” yet.", "space", space))
+		return nil, fault.New(
+			fault.NotFound, "store.SnapshotSpace",
+			i18n.T("store.nothingCommitted", "Nothing has been committed in “{{.space}}” yet.", "space", space),
+		)
 	}
 	r, err := s.readerLocked()
 	if err != nil {

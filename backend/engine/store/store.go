@@ -332,4 +332,6 @@ func (s *Store) closeAfterFailedOpen() {
 	s.lock.Close()
 }
 
-var errClosed = fault.New(fault.Unavailable, "store", i18n.T("store.closing", "Holdfast is shutting down. Everything saved so far is safe."))
+var errClosed = fault.New(
+	fault.Unavailable, "store", i18n.T("store.closing", "Holdfast is shutting down. Everything saved so far is safe."),
+)

@@ -94,7 +94,10 @@ func (b *Blobs) AppendUpload(ctx context.Context, id record.ID, offset int64, ch
 	case offset < 0 || offset+int64(len(chunk)) > limit.BlobBytesMax:
 		return 0, errBlobTooLarge(op)
 	case len(chunk) > limit.BlobChunkBytes:
-		return 0, fault.New(fault.Invalid, op, i18n.T("store.chunkTooLarge", "A chunk of a file can have at most {{.max}} bytes.", "max", limit.BlobChunkBytes))
+		return 0, fault.New(
+			fault.Invalid, op,
+			i18n.T("store.chunkTooLarge", "A chunk of a file can have at most {{.max}} bytes.", "max", limit.BlobChunkBytes),
+		)
 	}
 	d, err := b.beginUpload(id)
 	if err != nil {
@@ -103,7 +106,13 @@ func (b *Blobs) AppendUpload(ctx context.Context, id record.ID, offset int64, ch
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if offset != d.size {
-		return d.size, fault.New(fault.Conflict, op, i18n.T("store.chunkOffset", "The chunk starts at byte {{.offset}}, but {{.size}} bytes of the file have been received.", "offset", offset, "size", d.size))
+		return d.size, fault.New(
+			fault.Conflict, op,
+			i18n.T(
+				"store.chunkOffset", "The chunk starts at byte {{.offset}}, but {{.size}} bytes of the file have been received.", "offset",
+				offset, "size", d.size,
+			),
+		)
 	}
 	err = b.appendChunk(ctx, d, b.uploadPath(id), chunk)
 	return d.size, err
@@ -125,7 +134,10 @@ func (b *Blobs) beginUpload(id record.ID) (*partialFile, error) {
 		return nil, fault.New(
 			fault.Unavailable,
 			"store.Blobs.Extend",
-			i18n.T("store.tooManyUploads", "{{.max}} files are already being attached on this device. Finish or cancel some of them first.", "max", limit.UploadsMax),
+			i18n.T(
+				"store.tooManyUploads", "{{.max}} files are already being attached on this device. Finish or cancel some of them first.",
+				"max", limit.UploadsMax,
+			),
 		)
 	}
 	b.uploads[id] = d
@@ -140,7 +152,13 @@ func (b *Blobs) FinishUpload(ctx context.Context, id record.ID, size int64, want
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.size < size {
-		return record.Hash{}, fault.New(fault.Conflict, op, i18n.T("store.uploadIncomplete", "Only {{.received}} of {{.size}} bytes of the file have been received. Upload the rest first.", "received", d.size, "size", size))
+		return record.Hash{}, fault.New(
+			fault.Conflict, op,
+			i18n.T(
+				"store.uploadIncomplete", "Only {{.received}} of {{.size}} bytes of the file have been received. Upload the rest first.",
+				"received", d.size, "size", size,
+			),
+		)
 	}
 	hash, err := b.hashUpload(ctx, d, b.uploadPath(id), size)
 	if err != nil {
@@ -148,7 +166,8 @@ func (b *Blobs) FinishUpload(ctx context.Context, id record.ID, size int64, want
 	}
 	if d.size > size || want != (record.Hash{}) && want != hash {
 		return hash, errors.Join(
-			fault.New(fault.Corrupt, op, i18n.T("store.uploadDamaged", "The file was damaged during the upload. Attach it again.")), b.removeUpload(id),
+			fault.New(fault.Corrupt, op, i18n.T("store.uploadDamaged", "The file was damaged during the upload. Attach it again.")),
+			b.removeUpload(id),
 		)
 	}
 	if b.isRedacted(hash) {
@@ -210,6 +229,10 @@ func (b *Blobs) removeUpload(id record.ID) error {
 
 func errBlobTooLarge(op string) error {
 	return fault.New(
-		fault.Invalid, op, i18n.T("store.fileTooLarge", "The file is larger than {{.max}} MiB. Split it, or store it elsewhere and add a link.", "max", limit.BlobBytesMax>>20),
+		fault.Invalid, op,
+		i18n.T(
+			"store.fileTooLarge", "The file is larger than {{.max}} MiB. Split it, or store it elsewhere and add a link.", "max",
+			limit.BlobBytesMax>>20,
+		),
 	)
 }

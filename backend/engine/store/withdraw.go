@@ -36,7 +36,11 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 		return fault.New(
 			Trimmed,
 			"store.WithdrawSpace",
-			i18n.T("store.cannotWithdraw", "The cluster was recovered without the committed edits of “{{.space}}”, and this device no longer has the complete log of them. They stay on this device unchanged. Recover the cluster on a device that has this data.", "space", space),
+			i18n.T(
+				"store.cannotWithdraw",
+				"The cluster was recovered without the committed edits of “{{.space}}”, and this device no longer has the complete log of them. They stay on this device unchanged. Recover the cluster on a device that has this data.",
+				"space", space,
+			),
 		)
 	}
 	i, err := s.ReplaceSpace(ctx, record.Frontier{Space: space, Generation: local.Generation + 1}, 0)
@@ -94,7 +98,10 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 		w := &withdrawal{i, out, txn, map[record.Incarnation]bool{}}
 		each := func(key, value []byte) error {
 			if err := ctx.Err(); err != nil {
-				return fault.Wrap(err, fault.Unavailable, op, i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."))
+				return fault.Wrap(
+					err, fault.Unavailable, op,
+					i18n.T("store.snapshotCancelled", "Installing the snapshot was cancelled. The data is unchanged."),
+				)
 			}
 			var c Commit
 			if err := record.Decode(value, &c); err != nil {

@@ -88,9 +88,22 @@ func (c *checker) checkAutoClosing() {
 func (c *checker) checkAutoClosingState(path string, s State) {
 	switch {
 	case s.Phase != Resolved:
-		c.add(path, nil, i18n.T("workflow.autoClosePhase", "Only a status in the phase “{{.phase}}” can close automatically, and “{{.key}}” is not in that phase.", "phase", Resolved, "key", s.Key))
+		c.add(
+			path, nil,
+			i18n.T(
+				"workflow.autoClosePhase",
+				"Only a status in the phase “{{.phase}}” can close automatically, and “{{.key}}” is not in that phase.", "phase", Resolved,
+				"key", s.Key,
+			),
+		)
 	case s.ClosesAfterDays < 0 || s.ClosesAfterDays > closesAfterDaysMax:
-		c.add(path, nil, i18n.T("workflow.autoCloseDays", "The time until automatic closure must be between 1 and {{.max}} days.", "max", closesAfterDaysMax))
+		c.add(
+			path, nil,
+			i18n.T(
+				"workflow.autoCloseDays", "The time until automatic closure must be between 1 and {{.max}} days.", "max",
+				closesAfterDaysMax,
+			),
+		)
 	case !slices.ContainsFunc(c.definition.Transitions, func(t Transition) bool { return t.From == s.Key && c.phase(t.To) == Closed }):
 		c.add(path, nil, i18n.T("workflow.autoCloseTransition", "There is no transition from “{{.key}}” to a closed status.", "key", s.Key))
 	}
@@ -121,7 +134,13 @@ func (c *checker) checkTransitions() {
 		if t.From == t.To {
 			c.add(path+".to", nil, i18n.T("workflow.selfTransition", "The transition leads from “{{.key}}” to itself.", "key", t.From))
 		} else if seen[step] {
-			c.add(path, nil, i18n.T("workflow.duplicateTransition", "The transition from “{{.from}}” to “{{.to}}” is defined twice.", "from", t.From, "to", t.To))
+			c.add(
+				path, nil,
+				i18n.T(
+					"workflow.duplicateTransition", "The transition from “{{.from}}” to “{{.to}}” is defined twice.", "from", t.From, "to",
+					t.To,
+				),
+			)
 		}
 		seen[step] = true
 	}
@@ -139,7 +158,8 @@ func (c *checker) checkReachable() {
 	for i, s := range c.definition.States {
 		if !reached[s.Key] {
 			c.add(
-				fmt.Sprintf("states[%d].key", i), nil, i18n.T("workflow.unreachable", "The status “{{.key}}” cannot be reached from the initial status.", "key", s.Key),
+				fmt.Sprintf("states[%d].key", i), nil,
+				i18n.T("workflow.unreachable", "The status “{{.key}}” cannot be reached from the initial status.", "key", s.Key),
 			)
 		}
 	}
@@ -157,7 +177,8 @@ func (c *checker) checkClosable() {
 	for i, s := range c.definition.States {
 		if !reaching[s.Key] {
 			c.add(
-				fmt.Sprintf("states[%d].key", i), nil, i18n.T("workflow.deadEnd", "No closed status can be reached from the status “{{.key}}”.", "key", s.Key),
+				fmt.Sprintf("states[%d].key", i), nil,
+				i18n.T("workflow.deadEnd", "No closed status can be reached from the status “{{.key}}”.", "key", s.Key),
 			)
 		}
 	}

@@ -29,7 +29,9 @@ type Machine struct {
 
 // New returns the machine for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Machine, error) {
-	if err := finding.Error(Check(d), "workflow.New", i18n.T("workflow.invalid", "The workflow for {{.kind}} is not valid.", "kind", d.Kind)); err != nil {
+	if err := finding.Error(
+		Check(d), "workflow.New", i18n.T("workflow.invalid", "The workflow for {{.kind}} is not valid.", "kind", d.Kind),
+	); err != nil {
 		return nil, err
 	}
 	m := &Machine{states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}
@@ -119,13 +121,22 @@ func (m *Machine) Allowed(from, to string) error {
 	}
 	steps := m.Next(from)
 	if len(steps) == 0 {
-		return fault.New(NotAllowed, "workflow.Allowed", i18n.T("workflow.final", "The status “{{.status}}” is final and cannot be changed.", "status", i18n.Term(m.Label(from))))
+		return fault.New(
+			NotAllowed, "workflow.Allowed",
+			i18n.T("workflow.final", "The status “{{.status}}” is final and cannot be changed.", "status", i18n.Term(m.Label(from))),
+		)
 	}
 	targets := make([]string, len(steps))
 	for i, t := range steps {
 		targets[i] = m.Label(t.To)
 	}
-	return fault.New(NotAllowed, "workflow.Allowed", i18n.T("workflow.notAllowed", "The status cannot change from “{{.from}}” to “{{.to}}”. Available statuses: {{.available}}.", "from", i18n.Term(m.Label(from)), "to", i18n.Term(m.Label(to)), "available", i18n.Join(", ", i18n.Each(i18n.Term, targets)...)))
+	return fault.New(
+		NotAllowed, "workflow.Allowed",
+		i18n.T(
+			"workflow.notAllowed", "The status cannot change from “{{.from}}” to “{{.to}}”. Available statuses: {{.available}}.", "from",
+			i18n.Term(m.Label(from)), "to", i18n.Term(m.Label(to)), "available", i18n.Join(", ", i18n.Each(i18n.Term, targets)...),
+		),
+	)
 }
 
 // ShortestPath returns the shortest sequence of transitions between two states that a person with the roles may take, or nil if there

@@ -152,7 +152,8 @@ func TestFindings(t *testing.T) {
 	}{
 		{"no initial", func(d *workflow.Definition) { d.States[0].Initial = false }, "states", "no initial status", false},
 		{
-			"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial", "Only one status can be the initial status",
+			"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial",
+			"Only one status can be the initial status",
 			false,
 		},
 		{"state twice", func(d *workflow.Definition) { d.States[1].Key = "new" }, "states[1].key", `“new” is defined twice`, false},

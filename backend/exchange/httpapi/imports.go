@@ -46,7 +46,10 @@ func (s routes) registerImportsAndExport(router huma.API) {
 		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Preview the import without changing anything", s.planImport,
 	)
 	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
-	api.Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far", s.cancelImport)
+	api.Handle(
+		router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far",
+		s.cancelImport,
+	)
 	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Get the progress of an import", s.getImport)
 	api.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
 }
@@ -75,7 +78,10 @@ func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Bod
 // importChunk appends a chunk to an import's file. A chunk larger than limit.BlobChunkBytes is rejected.
 func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
-		return nil, fault.New(fault.Invalid, "api.importChunk", i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10))
+		return nil, fault.New(
+			fault.Invalid, "api.importChunk",
+			i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10),
+		)
 	}
 	return s.withImport("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }

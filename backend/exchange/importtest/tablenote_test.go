@@ -48,7 +48,8 @@ func TestSpreadsheetNumberFormats(t *testing.T) {
 		}
 	}
 	items, _ := newTableFixture(t, nil).read(t, "Number,Title\n1.23457E+11,Printer\n1.23457E+11,Screen\n", exchange.TableMapping{})
-	if len(items) != 2 || !strings.Contains(items[0].Problem.String(), "shortened by the spreadsheet") || !strings.Contains(items[1].Problem.String(), "shortened by the spreadsheet") {
+	if len(items) != 2 || !strings.Contains(items[0].Problem.String(), "shortened by the spreadsheet") ||
+		!strings.Contains(items[1].Problem.String(), "shortened by the spreadsheet") {
 		t.Errorf("rounded numbers became\n%s", formatItems(items))
 	}
 }

@@ -111,7 +111,11 @@ func (f *file) dateValues(e *event, component *ics.ComponentBase, name ics.Compo
 			}
 			if !valid {
 				return nil, fault.New(fault.Invalid, opRead,
-					i18n.T("icalendar.invalidDate", "The event “{{.event}}” has a date that cannot be read ({{.property}} {{.value}}). Correct or remove that event.", "event", fmt.Sprintf("%.80s", e.summary), "property", name, "value", fmt.Sprintf("%.40s", text)))
+					i18n.T(
+						"icalendar.invalidDate",
+						"The event “{{.event}}” has a date that cannot be read ({{.property}} {{.value}}). Correct or remove that event.",
+						"event", fmt.Sprintf("%.80s", e.summary), "property", name, "value", fmt.Sprintf("%.40s", text),
+					))
 			}
 			values = append(values, occurrence{event: e, start: start, length: length})
 		}

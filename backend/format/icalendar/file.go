@@ -37,7 +37,9 @@ type file struct {
 // parse reads a calendar. Dates are in zone, and so are times without a zone unless the calendar names its own default.
 func parse(text string, zone *time.Location) (*file, error) {
 	if len(text) > bytesMax {
-		return nil, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooLarge", "This calendar file is larger than 4 MB. Export a shorter period."))
+		return nil, fault.New(
+			fault.Invalid, opRead, i18n.T("icalendar.tooLarge", "This calendar file is larger than 4 MB. Export a shorter period."),
+		)
 	}
 	calendar, err := ics.ParseCalendarWithOptions(
 		strings.NewReader(strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))),
@@ -45,11 +47,18 @@ func parse(text string, zone *time.Location) (*file, error) {
 	)
 	if malformed, is := errors.AsType[*ics.MalformedError](err); is && malformed.Line > 1 {
 		return nil, fault.New(
-			fault.Invalid, opRead, i18n.T("icalendar.invalidLine", "Line {{.line}} of this calendar file is not valid. Export the calendar again.", "line", malformed.Line),
+			fault.Invalid, opRead,
+			i18n.T(
+				"icalendar.invalidLine", "Line {{.line}} of this calendar file is not valid. Export the calendar again.", "line",
+				malformed.Line,
+			),
 		)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, opRead, i18n.T("icalendar.invalidFile", "This is not a valid calendar file. Choose an iCalendar (.ics) file."))
+		return nil, fault.Wrap(
+			err, fault.Invalid, opRead,
+			i18n.T("icalendar.invalidFile", "This is not a valid calendar file. Choose an iCalendar (.ics) file."),
+		)
 	}
 	f := &file{calendar: calendar, dateZone: zone, defaultZone: zone, zones: map[string]*time.Location{}}
 	for _, property := range calendar.CalendarProperties {

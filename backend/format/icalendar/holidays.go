@@ -54,7 +54,10 @@ func ReadHolidays(text string, today sla.Date) (Holidays, error) {
 	case len(found.Days) == 0:
 		return Holidays{}, fault.New(fault.Invalid, opRead, i18n.T("icalendar.noAllDayEvents", "This calendar file has no all-day events."))
 	case len(found.Days) > holidaysMax:
-		return Holidays{}, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooManyHolidays", "This calendar file has more than 10,000 holidays. Export fewer of them."))
+		return Holidays{}, fault.New(
+			fault.Invalid, opRead,
+			i18n.T("icalendar.tooManyHolidays", "This calendar file has more than 10,000 holidays. Export fewer of them."),
+		)
 	}
 	return found, nil
 }

@@ -140,11 +140,18 @@ func (f *file) scheduled(s series, horizon time.Time) (map[time.Time]occurrence,
 	for _, text := range master.rules {
 		repeated, err := f.expandRule(text, master.start, horizon)
 		if errors.Is(err, errTooMany) {
-			return nil, fault.New(fault.Invalid, opRead, i18n.T("icalendar.tooManyOccurrences", "The events in this file repeat more than 200,000 times. Export fewer of them."))
+			return nil, fault.New(
+				fault.Invalid, opRead,
+				i18n.T("icalendar.tooManyOccurrences", "The events in this file repeat more than 200,000 times. Export fewer of them."),
+			)
 		}
 		if err != nil {
 			return nil, fault.New(fault.Invalid, opRead,
-				i18n.T("icalendar.unsupportedRule", "The event “{{.event}}” repeats more often than daily, or by a rule that cannot be read. Export its dates as single events.", "event", fmt.Sprintf("%.80s", master.summary)))
+				i18n.T(
+					"icalendar.unsupportedRule",
+					"The event “{{.event}}” repeats more often than daily, or by a rule that cannot be read. Export its dates as single events.",
+					"event", fmt.Sprintf("%.80s", master.summary),
+				))
 		}
 		starts = append(starts, repeated...)
 	}

@@ -33,7 +33,9 @@ func ReadTimes(text string, zone *time.Location, before time.Time) (times []sla.
 		}
 	}
 	if len(times) == 0 {
-		return nil, "", fault.New(fault.Invalid, opRead, i18n.T("icalendar.noEvents", "This calendar file has no events with a start and an end."))
+		return nil, "", fault.New(
+			fault.Invalid, opRead, i18n.T("icalendar.noEvents", "This calendar file has no events with a start and an end."),
+		)
 	}
 	slices.SortFunc(times, func(a, b sla.Span) int { return cmp.Or(a.From.Compare(b.From), a.To.Compare(b.To)) })
 	return slices.CompactFunc(times, func(a, b sla.Span) bool { return a.From.Equal(b.From) && a.To.Equal(b.To) }), f.unknownZone, nil

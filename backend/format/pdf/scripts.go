@@ -211,7 +211,8 @@ func (d *Document) noteMissingScripts() {
 	clear(d.missingScripts)
 	d.advance(blockGap)
 	d.Note(d.options.Locale.Text(i18n.T(
-		"pdf.missingScripts", "{{.box}} stands for characters that this computer could not print: {{.scripts}}. The full text is available in Holdfast.",
-		"box", string(missingGlyph), "scripts", i18n.Join(", ", names...),
+		"pdf.missingScripts",
+		"{{.box}} stands for characters that this computer could not print: {{.scripts}}. The full text is available in Holdfast.", "box",
+		string(missingGlyph), "scripts", i18n.Join(", ", names...),
 	)))
 }

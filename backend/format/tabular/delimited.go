@@ -42,7 +42,12 @@ func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {
 			return invalidFileError(
-				i18n.T("tabular.unknownEncoding", "The encoding {{.encoding}} is not supported. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", "encoding", t.Encoding), nil,
+				i18n.T(
+					"tabular.unknownEncoding",
+					"The encoding {{.encoding}} is not supported. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.",
+					"encoding", t.Encoding,
+				),
+				nil,
 			)
 		}
 		return nil
@@ -111,7 +116,10 @@ func (d *delimitedReader) next() (Row, error) {
 		if errors.Is(err, io.EOF) {
 			if state == quoted {
 				return Row{
-					Line: row.Line, Problem: i18n.T("tabular.unclosedQuote", "A quotation mark in this line is never closed, so the rest of the file cannot be read."),
+					Line: row.Line,
+					Problem: i18n.T(
+						"tabular.unclosedQuote", "A quotation mark in this line is never closed, so the rest of the file cannot be read.",
+					),
 				}, nil
 			}
 			if bytes == 0 {
@@ -125,7 +133,12 @@ func (d *delimitedReader) next() (Row, error) {
 		}
 		if bytes += size; bytes > RowBytesMax {
 			return Row{}, invalidFileError(
-				i18n.T("tabular.rowTooLong", "A row is longer than 1 MB, probably because a quotation mark in line {{.line}} is never closed. Correct that line.", "line", itoa(row.Line)), nil,
+				i18n.T(
+					"tabular.rowTooLong",
+					"A row is longer than 1 MB, probably because a quotation mark in line {{.line}} is never closed. Correct that line.",
+					"line", itoa(row.Line),
+				),
+				nil,
 			)
 		}
 		if r == '\n' {

@@ -65,7 +65,9 @@ func (t *Table) readHeadings(from rowReader) error {
 	}
 	cells := head[at].Cells[:trimmedWidth(head[at].Cells)]
 	if len(cells) > ColumnsMax {
-		return invalidFileError(i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil)
+		return invalidFileError(
+			i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil,
+		)
 	}
 	for _, cell := range cells {
 		t.Headings = append(t.Headings, strings.Join(strings.Fields(cleanCell(cell)), " "))

@@ -72,11 +72,18 @@ func (t *Table) findColumns(from io.ReadSeeker, columns *objectColumns) error {
 		}
 		columns.assign(members, func(int, string) {})
 		if len(columns.headings) > ColumnsMax {
-			return invalidFileError(i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil)
+			return invalidFileError(
+				i18n.T("tabular.tooManyColumns", "The table has more than 1,000 columns. Remove the columns that you do not need."), nil,
+			)
 		}
 	}
 	if len(columns.headings) == 0 {
-		return invalidFileError(i18n.T("tabular.jsonWithoutList", "The JSON file contains no list of records. Save the list as CSV or XLSX, and choose that file."), nil)
+		return invalidFileError(
+			i18n.T(
+				"tabular.jsonWithoutList", "The JSON file contains no list of records. Save the list as CSV or XLSX, and choose that file.",
+			),
+			nil,
+		)
 	}
 	return nil
 }
@@ -186,7 +193,10 @@ func (o *objectReader) enterList() (bool, error) {
 // syntaxError wraps a JSON error in a message that names the line at which the decoder stopped.
 func (o *objectReader) syntaxError(err error) error {
 	return invalidFileError(
-		i18n.T("tabular.invalidJSON", "The file is not valid JSON after line {{.line}}. Save it again, or correct that line.", "line", o.text.lineAt(o.decoder.InputOffset())),
+		i18n.T(
+			"tabular.invalidJSON", "The file is not valid JSON after line {{.line}}. Save it again, or correct that line.", "line",
+			o.text.lineAt(o.decoder.InputOffset()),
+		),
 		err,
 	)
 }
@@ -206,7 +216,11 @@ func (o *objectReader) readObject() (members []member, line int, err error) {
 	line = o.text.lineAt(o.decoder.InputOffset())
 	if token != json.Delim('{') {
 		return nil, line, invalidFileError(
-			i18n.T("tabular.notARecord", "Line {{.line}} does not contain a record. Save the list as CSV or XLSX, and choose that file.", "line", line), nil,
+			i18n.T(
+				"tabular.notARecord", "Line {{.line}} does not contain a record. Save the list as CSV or XLSX, and choose that file.",
+				"line", line,
+			),
+			nil,
 		)
 	}
 	if members, err = o.readMembers(); err != nil {

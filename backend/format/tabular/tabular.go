@@ -156,7 +156,13 @@ func fitToWidth(row Row, width int) Row {
 	case len(row.Cells) == width:
 		return row
 	case filled > width, len(row.Cells) < width && filled > 1 && !row.Ragged:
-		return Row{Line: row.Line, Problem: i18n.T("tabular.columnCount", "The line has {{.columns}} columns, but the header row has {{.expected}}.", "columns", len(row.Cells), "expected", width)}
+		return Row{
+			Line: row.Line,
+			Problem: i18n.T(
+				"tabular.columnCount", "The line has {{.columns}} columns, but the header row has {{.expected}}.", "columns",
+				len(row.Cells), "expected", width,
+			),
+		}
 	case len(row.Cells) > width:
 		row.Cells = row.Cells[:width]
 		return row
@@ -175,7 +181,11 @@ func invalidFileError(message i18n.Text, err error) error {
 // tooLargeError returns the error for a file or workbook above its size limit.
 func tooLargeError(bytesMax int64) error {
 	return invalidFileError(
-		i18n.T("tabular.tooLarge", "The file is larger than the import limit of {{.limit}} MB. Split it into several files, each with the header row.", "limit", bytesMax>>20),
+		i18n.T(
+			"tabular.tooLarge",
+			"The file is larger than the import limit of {{.limit}} MB. Split it into several files, each with the header row.", "limit",
+			bytesMax>>20,
+		),
 		nil,
 	)
 }

@@ -46,7 +46,11 @@ func rejectUnsupported(start []byte) error {
 	text := strings.ToLower(strings.TrimLeft(strings.TrimPrefix(string(start), "\ufeff"), " \t\r\n"))
 	if slices.ContainsFunc(markupPrefixes, func(magic string) bool { return strings.HasPrefix(text, magic) }) {
 		return invalidFileError(
-			i18n.T("tabular.isMarkup", "The file contains HTML or XML, regardless of its extension. Open it in a spreadsheet program and save it as XLSX or CSV."), nil,
+			i18n.T(
+				"tabular.isMarkup",
+				"The file contains HTML or XML, regardless of its extension. Open it in a spreadsheet program and save it as XLSX or CSV.",
+			),
+			nil,
 		)
 	}
 	return nil
@@ -69,7 +73,10 @@ func rejectCompoundFile(from io.Reader) error {
 		return err
 	}
 	if bytes.Contains(raw, encryptedPart) {
-		return invalidFileError(i18n.T("tabular.passwordProtected", "The workbook is password-protected. Save it without a password, and choose that file."), nil)
+		return invalidFileError(
+			i18n.T("tabular.passwordProtected", "The workbook is password-protected. Save it without a password, and choose that file."),
+			nil,
+		)
 	}
 	return invalidFileError(
 		i18n.T("tabular.isXLS", "The file is an Excel 97–2003 workbook (.xls). Save it as .xlsx or CSV, and choose that file."), nil,
@@ -93,7 +100,9 @@ func rejectOtherArchive(from io.ReadSeeker, size int64) error {
 	case has("xl/"):
 		return nil
 	case has("META-INF/manifest.xml") && has("content.xml"):
-		return invalidFileError(i18n.T("tabular.isODS", "The file is an OpenDocument spreadsheet (.ods). Save it as .xlsx or CSV, and choose that file."), nil)
+		return invalidFileError(
+			i18n.T("tabular.isODS", "The file is an OpenDocument spreadsheet (.ods). Save it as .xlsx or CSV, and choose that file."), nil,
+		)
 	case has("word/"), has("ppt/"):
 		return invalidFileError(i18n.T("tabular.isDocument", "The file is a text document. Save the table in it as CSV or XLSX."), nil)
 	}

@@ -25,7 +25,10 @@ func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	book, err := excelize.OpenReader(from, excelize.Options{UnzipSizeLimit: unpackedBytesMax, UnzipXMLSizeLimit: unpackedBytesMax})
 	if err != nil {
 		return nil, invalidFileError(
-			i18n.T("tabular.workbookUnreadable", "The workbook cannot be read: it is damaged, has a password, or unpacks to more than 256 MB. Save the sheet as CSV and choose that file."),
+			i18n.T(
+				"tabular.workbookUnreadable",
+				"The workbook cannot be read: it is damaged, has a password, or unpacks to more than 256 MB. Save the sheet as CSV and choose that file.",
+			),
 			err,
 		)
 	}
@@ -38,7 +41,9 @@ func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	}
 	sheet, err := openSheet(book, t.Sheet)
 	if err != nil {
-		return nil, invalidFileError(i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err)
+		return nil, invalidFileError(
+			i18n.T("tabular.sheetNotFound", "The workbook has no readable sheet {{.sheet}}.", "sheet", t.Sheet), err,
+		)
 	}
 	return t, t.readHeadings(sheet)
 }
@@ -112,18 +117,28 @@ func openSheet(book *excelize.File, name string) (*sheetReader, error) {
 func (s *sheetReader) next() (Row, error) {
 	if !s.shown.Next() || !s.raw.Next() {
 		if err := errors.Join(s.shown.Error(), s.raw.Error()); err != nil {
-			return Row{}, invalidFileError(i18n.T("tabular.sheetDamaged", "The sheet is damaged below line {{.line}}. Save it as CSV and choose that file.", "line", itoa(s.line)), err)
+			return Row{}, invalidFileError(
+				i18n.T(
+					"tabular.sheetDamaged", "The sheet is damaged below line {{.line}}. Save it as CSV and choose that file.", "line",
+					itoa(s.line),
+				),
+				err,
+			)
 		}
 		return Row{}, io.EOF
 	}
 	s.line++
 	shown, err := s.shown.Columns()
 	if err != nil {
-		return Row{Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error())}, nil
+		return Row{
+			Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error()),
+		}, nil
 	}
 	raw, err := s.raw.Columns(excelize.Options{RawCellValue: true})
 	if err != nil {
-		return Row{Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error())}, nil
+		return Row{
+			Line: s.line, Problem: i18n.T("tabular.lineUnreadable", "The line cannot be read: {{.detail}}.", "detail", err.Error()),
+		}, nil
 	}
 	// A sheet stores no cells after the last filled one.
 	cells := make([]string, max(len(shown), len(raw)))

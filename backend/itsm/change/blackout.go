@@ -38,5 +38,8 @@ func BlockingBlackout(planned *Planned, windows []Window) (label string, overlap
 
 // BlackoutRefusal explains why a change cannot take place during a blackout.
 func BlackoutRefusal(label string) i18n.Text {
-	return i18n.T("change.freezeRefusal", "Only emergency changes are allowed during the change freeze “{{.freeze}}”. Choose another time.", "freeze", label)
+	return i18n.T(
+		"change.freezeRefusal", "Only emergency changes are allowed during the change freeze “{{.freeze}}”. Choose another time.", "freeze",
+		label,
+	)
 }

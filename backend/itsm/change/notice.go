@@ -65,11 +65,19 @@ func (n *Notice) Text() i18n.Text {
 	case n.State == Cancelled:
 		add(i18n.T("change.noticeCancelled", "“{{.title}}” has been cancelled.", "title", n.Title))
 	case n.State == Implement:
-		add(i18n.T("change.noticeStarted", "Work on “{{.title}}” has started and is expected to finish by {{.end}}.", "title", n.Title, "end", n.End))
+		add(i18n.T(
+			"change.noticeStarted", "Work on “{{.title}}” has started and is expected to finish by {{.end}}.", "title", n.Title, "end",
+			n.End,
+		))
 	case !over:
-		add(i18n.T("change.noticePlanned", "“{{.title}}” is planned from {{.start}} to {{.end}}.", "title", n.Title, "start", n.Start, "end", n.End))
+		add(i18n.T(
+			"change.noticePlanned", "“{{.title}}” is planned from {{.start}} to {{.end}}.", "title", n.Title, "start", n.Start, "end",
+			n.End,
+		))
 	case n.CloseCode == Successful:
-		add(i18n.T("change.noticeCompleted", "“{{.title}}” has been completed. Please let us know if you notice any problems.", "title", n.Title))
+		add(i18n.T(
+			"change.noticeCompleted", "“{{.title}}” has been completed. Please let us know if you notice any problems.", "title", n.Title,
+		))
 	case n.CloseCode == BackedOut:
 		add(i18n.T("change.noticeBackedOut", "“{{.title}}” was rolled back. The previous state has been restored.", "title", n.Title))
 	default:

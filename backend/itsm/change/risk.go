@@ -153,13 +153,22 @@ func DefaultRiskModel() RiskModel {
 				[]string{"Not critical", "Some users are affected", "A department cannot work", "The organisation cannot work"},
 			},
 			{"reach", "How many assets are affected?", 3, []string{"One", "A few similar assets", "Many", "Nearly all"}},
-			{"reversibility", "How quickly can the change be backed out?", 3, []string{"Immediately", "Within minutes", "Within hours", "Not at all"}},
-			{"testing", "How was the change tested?", 2, []string{"On a copy of production", "In a similar environment", "Partially", "Not at all"}},
+			{
+				"reversibility", "How quickly can the change be backed out?", 3,
+				[]string{"Immediately", "Within minutes", "Within hours", "Not at all"},
+			},
+			{
+				"testing", "How was the change tested?", 2,
+				[]string{"On a copy of production", "In a similar environment", "Partially", "Not at all"},
+			},
 			{
 				"history", "How successful were similar changes?", 2,
 				[]string{"Always successful", "Mostly successful", "Occasionally failed", "Failed or never attempted"},
 			},
-			{"timing", "When will the change be implemented?", 2, []string{"Outside business hours", "At an off-peak time", "During business hours", "At peak time"}},
+			{
+				"timing", "When will the change be implemented?", 2,
+				[]string{"Outside business hours", "At an off-peak time", "During business hours", "At peak time"},
+			},
 			{
 				"novelty", "How experienced are the implementers?", 2,
 				[]string{"Weekly routine", "Done before", "Trained, but not done before", "No experience"},

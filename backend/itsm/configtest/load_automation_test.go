@@ -41,7 +41,9 @@ func TestInvalidRulesAndRecurringTicketsAreReported(t *testing.T) {
 		tree := starter(t)
 		tree[c.file] = strings.Replace(c.content, c.written, c.become, 1)
 		_, problems := itsm.ConfigSchema().Load(tree)
-		told := slices.ContainsFunc(problems, func(m config.Problem) bool { return strings.Contains(m.What.String(), c.said) && m.File == c.file })
+		told := slices.ContainsFunc(problems, func(m config.Problem) bool {
+			return strings.Contains(m.What.String(), c.said) && m.File == c.file
+		})
 		if c.said == "" && len(problems) > 0 || c.said != "" && !told {
 			t.Errorf("%q in place of %q: %v, want a word on %q", c.become, c.written, problems, c.said)
 		}

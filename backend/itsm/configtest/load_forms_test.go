@@ -17,7 +17,8 @@ func TestInvalidFormsAreReported(t *testing.T) {
 	}
 	for written, said := range map[string]string{
 		"over: \"1000\"": "Enter a price", "after: [order]": "No earlier task", "[replacement]}\ndone": "is not a valid answer",
-		"owner: true": "has no approvers", `price: "900"`: "Enter a price", "model: [strong]": "is not a valid answer", "label: Finance": "“most” is not a valid",
+		"owner: true": "has no approvers", `price: "900"`: "Enter a price", "model: [strong]": "is not a valid answer",
+		"label: Finance": "“most” is not a valid",
 	} {
 		wrong := maps.Clone(tree)
 		become := map[string]string{

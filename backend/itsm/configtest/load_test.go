@@ -290,8 +290,11 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			if made != nil || len(problems) == 0 {
 				t.Fatal("it was accepted")
 			}
-			p := problems[max(0, slices.IndexFunc(problems, func(p config.Problem) bool { return strings.Contains(p.What.String(), c.what) }))]
-			if p.File != c.file || !strings.Contains(p.What.String(), c.what) || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
+			p := problems[max(
+				0, slices.IndexFunc(problems, func(p config.Problem) bool { return strings.Contains(p.What.String(), c.what) }),
+			)]
+			if p.File != c.file || !strings.Contains(p.What.String(), c.what) ||
+				!strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
 				t.Errorf("got %+v", p)
 			}
 			if got := fmt.Sprintf("%d:%d", p.Line, p.Column); c.place != "" && got != c.place {
@@ -334,7 +337,8 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 		if len(made.Notices) != 1 {
 			t.Fatalf("%s: %+v", c.new, made.Notices)
 		}
-		if p := made.Notices[0]; p.File != c.file || p.What.String() != c.what || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
+		if p := made.Notices[0]; p.File != c.file || p.What.String() != c.what ||
+			!strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
 			t.Errorf("%s: %+v", c.new, p)
 		}
 	}
@@ -459,7 +463,8 @@ func TestOnlyOneServiceLevelIsTheDefault(t *testing.T) {
 	tree := starter(t)
 	tree["sla/critical.yaml"] += "default: true\n"
 	_, problems := itsm.ConfigSchema().Load(tree)
-	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" || !strings.Contains(problems[0].What.String(), `“critical” already is`) {
+	if len(problems) != 1 || problems[0].File != "sla/standard.yaml" ||
+		!strings.Contains(problems[0].What.String(), `“critical” already is`) {
 		t.Errorf("%+v", problems)
 	}
 }

@@ -46,11 +46,14 @@ func auditKinds() []record.Kind {
 				Facet: true,
 			},
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Facet: true},
-			{Name: FieldGrade, Label: "Classification", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: "major", Label: "Major nonconformity"},
-				{Key: "minor", Label: "Minor nonconformity"},
-				{Key: "observation", Label: "Observation"},
-			}},
+			{
+				Name: FieldGrade, Label: "Classification", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: []record.Choice{
+					{Key: "major", Label: "Major nonconformity"},
+					{Key: "minor", Label: "Minor nonconformity"},
+					{Key: "observation", Label: "Observation"},
+				},
+			},
 			{Name: trait.FieldDueOn, Label: "Due date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 			{Name: FieldRemediation, Label: "Corrective action", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.HasWorkflow),

@@ -54,7 +54,10 @@ func controlKinds() []record.Kind {
 			{Name: FieldRequirements, Label: "Requirements covered", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldMethod, Label: "Test procedure", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldTestIntervalMonths, Label: "Test interval (months)", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldMaturity, Label: "Current maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
+			{
+				Name: FieldMaturity, Label: "Current maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: levels,
+			},
 			{Name: FieldTargetMaturity, Label: "Target maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
 			{Name: FieldReduces, Label: "Reduces", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: FieldLikelihood, Label: "Likelihood"},

@@ -139,7 +139,9 @@ func BreachTransitionRefusal(to string, value func(field string) record.Value, n
 	notified := value(FieldAuthorityNotifiedAt).AsInstant().Time()
 	switch {
 	case notified.After(now.Add(clockSkew)):
-		return i18n.T("governance.notifiedInFuture", "That time is in the future. Enter the time after the supervisory authority has been notified.")
+		return i18n.T(
+			"governance.notifiedInFuture", "That time is in the future. Enter the time after the supervisory authority has been notified.",
+		)
 	case notified.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) &&
 		strings.TrimSpace(value(FieldDelayReason).AsText()) == "":
 		return i18n.T("governance.notifiedLate", "The notification is later than the 72-hour deadline. Enter the reason for the delay.")

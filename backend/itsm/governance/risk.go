@@ -100,7 +100,10 @@ func riskKinds() []record.Kind {
 					Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true,
 					Judged: true,
 				},
-				{Name: FieldChosen, Label: "Selected treatment option", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
+				{
+					Name: FieldChosen, Label: "Selected treatment option", Rule: record.RuleRegister, Type: record.TypeRef,
+					Target: KindAlternative,
+				},
 				{
 					Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText,
 					Searchable: true, Judged: true,

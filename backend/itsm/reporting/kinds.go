@@ -64,11 +64,14 @@ func MetricQueryFields(required bool) []record.Definition {
 		},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 		{Name: FieldFilters, Label: "Filter", Rule: record.RuleSet, Type: record.TypeText},
-		{Name: FieldStatistic, Label: "Statistic for durations", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-			{Key: metrics.Median, Label: "Median"},
-			{Key: metrics.Mean, Label: "Mean"},
-			{Key: metrics.P90, Label: "90th percentile"},
-		}},
+		{
+			Name: FieldStatistic, Label: "Statistic for durations", Rule: record.RuleRegister, Type: record.TypeChoice,
+			Choices: []record.Choice{
+				{Key: metrics.Median, Label: "Median"},
+				{Key: metrics.Mean, Label: "Mean"},
+				{Key: metrics.P90, Label: "90th percentile"},
+			},
+		},
 	}
 	fields[0].Required = required
 	return fields
@@ -98,10 +101,13 @@ func Kinds() []record.Kind {
 			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: append(MetricQueryFields(false), []record.Definition{
 				{Name: FieldGroupBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
-				{Name: FieldSchedule, Label: "Report schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-					{Key: "last_week", Label: "Every Monday"},
-					{Key: "last_month", Label: "On the first of each month"},
-				}},
+				{
+					Name: FieldSchedule, Label: "Report schedule", Rule: record.RuleRegister, Type: record.TypeChoice,
+					Choices: []record.Choice{
+						{Key: "last_week", Label: "Every Monday"},
+						{Key: "last_month", Label: "On the first of each month"},
+					},
+				},
 				{Name: FieldFormat, Label: "File format", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 					{Key: "pdf", Label: "PDF"},
 					{Key: "xlsx", Label: "XLSX"},

@@ -146,7 +146,10 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 	}
 	kind, known := s.desk.Kinds().Kind(kindName)
 	if !known {
-		return fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownKind", "The sample data refers to the unknown record type {{.kind}}.", "kind", kindName))
+		return fault.New(
+			fault.Internal, "desk.sample",
+			i18n.T("sample.unknownKind", "The sample data refers to the unknown record type {{.kind}}.", "kind", kindName),
+		)
 	}
 	site := cmp.Or(r.Site, s.actor.Site)
 	t := recordBuilder{sampler: s, kind: kind, id: id}
@@ -189,7 +192,10 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 func (s *sampler) lookupID(key string) (record.ID, error) {
 	id, known := s.known[strings.TrimPrefix(key, "@")]
 	if !known {
-		return id, fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownRecord", "The sample data refers to the unknown record {{.key}}.", "key", key))
+		return id, fault.New(
+			fault.Internal, "desk.sample",
+			i18n.T("sample.unknownRecord", "The sample data refers to the unknown record {{.key}}.", "key", key),
+		)
 	}
 	return id, nil
 }
@@ -274,7 +280,13 @@ func (b *recordBuilder) setFields(fields yaml.MapSlice) error {
 	for _, item := range fields {
 		field, known := b.kind.Field(fmt.Sprint(item.Key))
 		if !known {
-			return fault.New(fault.Internal, "desk.sample", i18n.T("sample.unknownField", "The record type “{{.kind}}” has no field {{.field}}.", "kind", i18n.Term(b.kind.Label), "field", fmt.Sprint(item.Key)))
+			return fault.New(
+				fault.Internal, "desk.sample",
+				i18n.T(
+					"sample.unknownField", "The record type “{{.kind}}” has no field {{.field}}.", "kind", i18n.Term(b.kind.Label), "field",
+					fmt.Sprint(item.Key),
+				),
+			)
 		}
 		value := b.localise(item.Value)
 		switch field.Rule {

@@ -69,8 +69,8 @@ type starter struct {
 	drafts   []record.Draft
 }
 
-// AddStarterPack creates the teams, services and articles of the starter pack in a language (English if it has no translation). With sample, it
-// adds a small organisation whose activity ends at now. It returns the ids of the edits.
+// AddStarterPack creates the teams, services and articles of the starter pack in a language (English if it has no translation). With
+// sample, it adds a small organisation whose activity ends at now. It returns the ids of the edits.
 func AddStarterPack(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time,
 ) ([]record.EditID, error) {
@@ -250,7 +250,8 @@ func readArticle(name string) (starterArticle, error) {
 	parts := bytes.SplitN(raw, []byte("---\n"), 3)
 	if len(parts) != 3 {
 		return starterArticle{}, fault.New(
-			fault.Internal, "desk.readArticle", i18n.T("sample.noFrontMatter", "The starter pack's article {{.name}} has no front matter.", "name", name),
+			fault.Internal, "desk.readArticle",
+			i18n.T("sample.noFrontMatter", "The starter pack's article {{.name}} has no front matter.", "name", name),
 		)
 	}
 	var article starterArticle

@@ -33,7 +33,11 @@ func ParseQuorum(text string) (Quorum, error) {
 	if err != nil || number < 1 || isPercent && number > 100 {
 		return "", fault.New(
 			fault.Invalid, "approval.ParseQuorum",
-			i18n.T("approval.invalidQuorum", "“{{.text}}” is not a valid number of approvals. Use any, all, a number such as 2, or a percentage such as 50 %.", "text", text),
+			i18n.T(
+				"approval.invalidQuorum",
+				"“{{.text}}” is not a valid number of approvals. Use any, all, a number such as 2, or a percentage such as 50 %.", "text",
+				text,
+			),
 		)
 	}
 	if isPercent {

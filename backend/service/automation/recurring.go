@@ -79,7 +79,11 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	frequency, known := periods[r.Every]
 	if !known {
 		return Schedule{}, fault.New(
-			fault.Invalid, op, i18n.T("automation.invalidPeriod", "“{{.period}}” is not a valid interval. Use one of: {{.available}}.", "available", strings.Join(Periods(), ", "), "period", r.Every),
+			fault.Invalid, op,
+			i18n.T(
+				"automation.invalidPeriod", "“{{.period}}” is not a valid interval. Use one of: {{.available}}.", "available",
+				strings.Join(Periods(), ", "), "period", r.Every,
+			),
 		)
 	}
 	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: utcMidnight(from)}
@@ -90,7 +94,9 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	}
 	days, err := rrule.NewRRule(options)
 	if err != nil {
-		return Schedule{}, fault.Wrap(err, fault.Invalid, op, i18n.T("automation.scheduleFailed", "The schedule cannot be calculated for these days."))
+		return Schedule{}, fault.Wrap(
+			err, fault.Invalid, op, i18n.T("automation.scheduleFailed", "The schedule cannot be calculated for these days."),
+		)
 	}
 	return Schedule{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
 }
@@ -141,14 +147,15 @@ func invalidDayMessage(every, day string) i18n.Text {
 		return i18n.T("automation.invalidWeekday", "“{{.day}}” is not a day of the week. Use a value such as monday.", "day", day)
 	case "month":
 		return i18n.T(
-			"automation.invalidMonthDay", "“{{.day}}” is not a day of the month. Use a value such as 15, last, first monday or last friday.",
-			"day", day,
+			"automation.invalidMonthDay",
+			"“{{.day}}” is not a day of the month. Use a value such as 15, last, first monday or last friday.", "day", day,
 		)
 	case "year":
 		return i18n.T("automation.invalidYearDay", "“{{.day}}” is not a day of the year. Use a single date such as 12-24.", "day", day)
 	}
 	return i18n.T(
-		"automation.dailyWithDays", "A daily schedule cannot list days such as “{{.day}}”. Remove “days”, or use “every: week”.", "day", day,
+		"automation.dailyWithDays", "A daily schedule cannot list days such as “{{.day}}”. Remove “days”, or use “every: week”.", "day",
+		day,
 	)
 }
 

@@ -45,7 +45,10 @@ func (v *validator) checkQuestion(path string, q *Question) {
 		v.add(path+".key", i18n.T("form.duplicateQuestion", "The question “{{.key}}” is defined twice.", "key", q.Key))
 	}
 	if (q.Type == Choice) != (len(q.Options) > 0) {
-		v.add(path+".choices", i18n.T("form.choicesMismatch", "A question of the type “choice” must have choices, and other types cannot have any."))
+		v.add(
+			path+".choices",
+			i18n.T("form.choicesMismatch", "A question of the type “choice” must have choices, and other types cannot have any."),
+		)
 	}
 	if q.Max != 0 && q.Max < q.Min {
 		v.add(path+".max", i18n.T("form.maxBelowMin", "The maximum is less than the minimum."))
@@ -64,7 +67,13 @@ func (v *validator) checkCondition(path string, when map[string][]string) {
 		}
 		for _, answer := range answers {
 			if other.Type == Choice && answer != Any && other.option(answer) == nil {
-				v.add(path+".when."+key, i18n.T("form.unknownAnswer", "“{{.answer}}” is not a valid answer to “{{.question}}”.", "answer", answer, "question", other.Label))
+				v.add(
+					path+".when."+key,
+					i18n.T(
+						"form.unknownAnswer", "“{{.answer}}” is not a valid answer to “{{.question}}”.", "answer", answer, "question",
+						other.Label,
+					),
+				)
 			}
 		}
 	}

@@ -49,43 +49,95 @@ var standardMetrics = []*Metric{
 	{"created", i18n.T("metrics.created", "Created"), Count, Created, 0, ticketDimensions,
 		i18n.T("metrics.createdDefinition", "Incidents and requests that were opened in the period.")},
 	{"resolved", i18n.T("metrics.resolved", "Resolved"), Count, Resolved, 0, ticketDimensions,
-		i18n.T("metrics.resolvedDefinition", "Transitions from open or on hold to resolved or closed. A ticket that is resolved twice counts twice.")},
+		i18n.T(
+			"metrics.resolvedDefinition",
+			"Transitions from open or on hold to resolved or closed. A ticket that is resolved twice counts twice.",
+		)},
 	{"cancelled", i18n.T("metrics.cancelled", "Cancelled"), Count, Cancelled, 0, ticketDimensions,
 		i18n.T("metrics.cancelledDefinition", "Open tickets that were cancelled or merged into another ticket.")},
 	{"reopened", i18n.T("metrics.reopened", "Reopened"), Count, Reopened, LowerIsBetter, ticketDimensions,
 		i18n.T("metrics.reopenedDefinition", "Transitions back to open or on hold. A transition that its author undid does not count.")},
 	{"backlog", i18n.T("metrics.backlog", "Backlog"), Count, Open, LowerIsBetter, withTicketDimensions(Age),
-		i18n.T("metrics.backlogDefinition", "Tickets that were open or on hold at the end of the period. Their age is in calendar days since they were opened.")},
+		i18n.T(
+			"metrics.backlogDefinition",
+			"Tickets that were open or on hold at the end of the period. Their age is in calendar days since they were opened.",
+		)},
 	{"reassigned", i18n.T("metrics.reassigned", "Reassigned"), Count, Reassigned, LowerIsBetter, ticketDimensions,
 		i18n.T("metrics.reassignedDefinition", "Reassignments of a ticket from one team to another.")},
 	{"first_response", i18n.T("metrics.firstResponse", "First response time"), Minutes, Responded, LowerIsBetter, ticketDimensions,
-		i18n.T("metrics.firstResponseDefinition", "Time from opening to an agent's first public reply, counted when the reply is sent. A phone call that an agent logs counts as answered immediately.")},
-	{"first_response_open", i18n.T("metrics.firstResponseInHours", "First response time (business hours)"), Minutes, RespondedInHours, LowerIsBetter, ticketDimensions,
-		i18n.T("metrics.firstResponseInHoursDefinition", "First response time within the business hours of the ticket's SLA policy, excluding time on hold.")},
+		i18n.T(
+			"metrics.firstResponseDefinition",
+			"Time from opening to an agent's first public reply, counted when the reply is sent. A phone call that an agent logs counts as answered immediately.",
+		)},
+	{"first_response_open", i18n.T("metrics.firstResponseInHours", "First response time (business hours)"), Minutes, RespondedInHours,
+		LowerIsBetter, ticketDimensions,
+		i18n.T(
+			"metrics.firstResponseInHoursDefinition",
+			"First response time within the business hours of the ticket's SLA policy, excluding time on hold.",
+		)},
 	{"resolution", i18n.T("metrics.resolution", "Time to resolution (MTTR)"), Minutes, Solved, LowerIsBetter, ticketDimensions,
-		i18n.T("metrics.resolutionDefinition", "Time from opening to the latest resolution, for tickets that were resolved in the period and are still resolved.")},
-	{"resolution_open", i18n.T("metrics.resolutionInHours", "Time to resolution (business hours)"), Minutes, SolvedInHours, LowerIsBetter, ticketDimensions,
-		i18n.T("metrics.resolutionInHoursDefinition", "Time to resolution within the business hours of the ticket's SLA policy, excluding time on hold.")},
+		i18n.T(
+			"metrics.resolutionDefinition",
+			"Time from opening to the latest resolution, for tickets that were resolved in the period and are still resolved.",
+		)},
+	{"resolution_open", i18n.T("metrics.resolutionInHours", "Time to resolution (business hours)"), Minutes, SolvedInHours, LowerIsBetter,
+		ticketDimensions,
+		i18n.T(
+			"metrics.resolutionInHoursDefinition",
+			"Time to resolution within the business hours of the ticket's SLA policy, excluding time on hold.",
+		)},
 	{"first_contact", i18n.T("metrics.firstContact", "First contact resolution"), Percent, FirstContact, HigherIsBetter, ticketDimensions,
-		i18n.T("metrics.firstContactDefinition", "Share of first resolutions by the first team, with one call or reply, that were not reopened within 7 days. Alerts are excluded. The last 7 days are provisional.")},
+		i18n.T(
+			"metrics.firstContactDefinition",
+			"Share of first resolutions by the first team, with one call or reply, that were not reopened within 7 days. Alerts are excluded. The last 7 days are provisional.",
+		)},
 	{"sla", i18n.T("metrics.sla", "SLA compliance"), Percent, SLAOutcome, HigherIsBetter, withTicketDimensions(Clock),
-		i18n.T("metrics.slaDefinition", "Share of SLA targets that were met, out of those met or breached in the period. A breach counts when it occurs, even if the ticket is still open.")},
+		i18n.T(
+			"metrics.slaDefinition",
+			"Share of SLA targets that were met, out of those met or breached in the period. A breach counts when it occurs, even if the ticket is still open.",
+		)},
 	{"due_today", i18n.T("metrics.dueToday", "Breaching today"), Count, SLAOutcome, LowerIsBetter, withTicketDimensions(Clock),
-		i18n.T("metrics.dueTodayDefinition", "SLA targets that will be breached between now and midnight unless someone acts, regardless of the period.")},
+		i18n.T(
+			"metrics.dueTodayDefinition",
+			"SLA targets that will be breached between now and midnight unless someone acts, regardless of the period.",
+		)},
 	{"availability", i18n.T("metrics.availability", "Availability"), Percent, Uptime, HigherIsBetter, []Dimension{Service, Team, Customer},
-		i18n.T("metrics.availabilityDefinition", "Share of a service's agreed hours, excluding announced maintenance, in which neither the service nor any of its dependencies was down.")},
-	{"performance", i18n.T("metrics.performance", "Service response time"), Milliseconds, Measured, LowerIsBetter, []Dimension{Service, Category, Site, Customer},
-		i18n.T("metrics.performanceDefinition", "Based on measurements that monitoring checks record daily or that are imported. A measurement's title is its category.")},
-	{"change_success", i18n.T("metrics.changeSuccess", "Change success rate"), Percent, ChangeClosed, HigherIsBetter, []Dimension{Service, Team, Category, Site, Customer},
-		i18n.T("metrics.changeSuccessDefinition", "Share of the changes closed in the period that were successful, with or without issues. Each change counts towards its first service, and its type is its category.")},
+		i18n.T(
+			"metrics.availabilityDefinition",
+			"Share of a service's agreed hours, excluding announced maintenance, in which neither the service nor any of its dependencies was down.",
+		)},
+	{"performance", i18n.T("metrics.performance", "Service response time"), Milliseconds, Measured, LowerIsBetter,
+		[]Dimension{Service, Category, Site, Customer},
+		i18n.T(
+			"metrics.performanceDefinition",
+			"Based on measurements that monitoring checks record daily or that are imported. A measurement's title is its category.",
+		)},
+	{"change_success", i18n.T("metrics.changeSuccess", "Change success rate"), Percent, ChangeClosed, HigherIsBetter,
+		[]Dimension{Service, Team, Category, Site, Customer},
+		i18n.T(
+			"metrics.changeSuccessDefinition",
+			"Share of the changes closed in the period that were successful, with or without issues. Each change counts towards its first service, and its type is its category.",
+		)},
 	{"cost", i18n.T("metrics.cost", "Cost"), Money, Spent, LowerIsBetter, []Dimension{Service, Category, Site},
-		i18n.T("metrics.costDefinition", "Contracts, licences and expenses are spread over their months and counted on the first of each month. Work and parts count on their date.")},
+		i18n.T(
+			"metrics.costDefinition",
+			"Contracts, licences and expenses are spread over their months and counted on the first of each month. Work and parts count on their date.",
+		)},
 	{"charge", i18n.T("metrics.charge", "Charges"), Money, Charged, 0, []Dimension{Customer, Service},
-		i18n.T("metrics.chargeDefinition", "The monthly cost of each service, allocated to its customers to the cent. Together with the amount that is not charged, it equals the cost.")},
+		i18n.T(
+			"metrics.chargeDefinition",
+			"The monthly cost of each service, allocated to its customers to the cent. Together with the amount that is not charged, it equals the cost.",
+		)},
 	{"satisfaction", i18n.T("metrics.satisfaction", "Satisfaction (CSAT)"), Percent, Rated, HigherIsBetter, withTicketDimensions(Rating),
-		i18n.T("metrics.satisfactionDefinition", "Share of the ratings given in the period that are 4 or 5, on a scale of 1 to 5. The latest response for each ticket counts. At least 5 responses are required.")},
+		i18n.T(
+			"metrics.satisfactionDefinition",
+			"Share of the ratings given in the period that are 4 or 5, on a scale of 1 to 5. The latest response for each ticket counts. At least 5 responses are required.",
+		)},
 	{"nps", i18n.T("metrics.nps", "Net Promoter Score (NPS)"), Score, Recommended, HigherIsBetter, withTicketDimensions(Rating),
-		i18n.T("metrics.npsDefinition", "The percentage of promoters (9 or 10) minus the percentage of detractors (0 to 6). At least 5 responses are required.")},
+		i18n.T(
+			"metrics.npsDefinition",
+			"The percentage of promoters (9 or 10) minus the percentage of detractors (0 to 6). At least 5 responses are required.",
+		)},
 }
 
 // Catalogue is a list of metrics, in the order in which they are offered.
@@ -108,7 +160,11 @@ func (c Catalogue) Lookup(name string) (*Metric, error) {
 		return c[at], nil
 	}
 	return nil, fault.New(
-		fault.NotFound, "figure.Called", i18n.T("metrics.unknownMetric", "There is no metric called “{{.name}}”. Available metrics: {{.known}}.", "name", name, "known", strings.Join(c.Names(), ", ")),
+		fault.NotFound, "figure.Called",
+		i18n.T(
+			"metrics.unknownMetric", "There is no metric called “{{.name}}”. Available metrics: {{.known}}.", "name", name, "known",
+			strings.Join(c.Names(), ", "),
+		),
 	)
 }
 
@@ -119,13 +175,19 @@ const formerPolicyLabel = "Service level"
 func (m *Metric) Dimension(name string) (Dimension, error) {
 	var names []string
 	for _, d := range m.Dimensions {
-		if strings.EqualFold(name, d.Name()) || strings.EqualFold(name, d.Label().String()) || d == Policy && strings.EqualFold(name, formerPolicyLabel) {
+		if strings.EqualFold(name, d.Name()) || strings.EqualFold(name, d.Label().String()) ||
+			d == Policy && strings.EqualFold(name, formerPolicyLabel) {
 			return d, nil
 		}
 		names = append(names, d.Name())
 	}
 	return 0, fault.New(
-		fault.Invalid, "figure.Dimension", i18n.T("metrics.unknownDimension", "The metric {{.metric}} has no field “{{.name}}”. Its fields are {{.fields}}. It can also be grouped by {{.intervals}}.", "metric", m.Name, "name", name, "fields", strings.Join(names, ", "), "intervals", strings.Join(intervals, ", ")),
+		fault.Invalid, "figure.Dimension",
+		i18n.T(
+			"metrics.unknownDimension",
+			"The metric {{.metric}} has no field “{{.name}}”. Its fields are {{.fields}}. It can also be grouped by {{.intervals}}.",
+			"metric", m.Name, "name", name, "fields", strings.Join(names, ", "), "intervals", strings.Join(intervals, ", "),
+		),
 	)
 }
 

@@ -44,7 +44,11 @@ func NamedPeriod(key string, now time.Time) (Period, error) {
 		return period, nil
 	}
 	return Period{}, fault.New(
-		fault.Invalid, "figure.PeriodCalled", i18n.T("metrics.unknownPeriod", "There is no period called “{{.name}}”. Available periods: {{.known}}.", "name", key, "known", strings.Join(slices.Sorted(maps.Keys(all)), ", ")),
+		fault.Invalid, "figure.PeriodCalled",
+		i18n.T(
+			"metrics.unknownPeriod", "There is no period called “{{.name}}”. Available periods: {{.known}}.", "name", key, "known",
+			strings.Join(slices.Sorted(maps.Keys(all)), ", "),
+		),
 	)
 }
 
@@ -105,7 +109,8 @@ func (p Period) Buckets(interval string) (buckets []Bucket, err error) {
 	for from := p.From; from.Before(p.To); from = buckets[len(buckets)-1].To {
 		if len(buckets) == bucketsMax {
 			return nil, fault.New(
-				fault.Invalid, "figure.Parts", i18n.T("metrics.tooManyRows", "The report would have more than 5,000 rows. Choose a shorter period or group by month."),
+				fault.Invalid, "figure.Parts",
+				i18n.T("metrics.tooManyRows", "The report would have more than 5,000 rows. Choose a shorter period or group by month."),
 			)
 		}
 		next := startOfInterval(startOfInterval(from, interval).Add(time.Duration(24*days+12)*time.Hour), interval)

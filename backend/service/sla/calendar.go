@@ -99,7 +99,9 @@ func NewCalendar(r Rules) (*Calendar, error) {
 	}
 	for _, e := range r.Exceptions {
 		if _, twice := c.exceptions[e.Date]; twice {
-			return nil, fault.New(fault.Invalid, op, i18n.T("sla.duplicateException", "The calendar has two exceptions for {{.date}}.", "date", e.Date))
+			return nil, fault.New(
+				fault.Invalid, op, i18n.T("sla.duplicateException", "The calendar has two exceptions for {{.date}}.", "date", e.Date),
+			)
 		}
 		sorted, err := sortWindows(e.Windows)
 		if err != nil {
@@ -109,7 +111,10 @@ func NewCalendar(r Rules) (*Calendar, error) {
 	}
 	if !c.isEverOpen() {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("sla.neverOpen", "The calendar is never open. Add business hours to at least one weekday that no annual closure covers."),
+			fault.Invalid, op,
+			i18n.T(
+				"sla.neverOpen", "The calendar is never open. Add business hours to at least one weekday that no annual closure covers.",
+			),
 		)
 	}
 	return c, nil
@@ -138,10 +143,15 @@ func sortWindows(windows []Window) ([]Window, error) {
 	slices.SortFunc(sorted, func(a, b Window) int { return a.Open - b.Open })
 	for i, w := range sorted {
 		if w.Open < 0 || w.Open >= secondsPerDay || w.Close <= w.Open || w.Close > w.Open+secondsPerDay {
-			return nil, fault.New(fault.Invalid, "sla.NewCalendar", i18n.T("sla.invalidWindow", "Business hours must start before they end and last at most one day."))
+			return nil, fault.New(
+				fault.Invalid, "sla.NewCalendar",
+				i18n.T("sla.invalidWindow", "Business hours must start before they end and last at most one day."),
+			)
 		}
 		if i > 0 && w.Open < sorted[i-1].Close {
-			return nil, fault.New(fault.Invalid, "sla.NewCalendar", i18n.T("sla.windowsOverlap", "Two time ranges on the same day overlap."))
+			return nil, fault.New(
+				fault.Invalid, "sla.NewCalendar", i18n.T("sla.windowsOverlap", "Two time ranges on the same day overlap."),
+			)
 		}
 	}
 	return sorted, nil

@@ -116,7 +116,8 @@ func (e Explanation) Text() i18n.Text {
 			add(i18n.T("sla.explainPausedSince", "Paused since {{.from}}.", "from", from))
 		default:
 			add(i18n.T(
-				"sla.explainPausedOngoing", "Paused since {{.from}}, {{.duration}} of business time so far.", "from", from, "duration", p.Open,
+				"sla.explainPausedOngoing", "Paused since {{.from}}, {{.duration}} of business time so far.", "from", from, "duration",
+				p.Open,
 			))
 		}
 	}

@@ -38,7 +38,11 @@ func ParseInstant(text string, zone *time.Location) (at time.Time, warning i18n.
 func checkYearRange(text string, at time.Time, warning i18n.Text) (time.Time, i18n.Text, error) {
 	if year := at.Year(); year < firstYear || year > lastYear {
 		return time.Time{}, i18n.Text{}, fault.New(
-			fault.Invalid, "sla.ReadInstant", i18n.T("sla.yearOutOfRange", "“{{.text}}” is outside the years {{.first}} to {{.last}}.", "text", text, "first", firstYear, "last", lastYear),
+			fault.Invalid, "sla.ReadInstant",
+			i18n.T(
+				"sla.yearOutOfRange", "“{{.text}}” is outside the years {{.first}} to {{.last}}.", "text", text, "first", firstYear, "last",
+				lastYear,
+			),
 		)
 	}
 	return at.Truncate(time.Second), warning, nil
@@ -50,7 +54,10 @@ func resolveWallTime(shown time.Time, zone *time.Location) (at time.Time, warnin
 	at = DateOf(shown).at(hour*60*60+minute*60+second, zone)
 	written, taken := shown.Format("2006-01-02 15:04"), at.Format(time.RFC3339)
 	if !wallClock(at).Equal(shown) {
-		return at, i18n.T("sla.timeSkipped", "In {{.zone}}, {{.time}} does not exist because the clocks go forward. {{.used}} is used instead.", "zone", zone.String(), "time", written, "used", taken)
+		return at, i18n.T(
+			"sla.timeSkipped", "In {{.zone}}, {{.time}} does not exist because the clocks go forward. {{.used}} is used instead.", "zone",
+			zone.String(), "time", written, "used", taken,
+		)
 	}
 	_, end := at.ZoneBounds()
 	if end.IsZero() {
@@ -60,7 +67,11 @@ func resolveWallTime(shown time.Time, zone *time.Location) (at time.Time, warnin
 	_, after := end.Zone()
 	again := at.Add(time.Duration(before-after) * time.Second)
 	if !again.Before(end) && before != after {
-		return at, i18n.T("sla.timeRepeated", "In {{.zone}}, {{.time}} occurs twice because the clocks go back. The first occurrence, {{.used}}, is used. Enter {{.second}} for the second.", "zone", zone.String(), "time", written, "used", taken, "second", again.In(zone).Format(time.RFC3339))
+		return at, i18n.T(
+			"sla.timeRepeated",
+			"In {{.zone}}, {{.time}} occurs twice because the clocks go back. The first occurrence, {{.used}}, is used. Enter {{.second}} for the second.",
+			"zone", zone.String(), "time", written, "used", taken, "second", again.In(zone).Format(time.RFC3339),
+		)
 	}
 	return at, i18n.Text{}
 }

@@ -25,7 +25,8 @@ func TestTimesAreReadWithAndWithoutAnOffset(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := at.UTC().Format(time.RFC3339); got != c.want || doubt.IsZero() != (c.doubt == "") || !strings.Contains(doubt.String(), c.doubt) {
+		if got := at.UTC().Format(time.RFC3339); got != c.want || doubt.IsZero() != (c.doubt == "") ||
+			!strings.Contains(doubt.String(), c.doubt) {
 			t.Errorf("%s: got %s, %q; want %s, %q", c.text, got, doubt, c.want, c.doubt)
 		}
 	}

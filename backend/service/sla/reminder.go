@@ -38,7 +38,12 @@ func (r Reminder) String() string {
 
 // ParseReminder parses "75%", "30 minutes before" or "2 hours after".
 func ParseReminder(metric Metric, text string) (Reminder, error) {
-	invalid := fault.New(fault.Invalid, "sla.ParseReminder", i18n.T("sla.invalidReminder", "“{{.text}}” is not an escalation step such as 75%, 30 minutes before or 2 hours after.", "text", text))
+	invalid := fault.New(
+		fault.Invalid, "sla.ParseReminder",
+		i18n.T(
+			"sla.invalidReminder", "“{{.text}}” is not an escalation step such as 75%, 30 minutes before or 2 hours after.", "text", text,
+		),
+	)
 	if number, isPercent := strings.CutSuffix(strings.ReplaceAll(text, " ", ""), "%"); isPercent {
 		percent, err := strconv.Atoi(number)
 		if err != nil || percent < 1 || percent > 1000 {

@@ -56,14 +56,6 @@ func (c *Calendar) openSpans(from time.Time, skipped func(Skipped)) iter.Seq[Spa
 	}
 }
 
-// OpenAt reports whether the calendar is open at an instant.
-func (c *Calendar) OpenAt(t time.Time) bool {
-	for span := range c.openSpans(t, nil) {
-		return span.From.Equal(t)
-	}
-	return false
-}
-
 // NextOpen returns the first open instant at or after t.
 func (c *Calendar) NextOpen(t time.Time) (time.Time, error) {
 	for span := range c.openSpans(t, nil) {
@@ -105,7 +97,11 @@ func neverDueError() error {
 	return fault.New(
 		fault.Invalid,
 		"sla.Due",
-		i18n.T("sla.neverDue", "This target would not be due within {{.years}} years. Add business hours to the calendar or shorten the target.", "years", horizonYears),
+		i18n.T(
+			"sla.neverDue",
+			"This target would not be due within {{.years}} years. Add business hours to the calendar or shorten the target.", "years",
+			horizonYears,
+		),
 	)
 }
 

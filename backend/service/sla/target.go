@@ -71,7 +71,9 @@ func ParseTarget(text string) (Target, error) {
 	number, rest, _ := strings.Cut(strings.TrimSpace(text), " ")
 	amount, err := strconv.Atoi(number)
 	if err != nil || amount < 1 || amount > maxTargetAmount {
-		return Target{}, fault.New(fault.Invalid, op, i18n.T("sla.invalidTarget", "“{{.text}}” is not a target like “4 hours”.", "text", text))
+		return Target{}, fault.New(
+			fault.Invalid, op, i18n.T("sla.invalidTarget", "“{{.text}}” is not a target like “4 hours”.", "text", text),
+		)
 	}
 	unit := strings.Join(strings.Fields(rest), " ")
 	if unit == "" {
@@ -89,7 +91,10 @@ func ParseTarget(text string) (Target, error) {
 // validate rejects a target whose amount is out of range or whose unit is unknown.
 func (t Target) validate() error {
 	if t.Amount < 1 || t.Amount > maxTargetAmount || !slices.Contains(Units(), string(t.Unit)) {
-		return fault.New(fault.Invalid, "sla.Due", i18n.T("sla.targetOutOfRange", "“{{.amount}} {{.unit}}” is not a valid target.", "amount", t.Amount, "unit", t.Unit))
+		return fault.New(
+			fault.Invalid, "sla.Due",
+			i18n.T("sla.targetOutOfRange", "“{{.amount}} {{.unit}}” is not a valid target.", "amount", t.Amount, "unit", t.Unit),
+		)
 	}
 	return nil
 }

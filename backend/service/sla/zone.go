@@ -20,7 +20,10 @@ func ZoneNamed(name string) (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
-		return nil, fault.New(fault.Invalid, "sla.ZoneNamed", i18n.T("sla.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name))
+		return nil, fault.New(
+			fault.Invalid, "sla.ZoneNamed",
+			i18n.T("sla.unknownZone", "There is no time zone “{{.name}}”. Use an IANA name such as Europe/Berlin.", "name", name),
+		)
 	}
 	zones.Store(name, zone)
 	return zone, nil

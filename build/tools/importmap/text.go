@@ -26,7 +26,8 @@ var bannedTexts = []bannedText{
 		"unfinished work: finish it or remove it"},
 	{regexp.MustCompile(`\bt\.Sk` + `ip(f|Now)?\(|\b(it|test|describe)\.(sk` + `ip|on` + `ly)\(`), isCode, nil,
 		"a skipped or focused test: a test that does not run proves nothing"},
-	{regexp.MustCompile(`no` + `lint|(es|ox)lint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode, isExplanatoryComment,
+	{regexp.MustCompile(`no` + `lint|(es|ox)lint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode,
+		isExplanatoryComment,
 		"a silenced warning: fix its cause, or give the reason on the line before"},
 }
 

@@ -16,17 +16,17 @@ func TestAChangeAffectsThePackagesThatDependOnIt(t *testing.T) {
 		{ImportPath: "locales", folder: "build/locales"},
 	}
 	for file, want := range map[string]string{
-		"backend/record/edit.go":          "desk main record",
-		"backend/desk/starter/teams.yaml": "desk main",
-		"backend/record/edit_test.go":     "record",
-		"backend/fixture/fixture.go":      "fixture record",
-		"main.go":                         "main",
-		"go.mod":                          "desk fixture locales main record",
-		"build/locales/de/server/a.json": "locales",
+		"backend/record/edit.go":            "desk main record",
+		"backend/desk/starter/teams.yaml":   "desk main",
+		"backend/record/edit_test.go":       "record",
+		"backend/fixture/fixture.go":        "fixture record",
+		"main.go":                           "main",
+		"go.mod":                            "desk fixture locales main record",
+		"build/locales/de/server/a.json":    "locales",
 		"build/locales/de/interface/a.json": "",
-		"README.md":                       "",
-		"build/test.sh":                   "",
-		"":                                "",
+		"README.md":                         "",
+		"build/test.sh":                     "",
+		"":                                  "",
 	} {
 		if got := strings.Join(slices.Sorted(maps.Keys(affectedBy(packages, []string{file}))), " "); got != want {
 			t.Errorf("%q affects %q, want %q", file, got, want)

@@ -178,7 +178,11 @@ func checkFormat(db *bbolt.DB) error {
 			return fault.New(
 				fault.NewerFormat,
 				"raftlog.Open",
-				i18n.T("syncNode.newerLog", "This node's log was written by a newer version of Holdfast (format {{.format}}; this version supports {{.supported}}). Start the newer version. Nothing was changed.", "format", v, "supported", formatVersion),
+				i18n.T(
+					"syncNode.newerLog",
+					"This node's log was written by a newer version of Holdfast (format {{.format}}; this version supports {{.supported}}). Start the newer version. Nothing was changed.",
+					"format", v, "supported", formatVersion,
+				),
 			)
 		}
 		return nil
@@ -225,23 +229,42 @@ func wrapError(err error, op, path string) error {
 		return err
 	case errors.Is(err, bolterrors.ErrTimeout):
 		return fault.Wrap(
-			err, fault.InUse, op, i18n.T("syncNode.logInUse", "Another Holdfast process on this computer is using this node's log {{.path}}. Stop it, then try again.", "path", path),
+			err, fault.InUse, op,
+			i18n.T(
+				"syncNode.logInUse",
+				"Another Holdfast process on this computer is using this node's log {{.path}}. Stop it, then try again.", "path", path,
+			),
 		)
 	case errors.Is(err, errDamaged),
 		errors.Is(err, bolterrors.ErrInvalid),
 		errors.Is(err, bolterrors.ErrChecksum),
 		errors.Is(err, bolterrors.ErrVersionMismatch):
 		return fault.Wrap(err, fault.Corrupt, op,
-			i18n.T("syncNode.logFileDamaged", "This node's log {{.path}} is damaged. Remove the node from the cluster and add it again; the other nodes have all committed edits.", "path", path))
+			i18n.T(
+				"syncNode.logFileDamaged",
+				"This node's log {{.path}} is damaged. Remove the node from the cluster and add it again; the other nodes have all committed edits.",
+				"path", path,
+			))
 	}
 	code := diskfile.Code(err)
 	switch code {
 	case fault.DiskFull:
-		return fault.Wrap(err, code, op, i18n.T("syncNode.diskFull", "The disk that holds {{.path}} is full. Free some space; the node will resume automatically.", "path", path))
+		return fault.Wrap(
+			err, code, op,
+			i18n.T(
+				"syncNode.diskFull", "The disk that holds {{.path}} is full. Free some space; the node will resume automatically.", "path",
+				path,
+			),
+		)
 	case fault.ReadOnly:
-		return fault.Wrap(err, code, op, i18n.T("syncNode.logReadOnly", "Holdfast cannot write to {{.path}}. Give this user write permission.", "path", path))
+		return fault.Wrap(
+			err, code, op,
+			i18n.T("syncNode.logReadOnly", "Holdfast cannot write to {{.path}}. Give this user write permission.", "path", path),
+		)
 	}
-	return fault.Wrap(err, code, op, i18n.T("syncNode.logFailed", "This node's log {{.path}} could not be used. Check the disk.", "path", path))
+	return fault.Wrap(
+		err, code, op, i18n.T("syncNode.logFailed", "This node's log {{.path}} could not be used. Check the disk.", "path", path),
+	)
 }
 
 // compactIfWasteful compacts the file if it has at least compactAboveBytes and more than half of it is unused.

@@ -233,6 +233,7 @@ func (l *loop) flush() {
 
 func connectionLostError(err error) error {
 	return fault.Wrap(
-		err, fault.Unavailable, "drive.Run", i18n.T("syncSession.connectionLost", "The connection to the other device was lost. No data was lost, and Holdfast will try again."),
+		err, fault.Unavailable, "drive.Run",
+		i18n.T("syncSession.connectionLost", "The connection to the other device was lost. No data was lost, and Holdfast will try again."),
 	)
 }

@@ -152,7 +152,14 @@ func checkParent(d *config.Document, classes []asset.Class, class asset.Class) {
 	}
 	if d.CheckAllowed("parent", class.Parent, keysOf(classes), config.UnknownClass) &&
 		slices.Contains(asset.WithSubclasses(classes, class.Key), class.Parent) {
-		d.AddProblem("parent", i18n.T("assetconfig.parentCycle", "“{{.parent}}” cannot be the parent class, because it is a subclass of “{{.class}}”.", "parent", class.Parent, "class", class.Key), nil)
+		d.AddProblem(
+			"parent",
+			i18n.T(
+				"assetconfig.parentCycle", "“{{.parent}}” cannot be the parent class, because it is a subclass of “{{.class}}”.", "parent",
+				class.Parent, "class", class.Key,
+			),
+			nil,
+		)
 	}
 }
 
@@ -177,7 +184,12 @@ func addAttribute(l *config.Loader, d *config.Document, classes []asset.Class, p
 	unconditional.ShownWhen = nil
 	if len(existing.ShownWhen) != 1 || existing.ShownWhen[0].Field != asset.FieldClass || !reflect.DeepEqual(unconditional, definition) {
 		d.AddProblem(
-			path+".key", i18n.T("assetconfig.attributeConflict", "“{{.key}}” is defined differently elsewhere. Use the same definition in both places, or choose another key.", "key", attribute.Key),
+			path+".key",
+			i18n.T(
+				"assetconfig.attributeConflict",
+				"“{{.key}}” is defined differently elsewhere. Use the same definition in both places, or choose another key.", "key",
+				attribute.Key,
+			),
 			nil,
 		)
 		return

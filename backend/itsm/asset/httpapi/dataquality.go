@@ -243,7 +243,8 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	}
 	free, fill := mergeMutations(v, duplicate, survivor)
 	localizer := api.Localizer{Locale: i18n.For(in.Language)}
-	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " + assetIdentifiers(v, duplicate)
+	note := localizer.Text(i18n.T("asset.mergeNote", "Merged with a duplicate record of this asset")) + ": " +
+		assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{

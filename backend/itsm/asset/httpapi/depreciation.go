@@ -97,7 +97,8 @@ type depreciationInput struct {
 
 func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/assets/values", "list-values", "List the book values of all assets at the end of a fiscal year, with totals",
+		router, http.MethodGet, "/assets/values", "list-values",
+		"List the book values of all assets at the end of a fiscal year, with totals",
 		s.listBookValues,
 	)
 	api.HandleDownload(

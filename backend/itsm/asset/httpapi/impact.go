@@ -67,7 +67,10 @@ type impactInput struct {
 }
 
 func (s routes) registerImpact(router huma.API) {
-	api.Handle(router, http.MethodGet, "/records/{id}/impact", "impact", "List the records that are affected if a record fails, or its dependencies", s.getImpact)
+	api.Handle(
+		router, http.MethodGet, "/records/{id}/impact", "impact",
+		"List the records that are affected if a record fails, or its dependencies", s.getImpact,
+	)
 }
 
 // getImpact walks the dependency graph from a record, towards its dependants or its dependencies. It returns the records reached, with

@@ -49,7 +49,13 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	sheet := api.LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
-		return nil, api.ProblemFrom(fault.New(fault.Invalid, op, i18n.T("asset.invalidFirstLabel", "This sheet has {{.labels}} labels. Choose a starting position from 1 to {{.labels}}.", "labels", places)))
+		return nil, api.ProblemFrom(fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"asset.invalidFirstLabel", "This sheet has {{.labels}} labels. Choose a starting position from 1 to {{.labels}}.", "labels",
+				places,
+			),
+		))
 	}
 	var list *api.BulkSelection
 	if len(in.Record) == 0 {
@@ -62,7 +68,12 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	if len(ids) == 0 || len(ids) > maxLabels {
 		return nil, api.ProblemFrom(
 			fault.New(
-				fault.Invalid, op, i18n.T("asset.labelCount", "Labels can be printed for 1 to {{.max}} assets at a time, but the selection has {{.selected}}. Change the selection.", "max", maxLabels, "selected", len(ids)),
+				fault.Invalid, op,
+				i18n.T(
+					"asset.labelCount",
+					"Labels can be printed for 1 to {{.max}} assets at a time, but the selection has {{.selected}}. Change the selection.",
+					"max", maxLabels, "selected", len(ids),
+				),
 			),
 		)
 	}
@@ -77,7 +88,8 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	)
 	if err != nil {
 		return nil, api.ProblemFrom(fault.Wrap(
-			err, fault.Invalid, op, i18n.T("asset.tagTooLong", "One of these assets has an asset tag that does not fit in a barcode. Shorten the asset tag."),
+			err, fault.Invalid, op,
+			i18n.T("asset.tagTooLong", "One of these assets has an asset tag that does not fit in a barcode. Shorten the asset tag."),
 		))
 	}
 	return api.DownloadPDF(title, p)

@@ -83,7 +83,8 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 		row, here := v.Tables.Row(id)
 		if !here || row.Kind != asset.Asset {
 			return nil, fault.New(
-				fault.NotFound, op, i18n.T("asset.someNotFound", "One of these assets was not found. It may belong to a site that this device does not sync."),
+				fault.NotFound, op,
+				i18n.T("asset.someNotFound", "One of these assets was not found. It may belong to a site that this device does not sync."),
 			)
 		}
 		names = append(names, row.Title)
@@ -136,11 +137,15 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		return nil, api.ProblemFrom(err)
 	}
 	if state.Kind != supply.Receipt {
-		return nil, api.ProblemFrom(fault.New(fault.Invalid, "api.receiptPaper", i18n.T("asset.notAReceipt", "This record is not a receipt.")))
+		return nil, api.ProblemFrom(fault.New(
+			fault.Invalid, "api.receiptPaper", i18n.T("asset.notAReceipt", "This record is not a receipt."),
+		))
 	}
-	what, confirmed := i18n.T("asset.checkOutReceipt", "Check-out receipt"), i18n.T("asset.confirmCheckOut", "I have received these devices.")
+	what, confirmed := i18n.T("asset.checkOutReceipt", "Check-out receipt"),
+		i18n.T("asset.confirmCheckOut", "I have received these devices.")
 	if state.Shown(supply.FieldDirection).AsText() == supply.Returned {
-		what, confirmed = i18n.T("asset.checkInReceipt", "Check-in receipt"), i18n.T("asset.confirmCheckIn", "I have returned these devices.")
+		what, confirmed = i18n.T("asset.checkInReceipt", "Check-in receipt"),
+			i18n.T("asset.confirmCheckIn", "I have returned these devices.")
 	}
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
 	p.Title(localizer.Text(what), person)
@@ -149,7 +154,9 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		{Name: localizer.Text(i18n.T("asset.issuedBy", "Issued by")), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldReturnBy).AsInstant(); until != 0 {
-		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("asset.returnBy", "Return by")), Value: localizer.StoredDate(until.Time())})
+		facts = append(facts, pdf.Field{
+			Name: localizer.Text(i18n.T("asset.returnBy", "Return by")), Value: localizer.StoredDate(until.Time()),
+		})
 	}
 	p.Fields(facts)
 	table, err := receiptTable(v, state, localizer)
@@ -171,7 +178,10 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 // receiptTable returns a table of the assets on a receipt.
 func receiptTable(v *api.Services, receipt *record.State, localizer api.Localizer) (pdf.Table, error) {
 	table := pdf.Table{}
-	for _, heading := range []i18n.Text{i18n.T("asset.name", "Name"), i18n.T("asset.model", "Model"), i18n.T("asset.tag", "Asset tag"), i18n.T("asset.serialNumber", "Serial number")} {
+	for _, heading := range []i18n.Text{
+		i18n.T("asset.name", "Name"), i18n.T("asset.model", "Model"), i18n.T("asset.tag", "Asset tag"),
+		i18n.T("asset.serialNumber", "Serial number"),
+	} {
 		table.Headings = append(table.Headings, localizer.Text(heading))
 	}
 	for _, element := range receipt.Fields[supply.FieldDevices].Elements {

@@ -102,7 +102,8 @@ func (s routes) registerStocktake(router huma.API) {
 		s.scanAsset,
 	)
 	api.Handle(
-		router, http.MethodGet, "/stocktakes", "list-stocktakes", "List the stocktakes, each once regardless of the number of participants", s.listStocktakes,
+		router, http.MethodGet, "/stocktakes", "list-stocktakes", "List the stocktakes, each once regardless of the number of participants",
+		s.listStocktakes,
 	)
 	api.HandleDownload(
 		router, "/records/{id}/stocktake/export", "export-stocktake", "Export the results of a stocktake as a table", "text/csv",
@@ -355,7 +356,10 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 	code := stocktake.CleanCode(in.Body.Code)
 	if len([]rune(code)) > stocktake.MaxCodeLength || (code == "") == (in.Body.Asset == "") {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength),
+			fault.Invalid, op,
+			i18n.T(
+				"asset.invalidScan", "Enter a code of up to {{.max}} characters, or the ID of an asset.", "max", stocktake.MaxCodeLength,
+			),
 		)
 	}
 	c, err := loadTally(v, state)
@@ -415,7 +419,8 @@ func (t *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 		}
 		if state == nil || state.Kind != asset.Asset {
 			return scanned, fault.New(
-				fault.NotFound, "api.scanAsset", i18n.T("asset.notFound", "This asset was not found. It may belong to a site that this device does not sync."),
+				fault.NotFound, "api.scanAsset",
+				i18n.T("asset.notFound", "This asset was not found. It may belong to a site that this device does not sync."),
 			)
 		}
 		by, was := t.seenAssets()[seen]

@@ -106,7 +106,9 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 		return nil, err
 	}
 	if state.Kind != supply.Supply || in.Body.Amount == 0 {
-		return nil, fault.New(fault.Invalid, op, i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw."))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("asset.invalidStockMovement", "Choose a consumable and enter the quantity to add or withdraw."),
+		)
 	}
 	intents := []desk.Intent{{
 		Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}},
@@ -137,7 +139,8 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 	if usedFor.Kind != visit.Visit {
 		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
 			return intent, fault.New(
-				fault.Invalid, "api.bookSupply", i18n.T("asset.invalidPartsRecord", "Parts can only be used for a field visit, a ticket or another record that has notes."),
+				fault.Invalid, "api.bookSupply",
+				i18n.T("asset.invalidPartsRecord", "Parts can only be used for a field visit, a ticket or another record that has notes."),
 			)
 		}
 		text := fmt.Sprintf("%+d × %s", amount, name)

@@ -88,7 +88,8 @@ type requestInput struct {
 func (s routes) registerForms(router huma.API) {
 	api.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
 	api.Handle(
-		router, http.MethodPost, "/forms/{key}/check", "check-form", "Validate a form's answers, and return the visible questions and the price",
+		router, http.MethodPost, "/forms/{key}/check", "check-form",
+		"Validate a form's answers, and return the visible questions and the price",
 		s.checkForm,
 	)
 	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Submit a request form", s.submitForm)
@@ -159,7 +160,13 @@ func findForm(v *api.Services, op, key string) (*form.Form, error) {
 			return &forms[i], nil
 		}
 	}
-	return nil, fault.New(fault.NotFound, op, i18n.T("catalog.formNotFound", "The request form “{{.form}}” no longer exists. Choose one of the service's current forms.", "form", key))
+	return nil, fault.New(
+		fault.NotFound, op,
+		i18n.T(
+			"catalog.formNotFound", "The request form “{{.form}}” no longer exists. Choose one of the service's current forms.", "form",
+			key,
+		),
+	)
 }
 
 func (s routes) checkForm(_ context.Context, in *answersInput) (*api.Body[FormState], error) {
@@ -229,7 +236,10 @@ func BuildRequest(
 		return desk.Creation{}, err
 	}
 	if !catalog.IsOrderable(service) || !offersForm(v, service, f) {
-		return desk.Creation{}, fault.New(fault.Conflict, op, i18n.T("catalog.formNotOffered", "This request is currently not available for the service. Contact the service owner."))
+		return desk.Creation{}, fault.New(
+			fault.Conflict, op,
+			i18n.T("catalog.formNotOffered", "This request is currently not available for the service. Contact the service owner."),
+		)
 	}
 	withRequester := maps.Clone(submitted)
 	if person := v.Ref(requester); person != nil && withRequester != nil && withRequester[form.RequesterKey] == "" {
@@ -239,7 +249,11 @@ func BuildRequest(
 	for _, q := range f.Questions {
 		if filled.Errors[q.Key] != "" {
 			return desk.Creation{}, fault.New(
-				workflow.FieldMissing, op, i18n.T("catalog.invalidAnswer", "The request was not submitted. Check “{{.question}}”: {{.error}}", "question", q.Label, "error", AnswerErrorMessage(filled.Errors[q.Key])),
+				workflow.FieldMissing, op,
+				i18n.T(
+					"catalog.invalidAnswer", "The request was not submitted. Check “{{.question}}”: {{.error}}", "question", q.Label,
+					"error", AnswerErrorMessage(filled.Errors[q.Key]),
+				),
 			)
 		}
 	}

@@ -26,7 +26,9 @@ type GoLiveGate struct {
 
 func (s routes) registerServices(router huma.API) {
 	s.HandleList(router, "services", "Services", catalog.Service)
-	api.Handle(router, http.MethodGet, "/services/{id}", "get-service", "Get a service with the fields that it needs to go live", s.getService)
+	api.Handle(
+		router, http.MethodGet, "/services/{id}", "get-service", "Get a service with the fields that it needs to go live", s.getService,
+	)
 }
 
 // getService returns a service with its rendered texts, the fields that it needs to go live, and the transitions open to the user.

@@ -75,7 +75,9 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 	}, func(given bool) bool { return !given })
 	switch {
 	case len(ways) != 1:
-		d.AddProblem("label", i18n.T("changeconfig.oneSchedule", "Define the period in exactly one way: with “every”, “times” or “calendar”."), nil)
+		d.AddProblem(
+			"label", i18n.T("changeconfig.oneSchedule", "Define the period in exactly one way: with “every”, “times” or “calendar”."), nil,
+		)
 		return change.Period{}, false
 	case content.Every != "":
 		period.Times = parseRecurrence(
@@ -85,7 +87,14 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 		if calendar == nil {
 			if !d.HasProblems() {
-				d.AddProblem("calendar", i18n.T("changeconfig.calendarAlwaysOpen", "This calendar is always open. Choose a calendar that defines the maintenance windows."), l.CalendarKeys())
+				d.AddProblem(
+					"calendar",
+					i18n.T(
+						"changeconfig.calendarAlwaysOpen",
+						"This calendar is always open. Choose a calendar that defines the maintenance windows.",
+					),
+					l.CalendarKeys(),
+				)
 			}
 			return change.Period{}, false
 		}
@@ -140,7 +149,9 @@ func resolveZone(l *config.Loader, d *config.Document, name string) *time.Locati
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil {
-		d.AddProblem("zone", i18n.T("changeconfig.invalidZone", "This is not a valid time zone. Use an IANA name such as Europe/Berlin."), nil)
+		d.AddProblem(
+			"zone", i18n.T("changeconfig.invalidZone", "This is not a valid time zone. Use an IANA name such as Europe/Berlin."), nil,
+		)
 		return time.UTC
 	}
 	return zone
@@ -153,7 +164,9 @@ func parseDateOrTime(d *config.Document, path, text string, zone *time.Location)
 	}
 	at, err := time.ParseInLocation("2006-01-02 15:04", text, zone)
 	if err != nil {
-		d.AddProblem(path, i18n.T("changeconfig.invalidTime", "Enter a date such as 2026-12-18, or a date and time such as 2026-12-18 22:00."), nil)
+		d.AddProblem(
+			path, i18n.T("changeconfig.invalidTime", "Enter a date such as 2026-12-18, or a date and time such as 2026-12-18 22:00."), nil,
+		)
 	}
 	return at, false
 }

@@ -125,7 +125,10 @@ func loadRules(l *config.Loader) *change.Rules {
 		keys[i] = question.Key
 		path := fmt.Sprintf("questions[%d]", i)
 		if len(question.Answers) != change.AnswersPerQuestion {
-			d.AddProblem(path+".answers", i18n.T("changeconfig.answerCount", "A question must have four answers, from the lowest risk to the highest."), nil)
+			d.AddProblem(
+				path+".answers",
+				i18n.T("changeconfig.answerCount", "A question must have four answers, from the lowest risk to the highest."), nil,
+			)
 		}
 		if question.Weight < 1 || question.Weight > maxQuestionWeight {
 			d.AddProblem(path+".weight", i18n.T("changeconfig.weightRange", "The weight of a question must be between 1 and 10."), nil)

@@ -55,7 +55,8 @@ type periodTimesInput struct {
 
 func (s routes) registerChangeCalendar(router huma.API) {
 	api.HandleDownload(
-		router, ChangeCalendarPath, "change-calendar", "Download changes, maintenance windows and change freezes as iCalendar", "text/calendar",
+		router, ChangeCalendarPath, "change-calendar", "Download changes, maintenance windows and change freezes as iCalendar",
+		"text/calendar",
 		s.changeCalendar,
 	)
 	api.Handle(

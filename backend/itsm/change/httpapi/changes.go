@@ -173,15 +173,31 @@ func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 	}
 	switch c.Reason {
 	case change.SameAsset:
-		view.Reason = i18n.T("change.conflictSameAsset", "{{.other}} affects {{.asset}} at the same time. The overlap is {{.overlap}}.", "other", other, "asset", title(view.Asset), "overlap", during)
+		view.Reason = i18n.T(
+			"change.conflictSameAsset", "{{.other}} affects {{.asset}} at the same time. The overlap is {{.overlap}}.", "other", other,
+			"asset", title(view.Asset), "overlap", during,
+		)
 	case change.RelatedAsset:
-		view.Reason = i18n.T("change.conflictRelatedAsset", "{{.other}} affects {{.related}}, which is related to {{.asset}}, at the same time. The overlap is {{.overlap}}.", "other", other, "related", title(view.Touches), "asset", title(view.Asset), "overlap", during)
+		view.Reason = i18n.T(
+			"change.conflictRelatedAsset",
+			"{{.other}} affects {{.related}}, which is related to {{.asset}}, at the same time. The overlap is {{.overlap}}.", "other",
+			other, "related", title(view.Touches), "asset", title(view.Asset), "overlap", during,
+		)
 	case change.SamePerson:
-		view.Reason = i18n.T("change.conflictSamePerson", "The same person implements {{.other}} at the same time. The overlap is {{.overlap}}.", "other", other, "overlap", during)
+		view.Reason = i18n.T(
+			"change.conflictSamePerson", "The same person implements {{.other}} at the same time. The overlap is {{.overlap}}.", "other",
+			other, "overlap", during,
+		)
 	case change.OutsideWindow:
-		view.Reason = i18n.T("change.conflictOutsideWindow", "The change runs for {{.overlap}} outside the maintenance window “{{.window}}”.", "overlap", during, "window", c.Label)
+		view.Reason = i18n.T(
+			"change.conflictOutsideWindow", "The change runs for {{.overlap}} outside the maintenance window “{{.window}}”.", "overlap",
+			during, "window", c.Label,
+		)
 	case change.InBlackout:
-		view.Reason = i18n.T("change.conflictFreeze", "The change overlaps the change freeze “{{.freeze}}” by {{.overlap}}.", "freeze", c.Label, "overlap", during)
+		view.Reason = i18n.T(
+			"change.conflictFreeze", "The change overlaps the change freeze “{{.freeze}}” by {{.overlap}}.", "freeze", c.Label, "overlap",
+			during,
+		)
 	}
 	return view
 }
@@ -268,7 +284,10 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 	}
 	for key, answerIndex := range in.Body.Answers {
 		if answerIndex < 0 || answerIndex >= change.AnswersPerQuestion {
-			return nil, fault.New(fault.Invalid, op, i18n.T("change.invalidAnswer", "An answer must be a number from 0 to {{.max}}.", "max", change.AnswersPerQuestion-1))
+			return nil, fault.New(
+				fault.Invalid, op,
+				i18n.T("change.invalidAnswer", "An answer must be a number from 0 to {{.max}}.", "max", change.AnswersPerQuestion-1),
+			)
 		}
 		all[key] = record.Text(strconv.Itoa(answerIndex))
 	}

@@ -58,9 +58,12 @@ func (s routes) registerMeetings(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "Get the agenda of a CAB meeting", s.getAgenda,
 	)
-	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Add to the minutes on a change in a CAB meeting", s.addMinute)
 	api.Handle(
-		router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Join a CAB meeting, so that the chair can record your votes, or leave it",
+		router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Add to the minutes on a change in a CAB meeting", s.addMinute,
+	)
+	api.Handle(
+		router, http.MethodPost, "/meetings/{id}/attendance", "attend",
+		"Join a CAB meeting, so that the chair can record your votes, or leave it",
 		s.attend,
 	)
 }

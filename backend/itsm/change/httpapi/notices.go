@@ -43,11 +43,13 @@ type sendNoticeInput struct {
 
 func (s routes) registerNotices(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "Draft a notice to the users affected by a change. Nothing is saved",
+		router, http.MethodGet, "/changes/{id}/notice", "draft-notice",
+		"Draft a notice to the users affected by a change. Nothing is saved",
 		s.draftNotice,
 	)
 	api.Handle(
-		router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Send a notice to the users affected by a change. It appears in My work",
+		router, http.MethodPost, "/changes/{id}/notice", "send-notice",
+		"Send a notice to the users affected by a change. It appears in My work",
 		s.sendNotice,
 	)
 }
@@ -151,7 +153,12 @@ func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[
 		return nil, err
 	}
 	if len(affected) >= limit.MutationsMax {
-		return nil, fault.New(fault.Invalid, op, i18n.T("change.tooManyRecipients", "Too many users are affected to notify each of them here. Copy the text into an email instead."))
+		return nil, fault.New(
+			fault.Invalid, op,
+			i18n.T(
+				"change.tooManyRecipients", "Too many users are affected to notify each of them here. Copy the text into an email instead.",
+			),
+		)
 	}
 	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.NoticeReply(state, in.Body.Text)}}
 	for _, person := range affected {

@@ -65,7 +65,8 @@ func (s routes) registerOutcomes(router huma.API) {
 		s.listRecentChanges,
 	)
 	api.Handle(
-		router, http.MethodGet, "/changes/reviews", "list-due-reviews", "List your emergency changes that await their post-implementation review",
+		router, http.MethodGet, "/changes/reviews", "list-due-reviews",
+		"List your emergency changes that await their post-implementation review",
 		s.listDueReviews,
 	)
 	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "Get the change success rate", s.getSuccessRate)

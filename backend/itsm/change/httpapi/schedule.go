@@ -74,7 +74,9 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 		return nil, err
 	}
 	if length := in.To.Sub(in.From); length <= 0 || length > maxScheduleLength {
-		return nil, fault.New(fault.Invalid, op, i18n.T("change.invalidSchedulePeriod", "The period must end after it begins and cover at most 100 days."))
+		return nil, fault.New(
+			fault.Invalid, op, i18n.T("change.invalidSchedulePeriod", "The period must end after it begins and cover at most 100 days."),
+		)
 	}
 	rules := changeconfig.Rules(v.Config.Published().Configuration())
 	schedule := Schedule{

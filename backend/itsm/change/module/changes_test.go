@@ -142,7 +142,8 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	incident(0)
 	id := disk()
 	for _, step := range [][2]string{
-		{"scheduled", "Unavailable during this time: Files.\n\nReason: One has failed"}, {"implement", "has started"}, {"review", "has been completed"},
+		{"scheduled", "Unavailable during this time: Files.\n\nReason: One has failed"}, {"implement", "has started"},
+		{"review", "has been completed"},
 	} {
 		p.Transition(t, id, step[0])
 		notice := apptest.Get[changeapi.ChangeNotice](t, p, "/changes/"+id+"/notice")

@@ -105,7 +105,11 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	if !d.Transitions().TransitionProblem(state, []record.Mutation{step}, false).IsZero() {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
-	text := i18n.T("change.unscheduled", "This change was removed from the schedule because it falls within the change freeze “{{.freeze}}”. Reschedule it.", "freeze", label)
+	text := i18n.T(
+		"change.unscheduled",
+		"This change was removed from the schedule because it falls within the change freeze “{{.freeze}}”. Reschedule it.", "freeze",
+		label,
+	)
 	locale := desk.LocaleOf(d.Records().Get(state.Ref(trait.FieldOwner)))
 	note := record.Mutation{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldNotes,

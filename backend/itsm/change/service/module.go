@@ -32,7 +32,11 @@ func Module() desk.Module {
 			},
 		},
 		Fields: desk.FieldRules{
-			SelfReported: map[string]i18n.Text{meeting.FieldAttendance: i18n.T("change.ownAttendanceOnly", "Members can only record their own attendance at a CAB meeting.")},
+			SelfReported: map[string]i18n.Text{
+				meeting.FieldAttendance: i18n.T(
+					"change.ownAttendanceOnly", "Members can only record their own attendance at a CAB meeting.",
+				),
+			},
 		},
 		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
 		Actions: map[string]desk.SystemAction{actionUnschedule: {IsObsolete: isUnschedulingObsolete}},

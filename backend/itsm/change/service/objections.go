@@ -74,5 +74,8 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.Field
 	if len(titles) == 0 {
 		return nil, i18n.Text{}
 	}
-	return nil, i18n.T("change.unapprovedInRelease", "These changes must be approved or removed from the release first: {{.changes}}.", "changes", strings.Join(titles, "; "))
+	return nil, i18n.T(
+		"change.unapprovedInRelease", "These changes must be approved or removed from the release first: {{.changes}}.", "changes",
+		strings.Join(titles, "; "),
+	)
 }

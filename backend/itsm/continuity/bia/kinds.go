@@ -70,8 +70,9 @@ func Kinds() []record.Kind {
 	}
 	return []record.Kind{trait.Compose(
 		record.Kind{
-			Name: Kind, Label: "Business impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
-			Fields: fields,
+			Name: Kind, Label: "Business impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket",
+			Curated: true,
+			Fields:  fields,
 		},
 		trait.Numbered, trait.Titled, trait.Owned, trait.HasComments, trait.Linked,
 	)}

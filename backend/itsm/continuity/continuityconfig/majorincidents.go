@@ -18,9 +18,11 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: majorIncidentsFile,
-			Means:   i18n.T("continuityconfig.about", "Which incidents are proposed as major incidents, and how often status updates are due."),
-			Shape:   rulesShape(),
-			Order:   240,
+			Means: i18n.T(
+				"continuityconfig.about", "Which incidents are proposed as major incidents, and how often status updates are due.",
+			),
+			Shape: rulesShape(),
+			Order: 240,
 		}},
 		Load: func(l *config.Loader) any { return loadRules(l) },
 	}
@@ -55,7 +57,14 @@ func loadRules(l *config.Loader) *major.Rules {
 	}
 	defer l.Collect(d)
 	if rules.UpdateMinutes < 1 || rules.UpdateMinutes > major.MaxUpdateMinutes {
-		d.AddProblem("update_minutes", i18n.T("continuityconfig.updateInterval", "The update interval must be between 1 and {{.max}} minutes.", "max", major.MaxUpdateMinutes), nil)
+		d.AddProblem(
+			"update_minutes",
+			i18n.T(
+				"continuityconfig.updateInterval", "The update interval must be between 1 and {{.max}} minutes.", "max",
+				major.MaxUpdateMinutes,
+			),
+			nil,
+		)
 	}
 	return &rules
 }

@@ -36,7 +36,8 @@ type ObjectiveConflict struct {
 
 func (s routes) registerAnalyses(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "Get the dependencies and inconsistencies of a business impact analysis",
+		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis",
+		"Get the dependencies and inconsistencies of a business impact analysis",
 		api.WithReadContext(s.Server, getImpactAnalysis),
 	)
 }

@@ -110,7 +110,8 @@ func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
 func confirmContact(ctx context.Context, r *api.ReadContext, in *confirmInput) (api.RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return api.RecordView{}, fault.New(
-			fault.Invalid, "api.confirmContact", i18n.T("continuity.phoneRequired", "Enter a phone number at which you can be reached outside the office."),
+			fault.Invalid, "api.confirmContact",
+			i18n.T("continuity.phoneRequired", "Enter a phone number at which you can be reached outside the office."),
 		)
 	}
 	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())

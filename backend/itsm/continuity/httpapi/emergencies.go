@@ -46,7 +46,8 @@ const exerciseReminderLead = 30 * 24 * time.Hour
 
 func (s routes) registerEmergencies(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/now", "emergencies", "List the ongoing continuity events and major incidents, and your part in them",
+		router, http.MethodGet, "/continuity/now", "emergencies",
+		"List the ongoing continuity events and major incidents, and your part in them",
 		api.WithReadContext(s.Server, listEmergencies),
 	)
 }

@@ -18,9 +18,13 @@ import (
 
 // eventLabels maps timeline entries and step statuses to their labels in a report.
 var eventLabels = map[string]i18n.Text{
-	"started": i18n.T("continuity.planActivated", "Plan activated"), "attached": i18n.T("continuity.attached", "Attached"), "ended": i18n.T("continuity.end", "End"),
-	plan.Begun: i18n.T("continuity.started", "Started"), plan.Done: i18n.T("continuity.done", "Done"), plan.Skipped: i18n.T("continuity.skipped", "Skipped"), plan.Reopened: i18n.T("continuity.reopened", "Reopened"),
-	plan.Noted: i18n.T("continuity.note", "Note"), string(plan.LeftOut): i18n.T("continuity.notNeeded", "Not needed"), string(plan.Ready): i18n.T("continuity.notCompleted", "Not completed"), string(plan.Waiting): i18n.T("continuity.notCompleted", "Not completed"),
+	"started": i18n.T("continuity.planActivated", "Plan activated"), "attached": i18n.T("continuity.attached", "Attached"),
+	"ended":    i18n.T("continuity.end", "End"),
+	plan.Begun: i18n.T("continuity.started", "Started"), plan.Done: i18n.T("continuity.done", "Done"),
+	plan.Skipped: i18n.T("continuity.skipped", "Skipped"), plan.Reopened: i18n.T("continuity.reopened", "Reopened"),
+	plan.Noted: i18n.T("continuity.note", "Note"), string(plan.LeftOut): i18n.T("continuity.notNeeded", "Not needed"),
+	string(plan.Ready):   i18n.T("continuity.notCompleted", "Not completed"),
+	string(plan.Waiting): i18n.T("continuity.notCompleted", "Not completed"),
 }
 
 // eventPDF returns eventReport as the PDF export of a continuity event, instead of the generic list of a record's fields.
@@ -83,7 +87,10 @@ func (step *RecoveryStep) numberedTitle() string {
 // compareWithObjective describes whether a duration met its objective. Both are in minutes.
 func compareWithObjective(localizer api.Localizer, actual, objective int) string {
 	if actual > objective {
-		return localizer.Text(i18n.T("continuity.objectiveMissed", "{{.objective}}, missed by {{.excess}}", "objective", localizer.Minutes(objective), "excess", localizer.Minutes(actual-objective)))
+		return localizer.Text(i18n.T(
+			"continuity.objectiveMissed", "{{.objective}}, missed by {{.excess}}", "objective", localizer.Minutes(objective), "excess",
+			localizer.Minutes(actual-objective),
+		))
 	}
 	return localizer.Text(i18n.T("continuity.objectiveMet", "{{.objective}}, met", "objective", localizer.Minutes(objective)))
 }
@@ -105,7 +112,9 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 	}
 	switch {
 	case view.Ended.IsZero():
-		p.Text(localizer.Text(i18n.T("continuity.eventOngoing", "The event is still in progress. Times of unfinished steps are forecasts.")))
+		p.Text(localizer.Text(i18n.T(
+			"continuity.eventOngoing", "The event is still in progress. Times of unfinished steps are forecasts.",
+		)))
 	case plan.IsCancelled(event.Records):
 		p.Text(localizer.Text(i18n.T("continuity.eventCancelled", "The event was cancelled.")))
 		p.Fields(facts)
@@ -116,11 +125,18 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 		pdf.Field{Name: localizer.Text(i18n.T("continuity.rto", "RTO")), Value: compareWithRTO(localizer, view.Recovery, view.RTO)},
 	)
 	if view.DataLost != nil {
-		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("continuity.dataLoss", "Data loss")), Value: localizer.Minutes(*view.DataLost)})
-		facts = append(facts, pdf.Field{Name: localizer.Text(i18n.T("continuity.lastBackup", "Last backup")), Value: localizer.DateTime(event.LastBackup)})
+		facts = append(facts, pdf.Field{
+			Name: localizer.Text(i18n.T("continuity.dataLoss", "Data loss")), Value: localizer.Minutes(*view.DataLost),
+		})
+		facts = append(facts, pdf.Field{
+			Name: localizer.Text(i18n.T("continuity.lastBackup", "Last backup")), Value: localizer.DateTime(event.LastBackup),
+		})
 	}
 	p.Fields(facts)
-	services := localizer.NewTable(i18n.T("continuity.service", "Service"), i18n.T("continuity.recoveryTime", "Recovery time"), i18n.T("continuity.rto", "RTO"), i18n.T("continuity.rpo", "RPO"))
+	services := localizer.NewTable(
+		i18n.T("continuity.service", "Service"), i18n.T("continuity.recoveryTime", "Recovery time"), i18n.T("continuity.rto", "RTO"),
+		i18n.T("continuity.rpo", "RPO"),
+	)
 	for _, recovery := range view.Services {
 		rpo := "–"
 		if recovery.RPO != nil && view.DataLost != nil {
@@ -137,7 +153,10 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 
 // printDelays prints a table of the steps that were late, with their timeline notes. It prints nothing if none was late.
 func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
-	late := localizer.NewTable(i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.delay", "Delay"), i18n.T("continuity.waitingTime", "Waiting time"), i18n.T("continuity.notes", "Notes"))
+	late := localizer.NewTable(
+		i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.delay", "Delay"),
+		i18n.T("continuity.waitingTime", "Waiting time"), i18n.T("continuity.notes", "Notes"),
+	)
 	for _, step := range view.Steps {
 		if step.Late == 0 {
 			continue
@@ -161,7 +180,11 @@ func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 
 // printSteps prints a table of an event's steps with their people, status, and planned and actual durations.
 func printSteps(p *pdf.Document, view *EventView, localizer api.Localizer) {
-	steps := localizer.NewTable(i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.status", "Status"), i18n.T("continuity.planned", "Planned"), i18n.T("continuity.actual", "Actual"), i18n.T("continuity.completedAfter", "Completed after"))
+	steps := localizer.NewTable(
+		i18n.T("continuity.step", "Step"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.status", "Status"),
+		i18n.T("continuity.planned", "Planned"), i18n.T("continuity.actual", "Actual"),
+		i18n.T("continuity.completedAfter", "Completed after"),
+	)
 	for _, step := range view.Steps {
 		status := api.JoinNonEmpty(": ", localizer.Text(eventLabels[step.Status]), strings.Join(step.Given, " / "))
 		row := []string{step.numberedTitle(), api.JoinTitles(step.People), status, localizer.Minutes(step.Minutes)}

@@ -54,9 +54,14 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	for _, d := range documents {
 		d.Title(
 			p.localizer.Labelled(i18n.T("continuity.asOf", "As of"), p.localizer.DateTimeWithZone(p.AsOf)),
-			api.JoinNonEmpty(" · ", p.localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()),
+			api.JoinNonEmpty(
+				" · ", p.localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), p.SiteName(p.order.Site),
+				p.Ref(role).TitleOrEmpty(),
+			),
 		)
-		d.Text(p.localizer.Text(i18n.T("continuity.packInstructions", "Call the people in the call tree, choose the plan, and note the time of each step.")))
+		d.Text(p.localizer.Text(i18n.T(
+			"continuity.packInstructions", "Call the people in the call tree, choose the plan, and note the time of each step.",
+		)))
 		d.Heading(p.localizer.Text(i18n.T("continuity.contents", "Contents")))
 		d.Contents(titles)
 		for _, part := range p.chapters {
@@ -95,7 +100,10 @@ func (p *packBuilder) addContacts() {
 		}
 		return contact.printable("\n")
 	}
-	table := p.localizer.NewTable(i18n.T("continuity.role", "Role"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.deputy", "Deputy"), i18n.T("continuity.calledBy", "Called by"))
+	table := p.localizer.NewTable(
+		i18n.T("continuity.role", "Role"), i18n.T("continuity.responsible", "Responsible"), i18n.T("continuity.deputy", "Deputy"),
+		i18n.T("continuity.calledBy", "Called by"),
+	)
 	for _, entry := range callTreeContacts(p.ReadContext) {
 		table.Rows = append(table.Rows, []string{
 			entry.Role.Title, api.JoinNonEmpty("\n", cell(entry.Holder), entry.Hotline), cell(entry.Deputy), entry.CalledBy.TitleOrEmpty(),
@@ -172,7 +180,10 @@ func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	}
 	lines = append(lines, api.JoinNonEmpty(" · ", marks...))
 	if step.Role != nil {
-		lines = append(lines, fact(i18n.T("continuity.responsible", "Responsible"), step.Role.printable()), fact(i18n.T("continuity.deputy", "Deputy"), step.Role.Deputy.printable(" ")))
+		lines = append(
+			lines, fact(i18n.T("continuity.responsible", "Responsible"), step.Role.printable()),
+			fact(i18n.T("continuity.deputy", "Deputy"), step.Role.Deputy.printable(" ")),
+		)
 	}
 	for _, contact := range step.Contacts {
 		lines = append(lines, fact(i18n.T("continuity.contact", "Contact"), contact.printable()))
@@ -184,7 +195,9 @@ func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 		lines = append(lines, fact(i18n.T("continuity.decision", "Decision"), "☐ "+strings.Join(step.Answers, "   ☐ ")))
 	}
 	d.Heading("☐ " + step.numberedTitle())
-	d.Text(api.JoinNonEmpty("\n", append(lines, translate(i18n.T("continuity.stepBlanks", "Started ________   Done ________   By ________________")))...))
+	d.Text(api.JoinNonEmpty(
+		"\n", append(lines, translate(i18n.T("continuity.stepBlanks", "Started ________   Done ________   By ________________")))...,
+	))
 	d.Markdown(step.Text, true)
 }
 
@@ -200,7 +213,8 @@ func (p *packBuilder) addRunbooks(named []string) {
 			_, text, _ = strings.Cut(text, "\n")
 		}
 		p.chapters = append(p.chapters, chapter{
-			label: p.localizer.Text(i18n.T("continuity.runbook", "Runbook")), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
+			label: p.localizer.Text(i18n.T("continuity.runbook", "Runbook")), title: runbook.Title,
+			write: func(d api.Document) { d.Markdown(text, false) },
 		})
 	}
 }
@@ -225,7 +239,14 @@ func (p *packBuilder) addAssets() {
 	if p.order.Site != "" {
 		wanted[query.FacetSite] = []string{p.order.Site}
 	}
-	network, systems := p.localizer.NewTable(i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"), i18n.T("continuity.model", "Model")), p.localizer.NewTable(i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"), i18n.T("continuity.model", "Model"))
+	network, systems := p.localizer.NewTable(
+		i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"),
+		i18n.T("continuity.model", "Model"),
+	),
+		p.localizer.NewTable(
+			i18n.T("continuity.name", "Name"), i18n.T("continuity.address", "Address"), i18n.T("continuity.location", "Location"),
+			i18n.T("continuity.model", "Model"),
+		)
 	for _, state := range p.Cache.Find(asset.Asset, wanted) {
 		text := func(field string) string { return state.Shown(field).AsText() }
 		class, table := text(asset.FieldClass), &systems

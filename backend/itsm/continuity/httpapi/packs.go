@@ -33,7 +33,8 @@ func (s routes) registerPacks(router huma.API) {
 		api.WithReadContext(s.Server, getPackSettings),
 	)
 	api.Handle(
-		router, http.MethodPut, "/continuity/pack", "order-pack", "Set the emergency pack's contents and the folder in which it is kept up to date",
+		router, http.MethodPut, "/continuity/pack", "order-pack",
+		"Set the emergency pack's contents and the folder in which it is kept up to date",
 		api.WithReadContext(s.Server, putPackSettings),
 	)
 	api.HandleDownload(
@@ -72,7 +73,9 @@ func putPackSettings(ctx context.Context, r *api.ReadContext, in *api.Body[PackS
 func validatePackSettings(ctx context.Context, r *api.ReadContext, order emergencypack.Order) error {
 	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
-		return fault.New(fault.Invalid, "api.checkOrder", i18n.T("continuity.unknownSite", "No site has the code “{{.code}}”.", "code", order.Site))
+		return fault.New(
+			fault.Invalid, "api.checkOrder", i18n.T("continuity.unknownSite", "No site has the code “{{.code}}”.", "code", order.Site),
+		)
 	}
 	if err == nil && order.Role != "" {
 		_, err = r.Find(ctx, plan.KindRole, order.Role)

@@ -63,11 +63,16 @@ func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParam
 	sheet := api.LabelSheet("L7160")
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
-		for _, name := range []i18n.Text{i18n.T("continuity.labelForRequester", "For the requester"), i18n.T("continuity.labelForForm", "For the paper form"), i18n.T("continuity.labelForDevice", "For the device")} {
+		for _, name := range []i18n.Text{
+			i18n.T("continuity.labelForRequester", "For the requester"), i18n.T("continuity.labelForForm", "For the paper form"),
+			i18n.T("continuity.labelForDevice", "For the device"),
+		} {
 			labels = append(labels, pdf.Label{Code: number, Name: localizer.Text(name)})
 		}
 	}
-	letter := pdf.Options{Title: localizer.Text(i18n.T("continuity.labels", "Labels")), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location)}
+	letter := pdf.Options{
+		Title: localizer.Text(i18n.T("continuity.labels", "Labels")), Locale: localizer.Locale, Printed: r.AsOf.In(localizer.Location),
+	}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err

@@ -60,7 +60,10 @@ func createPlanFromRunbook(ctx context.Context, r *api.ReadContext, in *fromRunb
 		}
 		at := slices.IndexFunc(all.Runbooks, func(book api.Runbook) bool { return book.Path == in.Body.Path })
 		if at < 0 {
-			return api.RecordView{}, fault.New(fault.NotFound, "api.planFromRunbook", i18n.T("continuity.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Body.Path))
+			return api.RecordView{}, fault.New(
+				fault.NotFound, "api.planFromRunbook",
+				i18n.T("continuity.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Body.Path),
+			)
 		}
 		runbook = all.Runbooks[at]
 	}

@@ -48,7 +48,8 @@ type UntestedService struct {
 
 func (s routes) registerReadiness(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/continuity/readiness", "readiness", "List the plans, the exercises that are due, and the services that were never exercised",
+		router, http.MethodGet, "/continuity/readiness", "readiness",
+		"List the plans, the exercises that are due, and the services that were never exercised",
 		api.WithReadContext(s.Server, ComputeReadiness),
 	)
 }

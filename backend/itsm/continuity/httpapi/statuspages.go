@@ -35,8 +35,10 @@ var extentLabels = map[string]struct {
 	sign string
 	word i18n.Text
 }{
-	extentOperational: {"✓", i18n.T("continuity.operational", "Operational")}, outage.Impaired: {"△", i18n.T("continuity.degraded", "Degraded")}, outage.Maintenance: {"◇", i18n.T("continuity.maintenance", "Maintenance")},
-	outage.Down: {"✗", i18n.T("continuity.unavailable", "Unavailable")},
+	extentOperational:  {"✓", i18n.T("continuity.operational", "Operational")},
+	outage.Impaired:    {"△", i18n.T("continuity.degraded", "Degraded")},
+	outage.Maintenance: {"◇", i18n.T("continuity.maintenance", "Maintenance")},
+	outage.Down:        {"✗", i18n.T("continuity.unavailable", "Unavailable")},
 }
 
 // describe returns the extent and times of an outage as sentences.
@@ -86,7 +88,10 @@ func (b *StatusBoard) plainText(localizer api.Localizer) string {
 
 // render writes the current status. If history is true, it adds availability and past outages.
 func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bool) {
-	d.Title(localizer.Labelled(i18n.T("continuity.asOf", "As of"), localizer.DateTimeWithZone(b.At)), localizer.Text(i18n.T("continuity.itStatus", "IT status")))
+	d.Title(
+		localizer.Labelled(i18n.T("continuity.asOf", "As of"), localizer.DateTimeWithZone(b.At)),
+		localizer.Text(i18n.T("continuity.itStatus", "IT status")),
+	)
 	if len(b.Current) == 0 {
 		d.Heading(extentLabels[extentOperational].sign + " " + localizer.Text(i18n.T("continuity.noOutages", "No known outages.")))
 	}
@@ -97,7 +102,12 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	}
 	services := localizer.NewTable(i18n.T("continuity.service", "Service"), i18n.T("continuity.status", "Status"))
 	if history {
-		services.Headings = append(services.Headings, localizer.Text(i18n.N("continuity.availabilityDays", b.Days, "Availability ({{.count}} day)", "Availability ({{.count}} days)")))
+		services.Headings = append(
+			services.Headings,
+			localizer.Text(i18n.N(
+				"continuity.availabilityDays", b.Days, "Availability ({{.count}} day)", "Availability ({{.count}} days)",
+			)),
+		)
 	}
 	for _, status := range b.Services {
 		row := []string{
@@ -113,7 +123,10 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	if !history || len(b.Past) == 0 {
 		return
 	}
-	past := localizer.NewTable(i18n.T("continuity.outage", "Outage"), i18n.T("continuity.services", "Services"), i18n.T("continuity.start", "Start"), i18n.T("continuity.end", "End"))
+	past := localizer.NewTable(
+		i18n.T("continuity.outage", "Outage"), i18n.T("continuity.services", "Services"), i18n.T("continuity.start", "Start"),
+		i18n.T("continuity.end", "End"),
+	)
 	for _, view := range b.Past {
 		past.Rows = append(past.Rows, []string{
 			view.Outage.Title, api.JoinTitles(view.Services), localizer.DateTime(view.Start), localizer.TimeOfDay(&view.End, view.Start),

@@ -136,13 +136,16 @@ func (e *Event) progressEntries() map[string][]TimelineEntry {
 	return byStep
 }
 
-// PrepareEntry validates a new timeline entry and returns why it is refused, or the zero Text. An entry that reopens a step is made to list the
-// entries that it undoes, so that concurrent entries by others survive.
+// PrepareEntry validates a new timeline entry and returns why it is refused, or the zero Text. An entry that reopens a step is made to
+// list the entries that it undoes, so that concurrent entries by others survive.
 func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) i18n.Text {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {
 	case !entry.At.IsZero() && (entry.At.Before(e.Start.Truncate(time.Minute)) || entry.At.After(now)):
-		return i18n.T("continuity.entryTimeOutOfRange", "This time is before the start of the event or in the future. Correct the time or the event's start.")
+		return i18n.T(
+			"continuity.entryTimeOutOfRange",
+			"This time is before the start of the event or in the future. Correct the time or the event's start.",
+		)
 	case entry.Action == Noted && entry.Text == "":
 		return i18n.T("continuity.emptyNote", "Enter a note about what happened.")
 	case at < 0 && (entry.Step != "" || entry.Action != Noted):

@@ -127,7 +127,8 @@ func TestSkippedStepPreservesDependencies(t *testing.T) {
 func TestReopeningUndoesOnlyWhatItsAuthorSaw(t *testing.T) {
 	e, roles := exampleEvent()
 	e.addEntry(1, Done, 5)
-	if why := e.PrepareEntry(e.addEntry(1, Reopened, 9), minute(9)); !why.IsZero() || e.Forecast(roles, minute(9)).Steps[0].Status != Ready {
+	if why := e.PrepareEntry(e.addEntry(1, Reopened, 9), minute(9)); !why.IsZero() ||
+		e.Forecast(roles, minute(9)).Steps[0].Status != Ready {
 		t.Fatalf("it is not open again: %q", why)
 	}
 	e.addEntry(1, Done, 7).By = record.ID{2}

@@ -137,7 +137,10 @@ func Kinds() []record.Kind {
 				{Name: FieldStepSnapshot, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
 				{Name: FieldObjectives, Label: "Recovery objectives", Rule: list, Type: record.TypeEntry},
 				{Name: FieldTimeline, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
-				{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{
+					Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown,
+					Searchable: true,
+				},
 			},
 		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked),
 	}

@@ -34,11 +34,22 @@ func Validate(records Records, plan *record.State) (*Forecast, []Finding) {
 	for i := range forecast.Steps {
 		if step := &steps[i]; len(step.Answers) == 1 {
 			findings = append(findings, Finding{
-				About: step.Record(), Sentence: i18n.T("continuity.singleAnswer", "“{{.step}}” has only one answer. Enter each answer separately.", "step", step.Title),
+				About: step.Record(),
+				Sentence: i18n.T(
+					"continuity.singleAnswer", "“{{.step}}” has only one answer. Enter each answer separately.", "step", step.Title,
+				),
 			})
 		}
 		if step := &forecast.Steps[i]; step.BlockedBy != nil && step.Slack == 0 {
-			findings = append(findings, Finding{About: step.Record(), Sentence: i18n.T("continuity.bottleneck", "{{.person}} is responsible for both “{{.first}}” and “{{.second}}”, which delays the latter by {{.minutes}} min. Assign one of the steps to someone else.", "person", titleOf(records.Get(step.Person)), "first", step.BlockedBy.Title, "second", step.Title, "minutes", Minutes(step.Begin.Sub(step.Ready)))})
+			findings = append(findings, Finding{
+				About: step.Record(),
+				Sentence: i18n.T(
+					"continuity.bottleneck",
+					"{{.person}} is responsible for both “{{.first}}” and “{{.second}}”, which delays the latter by {{.minutes}} min. Assign one of the steps to someone else.",
+					"person", titleOf(records.Get(step.Person)), "first", step.BlockedBy.Title, "second", step.Title, "minutes",
+					Minutes(step.Begin.Sub(step.Ready)),
+				),
+			})
 		}
 	}
 	return forecast, findings
@@ -56,14 +67,23 @@ func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Findin
 		switch {
 		case reported[step.Role]:
 		case !found:
-			sentence := i18n.T("continuity.stepWithoutRole", "Nobody is responsible for “{{.step}}”. Assign a role to the step or a lead role to the plan.", "step", step.Title)
+			sentence := i18n.T(
+				"continuity.stepWithoutRole",
+				"Nobody is responsible for “{{.step}}”. Assign a role to the step or a lead role to the plan.", "step", step.Title,
+			)
 			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: step.Record()})
 		case role.Holder == record.ID{}:
-			sentence := i18n.T("continuity.roleWithoutHolder", "No active person holds the role “{{.role}}”. Assign someone to the role.", "role", role.Title)
+			sentence := i18n.T(
+				"continuity.roleWithoutHolder", "No active person holds the role “{{.role}}”. Assign someone to the role.", "role",
+				role.Title,
+			)
 			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: role.ID})
 		case role.Deputy == record.ID{}:
 			findings = append(findings, Finding{
-				Sentence: i18n.T("continuity.roleWithoutDeputy", "The role “{{.role}}” has no deputy. Assign a second person.", "role", role.Title), About: role.ID,
+				Sentence: i18n.T(
+					"continuity.roleWithoutDeputy", "The role “{{.role}}” has no deputy. Assign a second person.", "role", role.Title,
+				),
+				About: role.ID,
 			})
 		}
 		reported[step.Role] = true
@@ -132,30 +152,51 @@ func formatCycle(cycle []*record.State) string {
 // stepCycleFinding returns the blocking finding for steps that wait for each other. It points to the last step of the cycle.
 func stepCycleFinding(cycle []*record.State) Finding {
 	last := cycle[len(cycle)-1]
-	return Finding{Blocking: true, About: last.ID, Sentence: i18n.T("continuity.stepCycle", "These steps depend on each other: {{.cycle}}. Remove the dependency of “{{.step}}” on “{{.prerequisite}}”.", "cycle", formatCycle(cycle), "step", titleOf(last), "prerequisite", titleOf(cycle[0]))}
+	return Finding{
+		Blocking: true, About: last.ID,
+		Sentence: i18n.T(
+			"continuity.stepCycle",
+			"These steps depend on each other: {{.cycle}}. Remove the dependency of “{{.step}}” on “{{.prerequisite}}”.", "cycle",
+			formatCycle(cycle), "step", titleOf(last), "prerequisite", titleOf(cycle[0]),
+		),
+	}
 }
 
 func planCycleFinding(cycle []*record.State) Finding {
 	return Finding{
 		Blocking: true,
-		Sentence: i18n.T("continuity.planCycle", "These plans include each other: {{.cycle}}. Move their shared steps into a separate plan.", "cycle", formatCycle(cycle)),
+		Sentence: i18n.T(
+			"continuity.planCycle", "These plans include each other: {{.cycle}}. Move their shared steps into a separate plan.", "cycle",
+			formatCycle(cycle),
+		),
 	}
 }
 
 func missingPlanFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
-		Sentence: i18n.T("continuity.missingPlan", "“{{.step}}” includes a plan that is retired or no longer exists. Choose another plan.", "step", titleOf(step)),
+		Sentence: i18n.T(
+			"continuity.missingPlan", "“{{.step}}” includes a plan that is retired or no longer exists. Choose another plan.", "step",
+			titleOf(step),
+		),
 	}
 }
 
 func missingAnswerFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
-		Sentence: i18n.T("continuity.missingAnswer", "“{{.step}}” depends on an answer that cannot be given. Choose another answer.", "step", titleOf(step)),
+		Sentence: i18n.T(
+			"continuity.missingAnswer", "“{{.step}}” depends on an answer that cannot be given. Choose another answer.", "step",
+			titleOf(step),
+		),
 	}
 }
 
 func tooManyStepsFinding() Finding {
-	return Finding{Blocking: true, Sentence: i18n.T("continuity.tooManySteps", "The plan has more than {{.max}} steps, and the rest are ignored. Split the plan.", "max", MaxSteps)}
+	return Finding{
+		Blocking: true,
+		Sentence: i18n.T(
+			"continuity.tooManySteps", "The plan has more than {{.max}} steps, and the rest are ignored. Split the plan.", "max", MaxSteps,
+		),
+	}
 }

@@ -64,7 +64,9 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 	const op = "desk.Tell"
 	update.Text, update.Others = strings.TrimSpace(update.Text), strings.TrimSpace(update.Others)
 	if update.Text == "" || !update.ToRequesters && !update.Public && update.Others == "" {
-		return fault.New(fault.Invalid, op, i18n.T("continuity.incompleteUpdate", "Enter the text of the update and choose its recipients."))
+		return fault.New(
+			fault.Invalid, op, i18n.T("continuity.incompleteUpdate", "Enter the text of the update and choose its recipients."),
+		)
 	}
 	incident, err := d.Find(op, state.Shown(major.FieldIncident).AsRef())
 	if err != nil {
@@ -175,7 +177,10 @@ func statusPageDrafts(
 	}
 	heading := cmp.Or(strings.TrimSpace(update.Heading), d.NameOf(incident.Shown(trait.FieldService).AsRef()))
 	if heading == "" {
-		return nil, fault.New(fault.Invalid, "desk.Tell", i18n.T("continuity.headingRequired", "The incident has no service. Enter a heading for the status page."))
+		return nil, fault.New(
+			fault.Invalid, "desk.Tell",
+			i18n.T("continuity.headingRequired", "The incident has no service. Enter a heading for the status page."),
+		)
 	}
 	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
 	if len(known) == 0 { // a recurrence starts now instead

@@ -64,7 +64,12 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	overview, steps := plan.ParseRunbook(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.MaxSteps {
 		return nil, fault.New(
-			fault.Invalid, op, i18n.T("continuity.runbookStepCount", "A plan must have 1 to {{.max}} steps, but this runbook has {{.found}}. Choose another runbook.", "max", plan.MaxSteps, "found", len(steps)),
+			fault.Invalid, op,
+			i18n.T(
+				"continuity.runbookStepCount",
+				"A plan must have 1 to {{.max}} steps, but this runbook has {{.found}}. Choose another runbook.", "max", plan.MaxSteps,
+				"found", len(steps),
+			),
 		)
 	}
 	draft, id, err := d.CreationDraft(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{

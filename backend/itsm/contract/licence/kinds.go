@@ -42,7 +42,10 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Licence, Label: "Licence", Prefix: "LIC", Title: trait.FieldTitle, Like: "ticket",
 		Fields: append([]record.Definition{
-			{Name: FieldProgram, Label: "Software product", Rule: register, Type: record.TypeText, Required: true, Filter: true, Searchable: true},
+			{
+				Name: FieldProgram, Label: "Software product", Rule: register, Type: record.TypeText, Required: true, Filter: true,
+				Searchable: true,
+			},
 			{Name: FieldSeats, Label: "Seats", Rule: register, Type: record.TypeInteger, Required: true},
 			{Name: FieldMetric, Label: "Licence metric", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: PerDevice, Label: "Device", Hint: "Each device with an installation"},

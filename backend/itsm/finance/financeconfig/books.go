@@ -26,9 +26,11 @@ func Section() config.Section {
 		Name: sectionName,
 		Files: []config.FileShape{{
 			Pattern: booksFile,
-			Means:   i18n.T("financeconfig.about", "Asset depreciation, the start of the fiscal year, and the business days for sending notices."),
-			Shape:   booksShape(),
-			Order:   250,
+			Means: i18n.T(
+				"financeconfig.about", "Asset depreciation, the start of the fiscal year, and the business days for sending notices.",
+			),
+			Shape: booksShape(),
+			Order: 250,
 		}},
 		Load: func(l *config.Loader) any { return loadBooks(l) },
 	}
@@ -101,7 +103,11 @@ func loadBooks(l *config.Loader) Books {
 	}
 	if begins := content.YearBegins; begins != nil {
 		if books.YearBegins = *begins; *begins < 1 || *begins > monthsPerYear {
-			d.AddProblem("year_begins", i18n.T("financeconfig.invalidMonth", "{{.month}} is not a month. Use 1 for January to 12 for December.", "month", *begins), nil)
+			d.AddProblem(
+				"year_begins",
+				i18n.T("financeconfig.invalidMonth", "{{.month}} is not a month. Use 1 for January to 12 for December.", "month", *begins),
+				nil,
+			)
 		}
 	}
 	calendars := l.Configuration().Calendars
@@ -110,7 +116,11 @@ func loadBooks(l *config.Loader) Books {
 			books.WorkDays = calendar
 		} else {
 			d.AddNoticeAt(
-				d.Locate("work_days"), i18n.T("financeconfig.unknownCalendar", "There is no calendar “{{.key}}”, so every day counts as a business day.", "key", content.WorkDays),
+				d.Locate("work_days"),
+				i18n.T(
+					"financeconfig.unknownCalendar", "There is no calendar “{{.key}}”, so every day counts as a business day.", "key",
+					content.WorkDays,
+				),
 				slices.Sorted(maps.Keys(calendars)),
 			)
 		}
@@ -119,10 +129,19 @@ func loadBooks(l *config.Loader) Books {
 	for _, key := range slices.Sorted(maps.Keys(content.WrittenOff)) {
 		at := d.Locate("written_off." + key)
 		if months := content.WrittenOff[key]; months < 0 || months > maxDepreciationMonths {
-			d.AddProblemAt(at, i18n.T("financeconfig.depreciationRange", "The depreciation period must be between 0 and {{.max}} months.", "max", maxDepreciationMonths), nil)
+			d.AddProblemAt(
+				at,
+				i18n.T(
+					"financeconfig.depreciationRange", "The depreciation period must be between 0 and {{.max}} months.", "max",
+					maxDepreciationMonths,
+				),
+				nil,
+			)
 		}
 		if !slices.Contains(classes, key) {
-			d.AddNoticeAt(at, i18n.T("financeconfig.unknownClass", "There is no asset class “{{.key}}”. It is ignored.", "key", key), classes)
+			d.AddNoticeAt(
+				at, i18n.T("financeconfig.unknownClass", "There is no asset class “{{.key}}”. It is ignored.", "key", key), classes,
+			)
 		}
 	}
 	return books

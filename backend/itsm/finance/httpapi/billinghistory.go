@@ -97,7 +97,9 @@ func versionText(r *api.ReadContext, kind string, input finance.Input, v finance
 		}
 	}
 	if end := v.Day(input.End); v.IsOneOff() && !end.IsZero() {
-		parts = append(parts, localizer.Text(i18n.T("finance.until", "until {{.date}}", "date", localizer.Date(end.Midnight(localizer.Location)))))
+		parts = append(
+			parts, localizer.Text(i18n.T("finance.until", "until {{.date}}", "date", localizer.Date(end.Midnight(localizer.Location)))),
+		)
 	}
 	return api.JoinNonEmpty(" · ", parts...)
 }

@@ -76,12 +76,22 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 		notes = append(
 			notes,
 			localizer.Text(
-				i18n.T("finance.missingExchangeRate", "Not included: a payment in {{.currency}} on {{.date}}, because there is no exchange rate.", "currency", p.Currency, "date", localizer.Date(p.On.Midnight(zone))),
+				i18n.T(
+					"finance.missingExchangeRate",
+					"Not included: a payment in {{.currency}} on {{.date}}, because there is no exchange rate.", "currency", p.Currency,
+					"date", localizer.Date(p.On.Midnight(zone)),
+				),
 			),
 		)
 	}
 	if unpriced > 0 {
-		notes = append(notes, localizer.Text(i18n.T("finance.missingHourlyRate", "Not included: {{.duration}} of work for which no budget sets an hourly rate.", "duration", localizer.Duration(unpriced))))
+		notes = append(
+			notes,
+			localizer.Text(i18n.T(
+				"finance.missingHourlyRate", "Not included: {{.duration}} of work for which no budget sets an hourly rate.", "duration",
+				localizer.Duration(unpriced),
+			)),
+		)
 	}
 	return entries, notes
 }

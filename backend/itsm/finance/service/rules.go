@@ -9,7 +9,9 @@ import (
 )
 
 // invalidRateMessage explains the format of an exchange rate.
-var invalidRateMessage = i18n.T("finance.invalidExchangeRate", "Enter the exchange rate as a number without thousands separators, such as 0.92.")
+var invalidRateMessage = i18n.T(
+	"finance.invalidExchangeRate", "Enter the exchange rate as a number without thousands separators, such as 0.92.",
+)
 
 // guardExchangeRate refuses an edit that sets an exchange rate which is not a valid number.
 func guardExchangeRate(c *desk.GuardContext) (*record.Reason, error) {

@@ -58,7 +58,9 @@ func frameworkShape() config.Shape {
 	}
 	for _, language := range i18n.Languages() {
 		if language.Tag != "en" {
-			fields = append(fields, config.Optional(governance.TranslatedTitlePrefix+language.Tag, config.Text("the title in "+language.Name)))
+			fields = append(
+				fields, config.Optional(governance.TranslatedTitlePrefix+language.Tag, config.Text("the title in "+language.Name)),
+			)
 		}
 	}
 	fields = append(fields,

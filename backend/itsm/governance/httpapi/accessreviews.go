@@ -88,7 +88,9 @@ func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput
 		return api.RecordView{}, err
 	}
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
-		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", i18n.T("governance.grantNotInReview", "This access grant is not part of the access review."))
+		return api.RecordView{}, fault.New(
+			fault.Invalid, "api.answerReview", i18n.T("governance.grantNotInReview", "This access grant is not part of the access review."),
+		)
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(
 		ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note),

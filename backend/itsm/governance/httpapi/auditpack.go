@@ -46,7 +46,9 @@ func downloadAuditPack(
 	b := &dossierBuilder{ReadContext: r, localizer: api.Localizer{Location: localizer.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
-		fmt.Sprintf("Created by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location),
+		fmt.Sprintf(
+			"Created by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location,
+		),
 		"Verify this file with: holdfast audit verify FILE. No data folder or network is required.",
 		"The file also contains the complete committed history of the device that created it, including records that are not shown.",
 	}

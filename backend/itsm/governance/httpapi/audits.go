@@ -35,7 +35,8 @@ func (s routes) registerAudits(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(getAudit)),
 	)
 	api.HandleDownload(
-		router, "/audits/{id}/pack", "audit-pack", "Download a signed HTML file with the records, the evidence and the complete committed history", "text/html",
+		router, "/audits/{id}/pack", "audit-pack",
+		"Download a signed HTML file with the records, the evidence and the complete committed history", "text/html",
 		api.WithDocument(s.Server, downloadAuditPack),
 	)
 }

@@ -113,7 +113,10 @@ func automatedTests(ctx context.Context, r *api.ReadContext, control *record.Sta
 
 // manualTestResult describes a control's last manual test as never done, not passed, expired or still valid.
 func manualTestResult(r *api.ReadContext, test governance.Test, localizer api.Localizer) ControlResult {
-	result := ControlResult{Label: localizer.Text(i18n.T("governance.lastTest", "Last test")), Light: test.Light, Text: localizer.Text(i18n.T("governance.neverTested", "never tested"))}
+	result := ControlResult{
+		Label: localizer.Text(i18n.T("governance.lastTest", "Last test")), Light: test.Light,
+		Text: localizer.Text(i18n.T("governance.neverTested", "never tested")),
+	}
 	if test.Evidence == nil {
 		return result
 	}

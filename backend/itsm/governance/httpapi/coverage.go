@@ -61,7 +61,13 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 	if at < 0 {
 		return view, cmp.Or[error](
 			err,
-			fault.New(fault.NotFound, "api.coverage", i18n.T("governance.unknownFramework", "There is no framework called “{{.name}}”. Available frameworks: {{.known}}.", "name", in.Name, "known", api.Enumerate(keys))),
+			fault.New(
+				fault.NotFound, "api.coverage",
+				i18n.T(
+					"governance.unknownFramework", "There is no framework called “{{.name}}”. Available frameworks: {{.known}}.", "name",
+					in.Name, "known", api.Enumerate(keys),
+				),
+			),
 		)
 	}
 	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []RequirementCoverage{}, []api.FacetCount{}
@@ -85,8 +91,10 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 }
 
 var tierLabels = map[string]i18n.Text{
-	"core": i18n.T("governance.tierCore", "fully supported"), "supporting": i18n.T("governance.tierSupporting", "partly supported"), "linked": i18n.T("governance.tierLinked", "linked only"),
-	"data": i18n.T("governance.tierData", "evaluated from data"), "register": i18n.T("governance.tierRegister", "kept as a register"), "reference": i18n.T("governance.tierReference", "for reference"),
+	"core": i18n.T("governance.tierCore", "fully supported"), "supporting": i18n.T("governance.tierSupporting", "partly supported"),
+	"linked": i18n.T("governance.tierLinked", "linked only"),
+	"data":   i18n.T("governance.tierData", "evaluated from data"), "register": i18n.T("governance.tierRegister", "kept as a register"),
+	"reference": i18n.T("governance.tierReference", "for reference"),
 }
 
 // requirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.

@@ -70,14 +70,20 @@ func governanceDue(r *api.ReadContext) (due []DueRecord) {
 		)
 	}
 	for _, state := range r.Cache.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
-		add(awaitsMyAnswer(r, state), state, i18n.T("governance.responseDue", "Response required"), governance.DayOf(state, trait.FieldDueOn, zone))
+		add(
+			awaitsMyAnswer(r, state), state, i18n.T("governance.responseDue", "Response required"),
+			governance.DayOf(state, trait.FieldDueOn, zone),
+		)
 	}
 	for _, state := range r.Cache.Referring(governance.KindControl, trait.FieldOwner, me) {
 		test := lastTest(r, state, api.Localizer{Location: zone})
 		add(test.Light == governance.Amber || test.Light == governance.Red, state, i18n.T("governance.testDue", "Test due"), test.Until)
 	}
 	for _, state := range r.Cache.Referring(governance.KindFinding, trait.FieldOwner, me) {
-		add(state.Time(trait.FieldDueOn).Before(soon), state, i18n.T("governance.remediationDue", "Remediation due"), governance.DayOf(state, trait.FieldDueOn, zone))
+		add(
+			state.Time(trait.FieldDueOn).Before(soon), state, i18n.T("governance.remediationDue", "Remediation due"),
+			governance.DayOf(state, trait.FieldDueOn, zone),
+		)
 	}
 	for _, state := range r.Cache.Referring(governance.KindBreach, trait.FieldOwner, me) {
 		add(true, state, i18n.T("governance.notificationDue", "Notification due"), state.Time(governance.FieldReportBy))

@@ -123,7 +123,9 @@ func computeIndicator(
 	}
 	if kind, _ := governance.ParseListQuery(indicator.Population); kind == governance.KindFinding && found.all == 0 &&
 		hasCompletedAudit(r) {
-		return ControlResult{Light: governance.Green, Text: localizer.Text(i18n.T("governance.noOpenFindings", "no open findings after a completed audit"))}, err
+		return ControlResult{
+			Light: governance.Green, Text: localizer.Text(i18n.T("governance.noOpenFindings", "no open findings after a completed audit")),
+		}, err
 	}
 	return tallyResult(r, found, localizer), err
 }
@@ -163,7 +165,9 @@ func tallyResult(r *api.ReadContext, found indicatorTally, localizer api.Localiz
 	failing, unknown := len(found.failing), len(found.unknown)
 	result := ControlResult{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
-		Text: localizer.Text(i18n.T("governance.passing", "{{.passing}} of {{.total}} passed", "passing", found.all-failing-unknown, "total", found.all)),
+		Text: localizer.Text(i18n.T(
+			"governance.passing", "{{.passing}} of {{.total}} passed", "passing", found.all-failing-unknown, "total", found.all,
+		)),
 	}
 	if unknown > 0 {
 		result.Text += ", " + localizer.Text(i18n.T("governance.withoutData", "no data for {{.records}}", "records", unknown))
@@ -185,7 +189,10 @@ func emptyListResult(ctx context.Context, r *api.ReadContext, list string, local
 	if err != nil {
 		return ControlResult{Label: list, Light: governance.Red, Text: localizer.Text(fault.MessageOf(err))}
 	}
-	result := ControlResult{Label: list, Light: governance.Red, Text: localizer.Labelled(i18n.T("governance.count", "Count"), strconv.Itoa(count)), Records: first}
+	result := ControlResult{
+		Label: list, Light: governance.Red, Text: localizer.Labelled(i18n.T("governance.count", "Count"), strconv.Itoa(count)),
+		Records: first,
+	}
 	if count > 0 {
 		return result
 	}
@@ -207,7 +214,9 @@ func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	}
 	result := ControlResult{
 		Label: g.Report.Label, Light: governance.Unrated,
-		Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled(i18n.T("governance.target", "Target"), cmp.Or(g.Target, "–")), g.Report.Period),
+		Text: api.JoinNonEmpty(
+			" · ", g.Report.Text, localizer.Labelled(i18n.T("governance.target", "Target"), cmp.Or(g.Target, "–")), g.Report.Period,
+		),
 	}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {

@@ -113,7 +113,10 @@ func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyVie
 func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || !governance.HasUnpublishedDraft(state) {
-		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", i18n.T("governance.nothingToPublish", "The draft has nothing new to publish.")))
+		return api.RecordView{}, cmp.Or[error](
+			err,
+			fault.New(fault.Invalid, "api.publishPolicy", i18n.T("governance.nothingToPublish", "The draft has nothing new to publish.")),
+		)
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(
 		ctx, r.Actor, state, governance.FieldVersions,
@@ -126,7 +129,14 @@ func acknowledgePolicy(ctx context.Context, r *api.ReadContext, in *policyReadIn
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.CurrentPolicyVersion(state).ID.String() != in.Body.Version {
 		return api.RecordView{}, cmp.Or[error](
-			err, fault.New(fault.Conflict, "api.confirmPolicy", i18n.T("governance.policyVersionOutdated", "A different version of this policy is now active. Read that version before you confirm.")),
+			err,
+			fault.New(
+				fault.Conflict, "api.confirmPolicy",
+				i18n.T(
+					"governance.policyVersionOutdated",
+					"A different version of this policy is now active. Read that version before you confirm.",
+				),
+			),
 		)
 	}
 	return r.RecordResponse(r.Desk.AppendEntry(

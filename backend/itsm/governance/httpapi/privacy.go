@@ -59,7 +59,8 @@ func (s routes) registerPrivacy(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(getPersonalData)),
 	)
 	api.HandleDownload(
-		router, "/personal-data/file", "personal-data-file", "Download the subject access export, a single HTML file that includes the attachments", "text/html",
+		router, "/personal-data/file", "personal-data-file",
+		"Download the subject access export, a single HTML file that includes the attachments", "text/html",
 		api.WithDocument(s.Server, exportSubjectAccess),
 	)
 	api.Handle(
@@ -95,7 +96,9 @@ func searchPersonalData(
 	s = &personalDataSearch{ReadContext: r, localizer: localizer, person: person.ID, names: governance.NewNameMatcher(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
-		return nil, fault.New(fault.Invalid, "api.seek", i18n.T("governance.subjectRequired", "Choose a person or enter a name of at least three letters."))
+		return nil, fault.New(
+			fault.Invalid, "api.seek", i18n.T("governance.subjectRequired", "Choose a person or enter a name of at least three letters."),
+		)
 	}
 	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalDataMatch{}}
 	defer s.files.Close()

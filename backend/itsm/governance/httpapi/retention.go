@@ -77,7 +77,9 @@ func dryRunRetention(
 	}
 	months := rule.Integer(governance.FieldRetentionMonths)
 	if months < 1 || months > 1200 {
-		return run, fault.New(fault.Invalid, "api.dryRun", i18n.T("governance.invalidRetentionPeriod", "The retention period must be 1 to 1,200 months."))
+		return run, fault.New(
+			fault.Invalid, "api.dryRun", i18n.T("governance.invalidRetentionPeriod", "The retention period must be 1 to 1,200 months."),
+		)
 	}
 	run.Before, run.Records = r.AsOf.In(localizer.Location).AddDate(0, -int(months), 0), []api.RecordSummary{}
 	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRetainedKind), localizer)
@@ -138,7 +140,9 @@ func runRetention(ctx context.Context, r *api.ReadContext, in *retentionInput, l
 		return ErasureResult{}, err
 	}
 	confirmed := slices.DeleteFunc(run.targets, func(p ErasureTarget) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	reason := localizer.Text(i18n.T("governance.retentionReason", "Retention rule: ended before {{.date}}", "date", localizer.Date(run.Before)))
+	reason := localizer.Text(i18n.T(
+		"governance.retentionReason", "Retention rule: ended before {{.date}}", "date", localizer.Date(run.Before),
+	))
 	done, err := eraseAll(ctx, r, confirmed, reason)
 	if done.Removed > 0 {
 		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, confirmed[:done.Removed], localizer))
@@ -161,7 +165,10 @@ func logRetentionRun(ctx context.Context, r *api.ReadContext, rule string, remov
 		}
 		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, target.Record))
 	}
-	note := localizer.Text(i18n.T("governance.retentionNote", "Texts and files erased permanently: {{.erased}}, from {{.records}}", "erased", len(removed), "records", strings.Join(slices.Compact(numbers), ", ")))
+	note := localizer.Text(i18n.T(
+		"governance.retentionNote", "Texts and files erased permanently: {{.erased}}, from {{.records}}", "erased", len(removed), "records",
+		strings.Join(slices.Compact(numbers), ", "),
+	))
 	_, err = r.Desk.AppendEntry(
 		ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
 	)

@@ -130,7 +130,11 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text,
 				map[string]any{governance.FieldControls: []string{control.Record.ID}}
-			p.Add(control.Record.ID, p.Text(i18n.T("governance.riskControl", "Control not effective: {{.title}}", "title", control.Record.Title)), reason, fields)
+			p.Add(
+				control.Record.ID,
+				p.Text(i18n.T("governance.riskControl", "Control not effective: {{.title}}", "title", control.Record.Title)), reason,
+				fields,
+			)
 		}
 	}
 	for _, state := range r.Cache.Find(supplier.Supplier, nil) {
@@ -139,9 +143,13 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 			return p.All, err
 		}
 		if id := state.ID.String(); missed >= minRecurrences && governance.LightOf(missed, all) == governance.Red {
-			reason := p.Text(i18n.T("governance.riskSupplierReason", "The supplier missed {{.missed}} of {{.total}} targets and deliveries.", "missed", missed, "total", all))
+			reason := p.Text(i18n.T(
+				"governance.riskSupplierReason", "The supplier missed {{.missed}} of {{.total}} targets and deliveries.", "missed", missed,
+				"total", all,
+			))
 			p.Add(
-				id, p.Text(i18n.T("governance.riskSupplier", "Unreliable supplier: {{.title}}", "title", state.Text(trait.FieldTitle))), reason,
+				id, p.Text(i18n.T("governance.riskSupplier", "Unreliable supplier: {{.title}}", "title", state.Text(trait.FieldTitle))),
+				reason,
 				map[string]any{contract.FieldSupplier: id},
 			)
 		}
@@ -168,7 +176,8 @@ func proposeOutageRisks(p *reportingapi.Proposer) {
 				trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner)),
 			}
 			p.Add(
-				id, p.Text(i18n.T("governance.riskOutages", "Repeated outages: {{.service}}", "service", service.Text(trait.FieldTitle))), p.Text(i18n.N("governance.riskOutagesReason", count, "{{.count}} outage in 90 days.", "{{.count}} outages in 90 days.")),
+				id, p.Text(i18n.T("governance.riskOutages", "Repeated outages: {{.service}}", "service", service.Text(trait.FieldTitle))),
+				p.Text(i18n.N("governance.riskOutagesReason", count, "{{.count}} outage in 90 days.", "{{.count}} outages in 90 days.")),
 				fields,
 			)
 		}

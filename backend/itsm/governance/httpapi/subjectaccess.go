@@ -24,7 +24,8 @@ func exportSubjectAccess(
 		return nil, err
 	}
 	b := &dossierBuilder{ReadContext: r, localizer: localizer}
-	b.Title, b.Language, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), in.Language, []string{localizer.DateTime(r.AsOf)}
+	b.Title, b.Language, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), in.Language,
+		[]string{localizer.DateTime(r.AsOf)}
 	b.addProcessingActivities()
 	b.AddChapter(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
@@ -65,7 +66,9 @@ func (b *dossierBuilder) addMatches(all []PersonalDataMatch) {
 		case place.How == "former":
 			sheet.AddFact(b.localizer.Text(i18n.T("governance.formerValue", "{{.field}} (former value)", "field", label)), place.Text)
 		case place.How == "unread":
-			sheet.AddFact(b.localizer.Text(i18n.T("governance.unsearchedFile", "File that could not be searched (not enclosed)")), place.Text)
+			sheet.AddFact(
+				b.localizer.Text(i18n.T("governance.unsearchedFile", "File that could not be searched (not enclosed)")), place.Text,
+			)
 		case place.file != nil:
 			sheet.Files = append(sheet.Files, b.enclose(*place.file))
 		default:

@@ -138,7 +138,8 @@ func TestAccessFromRequestToRevocation(t *testing.T) {
 	)
 	p.AssertRefused(
 		t, "/records/"+kept+"/changes",
-		apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}}, "cannot be changed after it has been requested",
+		apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}},
+		"cannot be changed after it has been requested",
 	)
 
 	review := p.Create(t, "access_review", apptest.Fields{"title": "Autumn", "due_on": p.Clock.Day(1), "owner": p.Actor().Person})

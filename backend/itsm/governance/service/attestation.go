@@ -15,14 +15,18 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 	case state.Kind == governance.KindEvidence && state.Created.Author != author:
 		fields := []string{governance.FieldControl, governance.FieldResult, governance.FieldTestedOn, governance.FieldValidUntil}
 		if desk.Overwrites(state, m, fields...) || s.ArchivesWithoutPermission(author, m) {
-			return i18n.T("governance.testLocked", "Only the person who recorded this control test can change it. Record a new test instead.")
+			return i18n.T(
+				"governance.testLocked", "Only the person who recorded this control test can change it. Record a new test instead.",
+			)
 		}
 	case state.Kind == governance.KindFinding && state.Created.Author != author:
 		audit := s.Get(state.Ref(governance.FieldAudit))
 		ownsAudit := audit != nil && audit.Ref(trait.FieldOwner) == author
 		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) ||
 			s.ArchivesWithoutPermission(author, m)) {
-			return i18n.T("governance.findingLocked", "Only the author of this finding or the owner of its audit can regrade, move or archive it.")
+			return i18n.T(
+				"governance.findingLocked", "Only the author of this finding or the owner of its audit can regrade, move or archive it.",
+			)
 		}
 	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
 		// Other edits of an accepted risk send it back for approval.
@@ -31,11 +35,16 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 		if decided && desk.Overwrites(
 			state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate,
 		) {
-			return i18n.T("governance.riskScoreLocked", "This risk was decided with its current score. Reopen it before you change the score.")
+			return i18n.T(
+				"governance.riskScoreLocked", "This risk was decided with its current score. Reopen it before you change the score.",
+			)
 		}
 		if decided && status == governance.Accepted &&
 			desk.Overwrites(state, m, trait.FieldOwner, trait.FieldReviewOn, governance.FieldDecision) {
-			return i18n.T("governance.acceptedRiskLocked", "This risk was accepted with its current owner, review date and reason. Reopen it before you change them.")
+			return i18n.T(
+				"governance.acceptedRiskLocked",
+				"This risk was accepted with its current owner, review date and reason. Reopen it before you change them.",
+			)
 		}
 	case state.Kind == governance.KindGrant:
 		for _, proof := range []string{governance.FieldGrantProof, governance.FieldRevokeProof} {

@@ -21,7 +21,10 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) i18n.Text
 	switch records := d.Records(); {
 	case state.Kind == governance.KindRisk && to == governance.Accepted &&
 		len(records.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
-		return i18n.T("governance.optionRequired", "A risk can only be accepted after a treatment option has been considered. Add a treatment option first.")
+		return i18n.T(
+			"governance.optionRequired",
+			"A risk can only be accepted after a treatment option has been considered. Add a treatment option first.",
+		)
 	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
 		return i18n.T("governance.chooseOption", "Choose one of the treatment options first.")
 	case state.Kind == governance.KindAudit && to == governance.Closed:
@@ -32,7 +35,10 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) i18n.Text
 		}
 	case state.Kind == governance.KindGrant && to == governance.Granted:
 		if state.Text(governance.FieldEndReason) != "" {
-			return i18n.T("governance.grantEndedByRule", "A rule revokes this access. To keep it, the reviewer must change their answer, or it must be requested again.")
+			return i18n.T(
+				"governance.grantEndedByRule",
+				"A rule revokes this access. To keep it, the reviewer must change their answer, or it must be requested again.",
+			)
 		}
 		if HasConflictingRight(records, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
 			return conflictingRightsMessage
@@ -41,7 +47,10 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) i18n.Text
 	return i18n.Text{}
 }
 
-var conflictingRightsMessage = i18n.T("governance.conflictingRights", "This person has or has requested an access right that conflicts with this one (segregation of duties). Revoke that access first.")
+var conflictingRightsMessage = i18n.T(
+	"governance.conflictingRights",
+	"This person has or has requested an access right that conflicts with this one (segregation of duties). Revoke that access first.",
+)
 
 // validateMutation returns why a person may not make a mutation of a governance record, or the zero Text. It checks annual rates, breach
 // notification times and retention rules, and for access grants it checks conflicting rights, the reviewer, and that an approved grant
@@ -53,10 +62,16 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 		}
 	}
 	if isReportedBeforeKnown(s, m.Record, edited) {
-		return i18n.T("governance.notifiedBeforeDiscovery", "A notification cannot be earlier than the discovery of the data breach. Correct one of the two times.")
+		return i18n.T(
+			"governance.notifiedBeforeDiscovery",
+			"A notification cannot be earlier than the discovery of the data breach. Correct one of the two times.",
+		)
 	}
 	if list := edited[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
-		return i18n.T("governance.invalidRetentionKind", "Enter one record type whose records can be closed or end, such as incident, request, problem, change, person, visit or mail.")
+		return i18n.T(
+			"governance.invalidRetentionKind",
+			"Enter one record type whose records can be closed or end, such as incident, request, problem, change, person, visit or mail.",
+		)
 	}
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant &&
 		HasConflictingRight(s, edited[governance.FieldHolder].AsRef(), edited[governance.FieldRight].AsRef()) {
@@ -74,7 +89,10 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 		}
 	case m.Field == record.FieldArchived && (grant.Archived || s.Desk().IsFinished(grant.State)), len(grant.Fields[m.Field].Values) > 1:
 	case grant.Text(trait.FieldStatus) != governance.Requested || m.Field == governance.FieldHolder || m.Field == governance.FieldRight:
-		return i18n.T("governance.grantLocked", "An access grant cannot be changed after it has been requested, only revoked. Request new access instead.")
+		return i18n.T(
+			"governance.grantLocked",
+			"An access grant cannot be changed after it has been requested, only revoked. Request new access instead.",
+		)
 	}
 	return i18n.Text{}
 }

@@ -115,10 +115,13 @@ func Kinds() []record.Kind {
 		}),
 		connectionKind(KindToken, "API token", nil, []record.Definition{
 			{Name: FieldActsAs, Label: "Acts as", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true},
-			{Name: FieldRights, Label: "Permissions", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Choices: []record.Choice{
-				{Key: ReadOnly, Label: "Read only"},
-				{Key: ReadWrite, Label: "Read and write"},
-			}},
+			{
+				Name: FieldRights, Label: "Permissions", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
+				Choices: []record.Choice{
+					{Key: ReadOnly, Label: "Read only"},
+					{Key: ReadWrite, Label: "Read and write"},
+				},
+			},
 			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),

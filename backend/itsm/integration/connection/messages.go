@@ -8,12 +8,26 @@ import (
 
 // Messages that jobs store, in English, in FieldError or FieldLastResponse. They have no arguments, so that StoredMessage can find them.
 var (
-	SecretMissing         = i18n.T("integration.secretMissing", "The secret has not been entered yet.")
-	SecretOutdated        = i18n.T("integration.secretOutdated", "The secret was entered for another server or certificate, or for other nodes. Enter it again.")
-	UnreadableMail        = i18n.T("integration.unreadableMail", "A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder.")
-	AttachmentMissing     = i18n.T("integration.attachmentMissing", "An attachment of this reply has not reached the sync node yet. The email will be sent as soon as it arrives.")
-	TooManyLeavers        = i18n.T("integration.tooManyLeavers", "The sync would deactivate more than 10% of the people, so nothing was applied. If this is intended, increase the number of leavers allowed.")
-	LastAdministratorLeft = i18n.T("integration.lastAdministratorLeft", "The last active administrator has left the directory but stays active. Make another person an administrator.")
+	SecretMissing  = i18n.T("integration.secretMissing", "The secret has not been entered yet.")
+	SecretOutdated = i18n.T(
+		"integration.secretOutdated", "The secret was entered for another server or certificate, or for other nodes. Enter it again.",
+	)
+	UnreadableMail = i18n.T(
+		"integration.unreadableMail",
+		"A message cannot be read and is being retried. Other mail still arrives. Open it in a mail program, then move it out of the folder.",
+	)
+	AttachmentMissing = i18n.T(
+		"integration.attachmentMissing",
+		"An attachment of this reply has not reached the sync node yet. The email will be sent as soon as it arrives.",
+	)
+	TooManyLeavers = i18n.T(
+		"integration.tooManyLeavers",
+		"The sync would deactivate more than 10% of the people, so nothing was applied. If this is intended, increase the number of leavers allowed.",
+	)
+	LastAdministratorLeft = i18n.T(
+		"integration.lastAdministratorLeft",
+		"The last active administrator has left the directory but stays active. Make another person an administrator.",
+	)
 )
 
 // WebhookGone is the value of FieldError that stops a webhook after a 410 response. Nodes of every release compare the field with it, so

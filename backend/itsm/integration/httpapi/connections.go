@@ -92,7 +92,8 @@ func (s routes) registerConnections(router huma.API) {
 		api.WithReadContext(s.Server, setSecret),
 	)
 	api.Handle(
-		router, http.MethodGet, "/records/{id}/traffic", "traffic", "List the emails and webhook calls of an integration, or the emails about a record",
+		router, http.MethodGet, "/records/{id}/traffic", "traffic",
+		"List the emails and webhook calls of an integration, or the emails about a record",
 		api.WithReadContext(s.Server, listTraffic),
 	)
 }
@@ -131,16 +132,24 @@ func connectionJob(r *api.ReadContext, conn *record.State, direction string) Con
 	}
 	for _, word := range conn.Texts(connection.FieldKinds) {
 		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.MatchesKind(word, &kind) }) {
-			job.Trouble, job.Answer = i18n.T("integration.unknownRecordType", "The webhook refers to an unknown record type. Enter record types by key, such as incident or change, or by prefix, such as INC."),
+			job.Trouble, job.Answer = i18n.T(
+				"integration.unknownRecordType",
+				"The webhook refers to an unknown record type. Enter record types by key, such as incident or change, or by prefix, such as INC.",
+			),
 				word
 		}
 	}
 	deferred := r.Tables.For(connection.KindDelivery).WithDate(connection.FieldNextAttempt, connection.WaitingDeliveriesFilter(conn.ID))
 	if message := r.Cache.Get(cmp.Or(deferred...)); message != nil && direction == connection.Outbound {
-		job.Trouble, job.Answer, job.Since = i18n.T("integration.deliveryRejected", "The server rejected a delivery. Holdfast retries it for three days."),
+		job.Trouble, job.Answer, job.Since = i18n.T(
+			"integration.deliveryRejected", "The server rejected a delivery. Holdfast retries it for three days.",
+		),
 			message.Text(connection.FieldLastResponse), message.Created.At.Time()
 		if conn.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
-			job.Trouble = i18n.T("integration.sendingLimited", "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days.")
+			job.Trouble = i18n.T(
+				"integration.sendingLimited",
+				"The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days.",
+			)
 		}
 	}
 	return job
@@ -165,7 +174,9 @@ func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (genera
 	case conn.Kind == connection.KindWebhook:
 		generated.Secret = remote.NewWebhookSecret()
 	case !slices.Contains(connection.ServedKinds(), conn.Kind) || in.Body.Secret == "":
-		return generated, fault.New(fault.Invalid, op, i18n.T("integration.secretRequired", "Select a mailbox, directory or portal, and enter its secret."))
+		return generated, fault.New(
+			fault.Invalid, op, i18n.T("integration.secretRequired", "Select a mailbox, directory or portal, and enter its secret."),
+		)
 	}
 	sealed, err := r.Seal(conn, cmp.Or(generated.Secret, in.Body.Secret))
 	if err != nil {

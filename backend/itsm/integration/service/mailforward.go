@@ -39,7 +39,9 @@ func (r *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (des
 	note = &ticketservice.Message{
 		ID: forwardNoteID(r.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
 	}
-	note.Text = cmp.Or(note.Text, desk.LocaleOf(r.Mailbox).Text(i18n.T("integration.forwardedWithoutComment", "Forwarded without a comment.")))
+	note.Text = cmp.Or(
+		note.Text, desk.LocaleOf(r.Mailbox).Text(i18n.T("integration.forwardedWithoutComment", "Forwarded without a comment.")),
+	)
 	for i, file := range r.Files {
 		same := func(one mail.File) bool {
 			return one.Placeholder == file.Placeholder && bytes.Equal(one.Content, file.Content)

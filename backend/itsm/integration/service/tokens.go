@@ -20,12 +20,22 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID
 	state := records.Get(connection.TokenRecord(token))
 	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
 		return actsAs, false, fault.New(
-			fault.Forbidden, op, i18n.T("integration.invalidToken", "The API token is unknown or has expired. Create a token under Integrations, and send it as a bearer token."),
+			fault.Forbidden, op,
+			i18n.T(
+				"integration.invalidToken",
+				"The API token is unknown or has expired. Create a token under Integrations, and send it as a bearer token.",
+			),
 		)
 	}
 	person := records.Get(state.Ref(connection.FieldActsAs))
 	if person == nil || !identity.IsActive(person) {
-		return actsAs, false, fault.New(fault.Forbidden, op, i18n.T("integration.tokenUserInactive", "The user that this API token acts as is inactive. Select another user on the token's page."))
+		return actsAs, false, fault.New(
+			fault.Forbidden, op,
+			i18n.T(
+				"integration.tokenUserInactive",
+				"The user that this API token acts as is inactive. Select another user on the token's page.",
+			),
+		)
 	}
 	return person.ID, state.Text(connection.FieldRights) == connection.ReadWrite, nil
 }

@@ -22,7 +22,11 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 	}
 	if err := json.Unmarshal(body, &payload); err != nil {
 		return nil, invalidPayload(
-			err, i18n.T("monitoring.invalidAlertmanager", "The alerts are not in Alertmanager's format. Labels must be strings, and times must look like 2026-12-08T09:14:07Z."),
+			err,
+			i18n.T(
+				"monitoring.invalidAlertmanager",
+				"The alerts are not in Alertmanager's format. Labels must be strings, and times must look like 2026-12-08T09:14:07Z.",
+			),
 		)
 	}
 	group := formatLabels(payload.GroupLabels) // the tool's own group key changes whenever its route is edited

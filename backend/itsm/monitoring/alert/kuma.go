@@ -34,7 +34,12 @@ func parseKuma(body []byte) ([]Signal, error) {
 		}
 	}
 	if err := json.Unmarshal(body, &payload); err != nil {
-		return nil, invalidPayload(err, i18n.T("monitoring.invalidKuma", "The request is not in Uptime Kuma's format. In Uptime Kuma, select the preset application/json."))
+		return nil, invalidPayload(
+			err,
+			i18n.T(
+				"monitoring.invalidKuma", "The request is not in Uptime Kuma's format. In Uptime Kuma, select the preset application/json.",
+			),
+		)
 	}
 	if payload.Heartbeat == nil {
 		s := Signal{Series: payload.Msg, Title: payload.Msg, Classification: Classification{Severity: Info}} // Kuma's test message

@@ -25,14 +25,18 @@ const (
 // format from the content. Errors have the code fault.Invalid.
 func Parse(body []byte) ([]Signal, error) {
 	if len(body) > MaxBodyBytes {
-		return nil, invalidPayload(nil, i18n.T("monitoring.requestTooLarge", "A request can be at most 16 MB. Send fewer alerts at a time."))
+		return nil, invalidPayload(
+			nil, i18n.T("monitoring.requestTooLarge", "A request can be at most 16 MB. Send fewer alerts at a time."),
+		)
 	}
 	signals, err := detectAndParse(bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff"))))
 	if err != nil {
 		return nil, err
 	}
 	if len(signals) > MaxSignals {
-		return nil, invalidPayload(nil, i18n.T("monitoring.tooManyAlerts", "A request can contain at most 20,000 alerts. Send fewer at a time."))
+		return nil, invalidPayload(
+			nil, i18n.T("monitoring.tooManyAlerts", "A request can contain at most 20,000 alerts. Send fewer at a time."),
+		)
 	}
 	for i := range signals {
 		s := &signals[i]
@@ -49,7 +53,12 @@ func detectAndParse(body []byte) ([]Signal, error) {
 	if !bytes.HasPrefix(body, []byte("{")) {
 		form, err := url.ParseQuery(string(body))
 		if err != nil {
-			return nil, invalidPayload(err, i18n.T("monitoring.unknownFormat", "The request is neither a JSON object nor a form. In a form, encode % as %25 and ; as %3B."))
+			return nil, invalidPayload(
+				err,
+				i18n.T(
+					"monitoring.unknownFormat", "The request is neither a JSON object nor a form. In a form, encode % as %25 and ; as %3B.",
+				),
+			)
 		}
 		for name := range form {
 			fields[strings.ToLower(name)] = form.Get(name)
@@ -58,7 +67,9 @@ func detectAndParse(body []byte) ([]Signal, error) {
 	}
 	var members map[string]json.RawMessage
 	if err := json.Unmarshal(body, &members); err != nil {
-		return nil, invalidPayload(err, i18n.T("monitoring.invalidJSON", "The request is not valid JSON: {{.error}}.", "error", err.Error()))
+		return nil, invalidPayload(
+			err, i18n.T("monitoring.invalidJSON", "The request is not valid JSON: {{.error}}.", "error", err.Error()),
+		)
 	}
 	switch {
 	case members["alerts"] != nil:

@@ -25,10 +25,22 @@ func parsePlain(fields map[string]string) ([]Signal, error) {
 	state := cmp.Or(fields["state"], fields["status"])
 	ends, known := isClearState[strings.ToLower(strings.TrimSpace(state))]
 	if !known {
-		return nil, invalidPayload(nil, i18n.T("monitoring.invalidState", "The state of an alert must be open or clear, not {{.state}}.", "state", strconv.Quote(truncate(state, maxTitleRunes))))
+		return nil, invalidPayload(
+			nil,
+			i18n.T(
+				"monitoring.invalidState", "The state of an alert must be open or clear, not {{.state}}.", "state",
+				strconv.Quote(truncate(state, maxTitleRunes)),
+			),
+		)
 	}
 	if strings.TrimSpace(fields["title"]+fields["key"]) == "" {
-		return nil, invalidPayload(nil, i18n.T("monitoring.titleMissing", "An alert needs a title, as in {{.example}}.", "example", `{"title": "Disk full", "asset": "db1"}`))
+		return nil, invalidPayload(
+			nil,
+			i18n.T(
+				"monitoring.titleMissing", "An alert needs a title, as in {{.example}}.", "example",
+				`{"title": "Disk full", "asset": "db1"}`,
+			),
+		)
 	}
 	host := parseHost(cmp.Or(fields["asset"], fields["host"]))
 	s := Signal{
@@ -52,7 +64,9 @@ func parseTime(text string) (time.Time, error) {
 	}
 	at, err := time.Parse(time.RFC3339, text)
 	if err != nil && text != "" {
-		return at, invalidPayload(err, i18n.T("monitoring.invalidTime", "The time of an alert must look like 2026-12-08T09:14:07Z, or be in seconds since 1970."))
+		return at, invalidPayload(
+			err, i18n.T("monitoring.invalidTime", "The time of an alert must look like 2026-12-08T09:14:07Z, or be in seconds since 1970."),
+		)
 	}
 	return at, nil
 }
@@ -70,7 +84,13 @@ func parseZabbix(fields map[string]string) ([]Signal, error) {
 	}
 	id := fields["event_id"]
 	if id == "" {
-		return nil, invalidPayload(nil, i18n.T("monitoring.eventIDMissing", "A Zabbix alert needs event_id, set to {{.macro}}. For a test, enter any number.", "macro", "{EVENT.ID}"))
+		return nil, invalidPayload(
+			nil,
+			i18n.T(
+				"monitoring.eventIDMissing", "A Zabbix alert needs event_id, set to {{.macro}}. For a test, enter any number.", "macro",
+				"{EVENT.ID}",
+			),
+		)
 	}
 	return []Signal{{
 		Series: id, Occurrence: id, Group: fields["trigger_id"], Clear: fields["event_value"] == "0", Labels: fields,

@@ -53,7 +53,10 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldTarget, Label: "Address to check", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldExpected, Label: "Response must contain", Rule: register, Type: record.TypeText, ShownWhen: with(HTTP, DNS)},
-			{Name: FieldDays, Label: "Minimum certificate validity (days)", Rule: register, Type: record.TypeInteger, ShownWhen: with(HTTP)},
+			{
+				Name: FieldDays, Label: "Minimum certificate validity (days)", Rule: register, Type: record.TypeInteger,
+				ShownWhen: with(HTTP),
+			},
 			{Name: FieldSeconds, Label: "Check interval (seconds)", Rule: register, Type: record.TypeInteger},
 			{Name: FieldFailures, Label: "Failures before alerting", Rule: register, Type: record.TypeInteger},
 			{Name: FieldSite, Label: "Run only from site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},

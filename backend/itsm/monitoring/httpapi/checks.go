@@ -39,7 +39,10 @@ type SiteCheckResult struct {
 }
 
 func (s routes) registerChecks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results", api.WithReadContext(s.Server, getCheckBoard))
+	api.Handle(
+		router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results",
+		api.WithReadContext(s.Server, getCheckBoard),
+	)
 }
 
 // getCheckBoard returns all availability checks with their results by site. Checks with any result other than passed come first.

@@ -64,7 +64,9 @@ func outcomeOf(err error) check.Result {
 	case unresolved:
 		return failed(i18n.T("monitoring.dnsUnavailable", "The DNS server is not responding."))
 	case distrusted:
-		return failed(i18n.T("monitoring.invalidCertificate", "The certificate has expired, is for another host name, or is not trusted by the node."))
+		return failed(i18n.T(
+			"monitoring.invalidCertificate", "The certificate has expired, is for another host name, or is not trusted by the node.",
+		))
 	case ofNetwork && network.Timeout():
 		return failed(timeoutMessage)
 	case ofOperation && operation.Op == "dial":

@@ -38,7 +38,11 @@ func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.Sta
 	}
 	if !alert.IsTokenValid(alert.KindSource, state, token, env.Now()) {
 		return nil, fault.New(
-			fault.Forbidden, op, i18n.T("monitoring.invalidToken", "The token is not valid for this alert source, or has expired. Generate a new token on the source's page."),
+			fault.Forbidden, op,
+			i18n.T(
+				"monitoring.invalidToken",
+				"The token is not valid for this alert source, or has expired. Generate a new token on the source's page.",
+			),
 		)
 	}
 	return state, nil

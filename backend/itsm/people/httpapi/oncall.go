@@ -59,7 +59,10 @@ type rotationOrderInput struct {
 }
 
 func (s routes) registerOnCall(router huma.API) {
-	api.Handle(router, http.MethodGet, "/on-call", "on-call", "List the on-call schedules and their shifts", api.WithReadContext(s.Server, getOnCall))
+	api.Handle(
+		router, http.MethodGet, "/on-call", "on-call", "List the on-call schedules and their shifts",
+		api.WithReadContext(s.Server, getOnCall),
+	)
 	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the rotation order of an on-call schedule",
 		api.WithReadContext(s.Server, setRotationOrder))
 	api.HandleDownload(
@@ -118,7 +121,11 @@ func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrder
 	for i, id := range order {
 		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
 			return api.RecordView{}, fault.New(
-				fault.Invalid, "api.setRotationOrder", i18n.T("people.invalidRotationOrder", "The rotation order can contain only members of the on-call schedule, and each member only once."),
+				fault.Invalid, "api.setRotationOrder",
+				i18n.T(
+					"people.invalidRotationOrder",
+					"The rotation order can contain only members of the on-call schedule, and each member only once.",
+				),
 			)
 		}
 	}

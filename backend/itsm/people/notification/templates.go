@@ -24,22 +24,49 @@ type Templates map[string]map[string]string
 // defaultTemplates returns the built-in mail texts by name, with their placeholders filled in.
 func defaultTemplates(p Placeholders) map[string]i18n.Text {
 	return map[string]i18n.Text{
-		Answer:       i18n.Verbatim(p.Text + "\n\n" + p.By),
-		Receipt:      i18n.T("notification.receipt", "Thank you for contacting us. We have logged your request as {{.number}} and will get back to you as soon as possible.", "number", p.Number),
-		Resolved:     i18n.T("notification.resolved", "Your ticket {{.number}} has been resolved:\n\n{{.text}}", "number", p.Number, "text", p.Text),
-		Rejected:     i18n.T("notification.rejected", "Unfortunately, your request {{.number}} was not approved:\n\n{{.text}}", "number", p.Number, "text", p.Text),
-		Survey:       i18n.T("notification.survey", "How satisfied are you with how we handled {{.number}}? Please reply with a number from 1 (very dissatisfied) to 5 (very satisfied) on the first line. You are welcome to add a comment below it.", "number", p.Number),
-		Assigned:     i18n.T("notification.assigned", "{{.number}} has been assigned to you.", "number", p.Number),
-		Reply:        i18n.T("notification.reply", "{{.by}} wrote:\n\n{{.text}}", "by", p.By, "text", p.Text),
-		Mention:      i18n.T("notification.mention", "{{.by}} mentioned you in an internal note:\n\n{{.text}}", "by", p.By, "text", p.Text),
-		Approval:     i18n.T("notification.approval", "{{.number}} is awaiting your approval.\n\n{{.text}}", "number", p.Number, "text", p.Text),
-		SLAWarning:   i18n.T("notification.slaWarning", "{{.number}} is at risk of breaching its SLA.", "number", p.Number),
-		Shifts:       i18n.T("notification.shifts", "Your on-call shifts in “{{.title}}” change from {{.text}}. See Monitoring → On-call in Holdfast for the new schedule.", "title", p.Title, "text", p.Text),
-		Page:         i18n.T("notification.page", "You are being paged because {{.number}} is unassigned. Assign it to yourself in Holdfast or by replying to this email. Otherwise the next person will be paged.\n\n{{.text}}", "number", p.Number, "text", p.Text),
-		answerInNote: i18n.T("notification.answerInNote", "{{.by}} replied in an internal email thread. The reply was saved as an internal note:\n\n{{.text}}", "by", p.By, "text", p.Text),
-		Footer:       i18n.T("notification.footer", "To add a comment, simply reply to this email."),
-		Link:         i18n.T("notification.link", "View in the self-service portal: {{.text}}", "text", p.Text),
-		Digest:       i18n.T("notification.digest", "Updates on {{.text}} records", "text", p.Text),
+		Answer: i18n.Verbatim(p.Text + "\n\n" + p.By),
+		Receipt: i18n.T(
+			"notification.receipt",
+			"Thank you for contacting us. We have logged your request as {{.number}} and will get back to you as soon as possible.",
+			"number", p.Number,
+		),
+		Resolved: i18n.T(
+			"notification.resolved", "Your ticket {{.number}} has been resolved:\n\n{{.text}}", "number", p.Number, "text", p.Text,
+		),
+		Rejected: i18n.T(
+			"notification.rejected", "Unfortunately, your request {{.number}} was not approved:\n\n{{.text}}", "number", p.Number, "text",
+			p.Text,
+		),
+		Survey: i18n.T(
+			"notification.survey",
+			"How satisfied are you with how we handled {{.number}}? Please reply with a number from 1 (very dissatisfied) to 5 (very satisfied) on the first line. You are welcome to add a comment below it.",
+			"number", p.Number,
+		),
+		Assigned: i18n.T("notification.assigned", "{{.number}} has been assigned to you.", "number", p.Number),
+		Reply:    i18n.T("notification.reply", "{{.by}} wrote:\n\n{{.text}}", "by", p.By, "text", p.Text),
+		Mention:  i18n.T("notification.mention", "{{.by}} mentioned you in an internal note:\n\n{{.text}}", "by", p.By, "text", p.Text),
+		Approval: i18n.T(
+			"notification.approval", "{{.number}} is awaiting your approval.\n\n{{.text}}", "number", p.Number, "text", p.Text,
+		),
+		SLAWarning: i18n.T("notification.slaWarning", "{{.number}} is at risk of breaching its SLA.", "number", p.Number),
+		Shifts: i18n.T(
+			"notification.shifts",
+			"Your on-call shifts in “{{.title}}” change from {{.text}}. See Monitoring → On-call in Holdfast for the new schedule.",
+			"title", p.Title, "text", p.Text,
+		),
+		Page: i18n.T(
+			"notification.page",
+			"You are being paged because {{.number}} is unassigned. Assign it to yourself in Holdfast or by replying to this email. Otherwise the next person will be paged.\n\n{{.text}}",
+			"number", p.Number, "text", p.Text,
+		),
+		answerInNote: i18n.T(
+			"notification.answerInNote",
+			"{{.by}} replied in an internal email thread. The reply was saved as an internal note:\n\n{{.text}}", "by", p.By, "text",
+			p.Text,
+		),
+		Footer: i18n.T("notification.footer", "To add a comment, simply reply to this email."),
+		Link:   i18n.T("notification.link", "View in the self-service portal: {{.text}}", "text", p.Text),
+		Digest: i18n.T("notification.digest", "Updates on {{.text}} records", "text", p.Text),
 	}
 }
 

@@ -45,18 +45,27 @@ func Kinds() []record.Kind {
 					Name: FieldEscalationMinutes, Label: "Escalate after (minutes)", Rule: record.RuleRegister,
 					Type: record.TypeInteger,
 				},
-				{Name: FieldFallback, Label: "Final escalation contact", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person},
+				{
+					Name: FieldFallback, Label: "Final escalation contact", Rule: record.RuleRegister, Type: record.TypeRef,
+					Target: identity.Person,
+				},
 			},
 		}, trait.Titled),
-		{Name: KindCover, Label: "On-call override", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
-			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: FieldRota, Label: "On-call schedule", Rule: record.RuleRegister, Type: record.TypeRef, Target: Kind, Required: true, Filter: true},
-			{
-				Name: identity.FieldPerson, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
-				Required: true,
+		{
+			Name: KindCover, Label: "On-call override", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: []record.Definition{
+				{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+				{
+					Name: FieldRota, Label: "On-call schedule", Rule: record.RuleRegister, Type: record.TypeRef, Target: Kind,
+					Required: true, Filter: true,
+				},
+				{
+					Name: identity.FieldPerson, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
+					Required: true,
+				},
+				{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
+				{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			},
-			{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
-			{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
-		}},
+		},
 	}
 }

@@ -82,14 +82,23 @@ func leaverAccess(s *desk.RecordCache, person record.ID, locale i18n.Locale) (li
 		switch {
 		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
 		case device.Text(identity.FieldRole) == identity.RoleNode:
-			add(i18n.T("people.leaverNode", "Sync node: {{.name}} (still serves the site and holds all its data; replace it)", "name", device.Text(identity.FieldTitle)))
+			add(i18n.T(
+				"people.leaverNode", "Sync node: {{.name}} (still serves the site and holds all its data; replace it)", "name",
+				device.Text(identity.FieldTitle),
+			))
 		default:
-			add(i18n.T("people.leaverDevice", "Device: {{.name}} (no longer syncs; revoke it and erase its data)", "name", device.Text(identity.FieldTitle)))
+			add(i18n.T(
+				"people.leaverDevice", "Device: {{.name}} (no longer syncs; revoke it and erase its data)", "name",
+				device.Text(identity.FieldTitle),
+			))
 		}
 	}
 	for _, token := range s.Find(connection.KindToken, nil) {
 		if token.Ref(connection.FieldActsAs) == person {
-			add(i18n.T("people.leaverToken", "API token: {{.name}} (no longer works; archive it, or choose another person and renew it)", "name", token.Text(trait.FieldTitle)))
+			add(i18n.T(
+				"people.leaverToken", "API token: {{.name}} (no longer works; archive it, or choose another person and renew it)", "name",
+				token.Text(trait.FieldTitle),
+			))
 		}
 	}
 	if lines == "" {

@@ -87,7 +87,8 @@ type createProblemInput struct {
 
 func (s routes) registerProblems(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/problems/candidates", "problem-candidates", "List groups of similar incidents that may indicate a problem",
+		router, http.MethodGet, "/problems/candidates", "problem-candidates",
+		"List groups of similar incidents that may indicate a problem",
 		s.listCandidates,
 	)
 	api.Handle(

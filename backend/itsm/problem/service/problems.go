@@ -94,11 +94,20 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	case err != nil:
 		return 0, err
 	case recipients.Text == "":
-		return 0, fault.New(workflow.FieldMissing, op, i18n.T("problem.workaroundMissing", "This problem has no workaround yet. Enter a workaround, then send it."))
+		return 0, fault.New(
+			workflow.FieldMissing, op,
+			i18n.T("problem.workaroundMissing", "This problem has no workaround yet. Enter a workaround, then send it."),
+		)
 	case len(recipients.To) == 0 && len(recipients.AlreadySent) > 0:
-		return 0, fault.New(fault.Invalid, op, i18n.T("problem.workaroundAlreadySent", "All requesters have already received this workaround. Edit it to send an update."))
+		return 0, fault.New(
+			fault.Invalid, op,
+			i18n.T("problem.workaroundAlreadySent", "All requesters have already received this workaround. Edit it to send an update."),
+		)
 	case len(recipients.To) == 0:
-		return 0, fault.New(fault.Invalid, op, i18n.T("problem.noOpenIncidents", "No open incidents are linked to this problem. Link the incidents that it causes first."))
+		return 0, fault.New(
+			fault.Invalid, op,
+			i18n.T("problem.noOpenIncidents", "No open incidents are linked to this problem. Link the incidents that it causes first."),
+		)
 	}
 	drafts := make([]record.Draft, 0, len(recipients.To))
 	for _, incident := range recipients.To {

@@ -27,7 +27,11 @@ func (b *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string)
 		covered := b.localizer.Period(metrics.Period{From: time.Unix(since, 0), To: b.q.To})
 		slices.Sort(names[since])
 		notes = append(
-			notes, b.localizer.Text(i18n.T("reporting.partialAvailability", "Covers only {{.period}} for {{.services}}: there is no earlier data.", "period", covered, "services", api.Enumerate(names[since]))),
+			notes,
+			b.localizer.Text(i18n.T(
+				"reporting.partialAvailability", "Covers only {{.period}} for {{.services}}: there is no earlier data.", "period", covered,
+				"services", api.Enumerate(names[since]),
+			)),
 		)
 	}
 	return notes

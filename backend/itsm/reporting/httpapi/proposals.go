@@ -108,7 +108,11 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 		}
 		p.Add(
 			g.Record.ID, p.Text(i18n.T("reporting.meetTarget", "Meet the target: {{.title}}", "title", g.Record.Title)),
-			p.Text(i18n.T("reporting.meetTargetReason", "The current value is {{.value}} and the target is {{.target}}.", "value", g.Report.Text, "target", g.Target)), fields,
+			p.Text(i18n.T(
+				"reporting.meetTargetReason", "The current value is {{.value}} and the target is {{.target}}.", "value", g.Report.Text,
+				"target", g.Target,
+			)),
+			fields,
 		)
 	}
 }
@@ -125,7 +129,11 @@ func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 			fields[trait.FieldService] = row.Key
 			p.Add(
 				row.Key, p.Text(i18n.T("reporting.improveSLA", "Improve SLA compliance: {{.service}}", "service", row.Label)),
-				p.Text(i18n.T("reporting.improveSLAReason", "In the last 90 days, {{.share}} of {{.total}} SLA targets were met.", "share", row.Text, "total", row.Count)), fields,
+				p.Text(i18n.T(
+					"reporting.improveSLAReason", "In the last 90 days, {{.share}} of {{.total}} SLA targets were met.", "share", row.Text,
+					"total", row.Count,
+				)),
+				fields,
 			)
 		}
 	}
@@ -140,9 +148,14 @@ func (p *Proposer) addSlowCategories(ctx context.Context) error {
 	)
 	for _, row := range times.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value > *times.Total*slowFactor {
-			reason := p.Text(i18n.T("reporting.resolveFasterReason", "The median time to resolution is {{.median}} in this category and {{.overall}} for all tickets.", "median", row.Text, "overall", times.Text))
+			reason := p.Text(i18n.T(
+				"reporting.resolveFasterReason",
+				"The median time to resolution is {{.median}} in this category and {{.overall}} for all tickets.", "median", row.Text,
+				"overall", times.Text,
+			))
 			p.Add(
-				row.Key, p.Text(i18n.T("reporting.resolveFaster", "Reduce time to resolution: {{.category}}", "category", row.Label)), reason,
+				row.Key, p.Text(i18n.T("reporting.resolveFaster", "Reduce time to resolution: {{.category}}", "category", row.Label)),
+				reason,
 				improvementFields(&times, row.Text, times.Text, "category="+row.Key),
 			)
 		}
@@ -157,8 +170,15 @@ func (p *Proposer) addCommonCauses() {
 	}) {
 		if count := len(p.Cache.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
 			fields := map[string]any{reporting.FieldMetric: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
-			reason := p.Text(i18n.N("reporting.fixCauseReason", count, "{{.count}} incident has the root cause {{.problem}}.", "{{.count}} incidents have the same root cause, {{.problem}}.", "problem", cause.Text(trait.FieldNumber)))
-			p.Add(cause.ID.String(), p.Text(i18n.T("reporting.fixCause", "Fix the root cause: {{.title}}", "title", cause.Text(trait.FieldTitle))), reason, fields)
+			reason := p.Text(i18n.N(
+				"reporting.fixCauseReason", count, "{{.count}} incident has the root cause {{.problem}}.",
+				"{{.count}} incidents have the same root cause, {{.problem}}.", "problem", cause.Text(trait.FieldNumber),
+			))
+			p.Add(
+				cause.ID.String(),
+				p.Text(i18n.T("reporting.fixCause", "Fix the root cause: {{.title}}", "title", cause.Text(trait.FieldTitle))), reason,
+				fields,
+			)
 		}
 	}
 }

@@ -86,7 +86,11 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
 		// Scripts read the English headings, so they keep their released wording.
-		headings := localizer.NewTable(i18n.T("reporting.metric", "Figure"), i18n.T("reporting.period", "Period"), i18n.T("reporting.group", "Group"), i18n.T("reporting.value", "Value"), i18n.T("reporting.unit", "Unit"), i18n.T("reporting.count", "Count"), i18n.T("reporting.filters", "Filters"), i18n.T("reporting.notes", "Notes"), i18n.T("reporting.timeZone", "Time zone")).Headings
+		headings := localizer.NewTable(
+			i18n.T("reporting.metric", "Figure"), i18n.T("reporting.period", "Period"), i18n.T("reporting.group", "Group"),
+			i18n.T("reporting.value", "Value"), i18n.T("reporting.unit", "Unit"), i18n.T("reporting.count", "Count"),
+			i18n.T("reporting.filters", "Filters"), i18n.T("reporting.notes", "Notes"), i18n.T("reporting.timeZone", "Time zone"),
+		).Headings
 		rows := reportCells(r, reports, localizer)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
 			for _, section := range serviceReportSections(ctx, r, &reports[0], localizer) {
@@ -126,7 +130,9 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 			return nil, err
 		} else if f, err := knownMetrics(r).Lookup(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
-				localizer.Text(i18n.T("reporting.metricOmitted", "Not included: {{.metric}}, because these filters do not apply to it.", "metric", f.Label)))
+				localizer.Text(i18n.T(
+					"reporting.metricOmitted", "Not included: {{.metric}}, because these filters do not apply to it.", "metric", f.Label,
+				)))
 		}
 	}
 	unapplied := func(f metrics.Filter) bool {
@@ -134,7 +140,9 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].query.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
-			localizer.Text(i18n.T("reporting.sectionsFiltered", "Targets, outages, changes and improvements are filtered by service and customer only.")))
+			localizer.Text(i18n.T(
+				"reporting.sectionsFiltered", "Targets, outages, changes and improvements are filtered by service and customer only.",
+			)))
 	}
 	return reports, nil
 }
@@ -153,7 +161,9 @@ func reportCells(r *api.ReadContext, reports []Report, localizer api.Localizer) 
 	for _, report := range reports {
 		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(localizer), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
-		for _, row := range append(report.Rows, ReportRow{Label: localizer.Text(i18n.T("reporting.total", "Total")), Value: report.Total, Count: report.Count}) {
+		for _, row := range append(report.Rows, ReportRow{
+			Label: localizer.Text(i18n.T("reporting.total", "Total")), Value: report.Total, Count: report.Count,
+		}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {
 				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}

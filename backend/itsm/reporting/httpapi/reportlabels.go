@@ -70,7 +70,12 @@ func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 		asked.Metric, asked.By, asked.Buckets = &metrics.Metric{Event: metrics.Solved, Unit: metrics.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Rating })
 		resolved, _ := asked.Run(facts)
-		parts := []string{b.localizer.Text(i18n.T("reporting.responseCount", "Responses: {{.responses}}, tickets resolved: {{.resolved}}", "responses", count, "resolved", b.formatValue(resolved.Value, metrics.Count)))}
+		parts := []string{
+			b.localizer.Text(i18n.T(
+				"reporting.responseCount", "Responses: {{.responses}}, tickets resolved: {{.resolved}}", "responses", count, "resolved",
+				b.formatValue(resolved.Value, metrics.Count),
+			)),
+		}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Distribution), "[]"), " ", "/")
 			parts = append(
@@ -153,7 +158,9 @@ func (b *reportBuilder) describeContribution(detail metrics.Detail) string {
 	case b.q.Unit == metrics.Money:
 		return b.formatValue(new(value/100), b.q.Unit)
 	case b.q.Event == metrics.Uptime:
-		return b.localizer.Labelled(i18n.T("reporting.downtime", "Downtime"), b.formatValue(new(float64(detail.Weight-detail.Value)/60_000), metrics.Minutes))
+		return b.localizer.Labelled(
+			i18n.T("reporting.downtime", "Downtime"), b.formatValue(new(float64(detail.Weight-detail.Value)/60_000), metrics.Minutes),
+		)
 	case b.q.Unit != metrics.Percent || b.q.Event == metrics.Rated:
 		return b.formatValue(&value, metrics.Count)
 	default:

@@ -17,9 +17,14 @@ func checkReportOptions(known metrics.Catalogue, name string, params ReportParam
 	case named && dated:
 		return refuse(i18n.T("reporting.periodAndDates", "Specify either a period or from and to, but not both."))
 	case !drillDown.Explain && (drillDown.Row != "" || drillDown.Offset > 0 || drillDown.Limit > 0):
-		return refuse(i18n.T("reporting.needsExplain", "Row, offset and limit select the records behind a report. Add explain, or leave them out."))
+		return refuse(i18n.T(
+			"reporting.needsExplain", "Row, offset and limit select the records behind a report. Add explain, or leave them out.",
+		))
 	case name == serviceReport && params.By != "":
-		return refuse(i18n.T("reporting.serviceReportGrouping", "The service report has its own grouping. Leave out the grouping, or ask for a single metric."))
+		return refuse(i18n.T(
+			"reporting.serviceReportGrouping",
+			"The service report has its own grouping. Leave out the grouping, or ask for a single metric.",
+		))
 	case name == serviceReport:
 		return nil
 	}

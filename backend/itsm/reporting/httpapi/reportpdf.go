@@ -48,7 +48,9 @@ func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 		tile.Below = localizer.Labelled(i18n.T("reporting.previousPeriod", "Previous period"), r.Before.Text)
 	}
 	if r.query.Event == metrics.Rated || r.query.Event == metrics.Recommended {
-		tile.Below = api.JoinNonEmpty(" · ", localizer.Labelled(i18n.T("reporting.responses", "Responses"), strconv.Itoa(r.Count)), tile.Below)
+		tile.Below = api.JoinNonEmpty(
+			" · ", localizer.Labelled(i18n.T("reporting.responses", "Responses"), strconv.Itoa(r.Count)), tile.Below,
+		)
 	}
 	return tile
 }
@@ -73,7 +75,10 @@ func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	p.Note(api.JoinNonEmpty(
 		" ",
 		append(
-			[]string{localizer.Labelled(i18n.T("reporting.total", "Total"), api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Text(r.query.Definition)},
+			[]string{
+				localizer.Labelled(i18n.T("reporting.total", "Total"), api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".",
+				localizer.Text(r.query.Definition),
+			},
 			r.Notes...,
 		)...,
 	))

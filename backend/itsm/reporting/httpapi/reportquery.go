@@ -43,7 +43,13 @@ func (b *reportBuilder) applyPeriod(params ReportParams) (err error) {
 		}
 	}
 	if !b.q.From.Before(b.q.To) {
-		return fault.New(fault.Invalid, opReport, i18n.T("reporting.emptyPeriod", "The period must end after it begins. The end date is not included, so for a single day enter the next day as the end."))
+		return fault.New(
+			fault.Invalid, opReport,
+			i18n.T(
+				"reporting.emptyPeriod",
+				"The period must end after it begins. The end date is not included, so for a single day enter the next day as the end.",
+			),
+		)
 	}
 	b.report.From, b.report.To, b.report.Period = b.q.From, b.q.To, b.localizer.Period(b.q.Period)
 	return nil
@@ -66,7 +72,13 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 			return err
 		}
 		if d == metrics.Customer && b.isPerService() {
-			return fault.New(fault.Invalid, opReport, i18n.T("reporting.groupByCustomer", "This metric cannot be grouped by customer, because customers share services. Filter by one customer and group by service."))
+			return fault.New(
+				fault.Invalid, opReport,
+				i18n.T(
+					"reporting.groupByCustomer",
+					"This metric cannot be grouped by customer, because customers share services. Filter by one customer and group by service.",
+				),
+			)
 		}
 		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Text(d.Label()), d == metrics.Rating
 		if d == metrics.Customer {
@@ -88,7 +100,10 @@ func (b *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) 
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
 		if at < 0 {
-			return fault.New(fault.Invalid, opReport, i18n.T("reporting.invalidFilter", "“{{.filter}}” is not a valid filter. Use the form priority=1.", "filter", condition))
+			return fault.New(
+				fault.Invalid, opReport,
+				i18n.T("reporting.invalidFilter", "“{{.filter}}” is not a valid filter. Use the form priority=1.", "filter", condition),
+			)
 		}
 		d, err := b.q.Dimension(strings.TrimSpace(condition[:at]))
 		if err != nil {
@@ -162,7 +177,11 @@ func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	if len(keys) == 0 {
 		slices.Sort(labels)
 		return nil, fault.New(
-			fault.Invalid, opReport, i18n.T("reporting.unknownValue", "The field {{.field}} has no value “{{.value}}”. Available values: {{.known}}.", "field", d.Name(), "value", word, "known", api.Enumerate(slices.Compact(labels))),
+			fault.Invalid, opReport,
+			i18n.T(
+				"reporting.unknownValue", "The field {{.field}} has no value “{{.value}}”. Available values: {{.known}}.", "field",
+				d.Name(), "value", word, "known", api.Enumerate(slices.Compact(labels)),
+			),
 		)
 	}
 	return keys, nil

@@ -74,13 +74,20 @@ func relevanceFilter(r *api.ReadContext, q *metrics.Query) func(customer record.
 // serviceReportSections returns the targets, outages, changes and improvements of a report's period.
 func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, localizer api.Localizer) []reportSection {
 	isRelevant, period := relevanceFilter(r, of.query), of.query.Period
-	targets := localizer.NewTable(i18n.T("reporting.agreement", "Agreement"), i18n.T("reporting.target", "Target"), i18n.T("reporting.value", "Value"), i18n.T("reporting.result", "Result"))
+	targets := localizer.NewTable(
+		i18n.T("reporting.agreement", "Agreement"), i18n.T("reporting.target", "Target"), i18n.T("reporting.value", "Value"),
+		i18n.T("reporting.result", "Result"),
+	)
 	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
 		if isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, localizer))
 		}
 	}
-	outages, board := localizer.NewTable(i18n.T("reporting.outage", "Outage"), i18n.T("reporting.services", "Services"), i18n.T("reporting.start", "Start"), i18n.T("reporting.end", "End")), &continuityapi.StatusBoard{At: r.AsOf}
+	outages, board := localizer.NewTable(
+		i18n.T("reporting.outage", "Outage"), i18n.T("reporting.services", "Services"), i18n.T("reporting.start", "Start"),
+		i18n.T("reporting.end", "End"),
+	),
+		&continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
 	for _, view := range slices.Concat(board.Current, board.Past) {
 		affected := slices.DeleteFunc(view.Services, func(service api.Ref) bool {
@@ -92,14 +99,19 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 			})
 		}
 	}
-	changes := localizer.NewTable(i18n.T("reporting.number", "Number"), i18n.T("reporting.title", "Title"), i18n.T("reporting.result", "Result"))
+	changes := localizer.NewTable(
+		i18n.T("reporting.number", "Number"), i18n.T("reporting.title", "Title"), i18n.T("reporting.result", "Result"),
+	)
 	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
 		if code := state.Text(change.FieldClosureCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
 			result := localizer.Term(r.Label(state.Kind, change.FieldClosureCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
-	improved := localizer.NewTable(i18n.T("reporting.title", "Title"), i18n.T("reporting.baseline", "Baseline"), i18n.T("reporting.target", "Target"), i18n.T("reporting.result", "Result"))
+	improved := localizer.NewTable(
+		i18n.T("reporting.title", "Title"), i18n.T("reporting.baseline", "Baseline"), i18n.T("reporting.target", "Target"),
+		i18n.T("reporting.result", "Result"),
+	)
 	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
 		if state.Text(trait.FieldStatus) == reporting.Done && isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
@@ -108,7 +120,10 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 			})
 		}
 	}
-	return []reportSection{{i18n.T("reporting.targets", "Targets"), targets}, {i18n.T("reporting.outages", "Outages"), outages}, {i18n.T("reporting.changes", "Changes"), changes}, {i18n.T("reporting.improvements", "Improvements"), improved}}
+	return []reportSection{
+		{i18n.T("reporting.targets", "Targets"), targets}, {i18n.T("reporting.outages", "Outages"), outages},
+		{i18n.T("reporting.changes", "Changes"), changes}, {i18n.T("reporting.improvements", "Improvements"), improved},
+	}
 }
 
 // targetLine evaluates a target over period and returns its table row: description, target, actual value and verdict.

@@ -79,7 +79,9 @@ func ComputeGauge(ctx context.Context, r *api.ReadContext, state *record.State, 
 	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, localizer) {
 		g.Reached = new(report.query.MeetsTarget(*report.Total, target))
 	} else if !readable && g.Target != "" {
-		g.Mistake = localizer.Text(i18n.T("reporting.invalidTarget", "Enter the target in the unit of its metric, such as 95 %, 4 h or 20."))
+		g.Mistake = localizer.Text(i18n.T(
+			"reporting.invalidTarget", "Enter the target in the unit of its metric, such as 95 %, 4 h or 20.",
+		))
 	}
 	return g
 }
@@ -128,7 +130,11 @@ func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInpu
 	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer)
 	if err != nil || report.Total == nil {
 		return api.RecordView{}, cmp.Or[error](
-			err, fault.New(fault.Invalid, "api.measure", i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period.")),
+			err,
+			fault.New(
+				fault.Invalid, "api.measure",
+				i18n.T("reporting.nothingToMeasure", "There is no data to measure in this period. Choose a longer period."),
+			),
 		)
 	}
 	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))

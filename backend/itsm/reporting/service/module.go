@@ -25,7 +25,10 @@ func Module() desk.Module {
 // improvementObjection refuses to finish an improvement whose result is not a value of its metric.
 func improvementObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if to == reporting.Done && reporting.HasInvalidResult(d.Rulebook().Configuration.Metrics(), value) {
-		return nil, i18n.T("reporting.invalidResult", "The result must be a value of the metric, such as 95 %, 4 h or 20. Measure it or enter it in that form.")
+		return nil, i18n.T(
+			"reporting.invalidResult",
+			"The result must be a value of the metric, such as 95 %, 4 h or 20. Measure it or enter it in that form.",
+		)
 	}
 	return nil, i18n.Text{}
 }

@@ -120,7 +120,11 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 		return nil, fault.New(
 			fault.Forbidden,
 			op,
-			i18n.T("ticket.moveSiteNotSynced", "This device does not sync the site {{.site}}, so it cannot move tickets there. Ask an administrator to add the site to this device.", "site", in.Body.Site),
+			i18n.T(
+				"ticket.moveSiteNotSynced",
+				"This device does not sync the site {{.site}}, so it cannot move tickets there. Ask an administrator to add the site to this device.",
+				"site", in.Body.Site,
+			),
 		)
 	}
 	if state, err = ticketservice.MoveTicket(ctx, v.Desk, v.Actor, state.ID, in.Body.Site); err != nil {

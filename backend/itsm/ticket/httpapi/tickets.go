@@ -78,9 +78,12 @@ func (s routes) registerTickets(router huma.API) {
 			return s.ListPage(ctx, in, ticket.Incident, ticket.Request)
 		})
 	api.Handle(router, http.MethodGet, "/tickets/form", "ticket-form", "The form of a new ticket, with templates", s.ticketForm)
-	api.Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs", s.getTicket)
 	api.Handle(
-		router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Assign a ticket to the user; the first assignment to be committed wins", s.takeTicket,
+		router, http.MethodGet, "/tickets/{id}", "get-ticket", "Get a ticket with its conversation, transitions and SLAs", s.getTicket,
+	)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/take", "take-ticket",
+		"Assign a ticket to the user; the first assignment to be committed wins", s.takeTicket,
 	)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Reply to the requester",
 		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
@@ -249,5 +252,6 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 
 // ClockLabels maps each SLA clock to its label.
 var ClockLabels = map[string]i18n.Text{
-	"first_response": i18n.T("ticket.slaFirstResponse", "First response"), "next_update": i18n.T("ticket.slaNextUpdate", "Next update"), "resolution": i18n.T("ticket.slaResolution", "Resolution"), "approval": i18n.T("ticket.slaApproval", "Approval"),
+	"first_response": i18n.T("ticket.slaFirstResponse", "First response"), "next_update": i18n.T("ticket.slaNextUpdate", "Next update"),
+	"resolution": i18n.T("ticket.slaResolution", "Resolution"), "approval": i18n.T("ticket.slaApproval", "Approval"),
 }

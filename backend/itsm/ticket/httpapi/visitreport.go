@@ -55,7 +55,9 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 	printWork(v, p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
 		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))
-		table := pdf.Table{Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))}}
+		table := pdf.Table{
+			Headings: []string{localizer.Text(i18n.T("visit.quantity", "Quantity")), localizer.Text(i18n.T("visit.part", "Part"))},
+		}
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
 			if value, err := strconv.ParseFloat(amount, 64); err == nil {
@@ -119,7 +121,10 @@ func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day
 		return
 	}
 	table := pdf.Table{}
-	for _, heading := range []i18n.Text{i18n.T("visit.technician", "Technician"), i18n.T("visit.departed", "Departed"), i18n.T("visit.arrived", "Arrived"), i18n.T("visit.left", "Left"), i18n.T("visit.travelTime", "Travel time"), i18n.T("visit.workTime", "Work time")} {
+	for _, heading := range []i18n.Text{
+		i18n.T("visit.technician", "Technician"), i18n.T("visit.departed", "Departed"), i18n.T("visit.arrived", "Arrived"),
+		i18n.T("visit.left", "Left"), i18n.T("visit.travelTime", "Travel time"), i18n.T("visit.workTime", "Work time"),
+	} {
 		table.Headings = append(table.Headings, localizer.Text(heading))
 	}
 	for i := range visits.Visits {
@@ -193,7 +198,9 @@ func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visi
 		if signature.Valid {
 			continue
 		}
-		p.Note(localizer.Text(i18n.T("visit.editedAfterSignature", "Times or parts were edited after this signature. The following was signed:")))
+		p.Note(localizer.Text(i18n.T(
+			"visit.editedAfterSignature", "Times or parts were edited after this signature. The following was signed:",
+		)))
 		for _, line := range visit.ParseStatement(file.Signed) {
 			p.Note(signedLine(line, localizer))
 		}
@@ -210,7 +217,10 @@ func signedLine(line visit.StatementLine, localizer api.Localizer) string {
 	for _, moment := range []struct {
 		label i18n.Text
 		at    time.Time
-	}{{i18n.T("visit.departed", "Departed"), line.SetOff}, {i18n.T("visit.arrived", "Arrived"), line.Arrived}, {i18n.T("visit.left", "Left"), line.Left}} {
+	}{
+		{i18n.T("visit.departed", "Departed"), line.SetOff}, {i18n.T("visit.arrived", "Arrived"), line.Arrived},
+		{i18n.T("visit.left", "Left"), line.Left},
+	} {
 		if !moment.at.IsZero() {
 			parts = append(parts, localizer.Text(moment.label)+" "+localizer.TimeOfDay(&moment.at, day))
 		}

@@ -72,7 +72,8 @@ func TestMacroSkipsOtherKindsWithAReason(t *testing.T) {
 	id := p.ReportIncident(t)
 	request := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
 	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
-	if done.Changed != 1 || done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence.String(), "does not apply to this record type") {
+	if done.Changed != 1 || done.Refused != 1 ||
+		!strings.Contains(done.Reasons[0].Sentence.String(), "does not apply to this record type") {
 		t.Errorf("%+v", done)
 	}
 	state, err := p.Store().View(id)

@@ -82,7 +82,8 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	report := "/records/" + job + "/visits/report?language=de&zone=Europe/Paris"
 	text := p.PDFText(t, report, "visit-report")
 	apptest.AssertContainsVerbatim(
-		t, text, "Lyon office", "Einsatzbericht", "Zoë Łukasik", "1 Std. 5 Min.", "2 Std. 5 Min.", "Toner 26X", "Cleaned the drum.", "drum.png",
+		t, text, "Lyon office", "Einsatzbericht", "Zoë Łukasik", "1 Std. 5 Min.", "2 Std. 5 Min.", "Toner 26X", "Cleaned the drum.",
+		"drum.png",
 		"Unterschrift",
 	)
 	if strings.Contains(text, "Unterschrieben wurde") {

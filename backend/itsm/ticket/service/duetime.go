@@ -8,7 +8,9 @@ import (
 )
 
 // dueReasonRequired explains how to override the due time.
-var dueReasonRequired = i18n.T("ticket.dueReasonRequired", "The due time is calculated from the SLA. To override it, enter a reason together with the new time.")
+var dueReasonRequired = i18n.T(
+	"ticket.dueReasonRequired", "The due time is calculated from the SLA. To override it, enter a reason together with the new time.",
+)
 
 // guardManualDueTime refuses a manual due time without a reason, unless the edit picks one of two conflicting values that have one.
 func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {

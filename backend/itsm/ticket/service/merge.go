@@ -91,20 +91,32 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		case err != nil:
 			return nil, err
 		case makesCycle:
-			return refuse(i18n.T("ticket.mergeCycle", "These tickets are already merged. To merge them in the other direction, undo that merge first."))
+			return refuse(i18n.T(
+				"ticket.mergeCycle", "These tickets are already merged. To merge them in the other direction, undo that merge first.",
+			))
 		case !ticket.IsTicket(other.Kind):
-			return refuse(i18n.T("ticket.mergeTargetNotTicket", "A ticket can only be merged into another ticket. Link the two records instead."))
+			return refuse(i18n.T(
+				"ticket.mergeTargetNotTicket", "A ticket can only be merged into another ticket. Link the two records instead.",
+			))
 		case other.Archived:
 			return refuse(i18n.T("ticket.mergeTargetArchived", "The target ticket is archived. Restore it first."))
 		case sitemove.MovedTo(other) != "":
-			return refuse(i18n.T("ticket.mergeTargetMoved", "The target ticket was moved to another site. Move this ticket to that site, then merge the tickets."))
+			return refuse(i18n.T(
+				"ticket.mergeTargetMoved",
+				"The target ticket was moved to another site. Move this ticket to that site, then merge the tickets.",
+			))
 		case other.Space != state.Space:
-			return refuse(i18n.T("ticket.mergeAcrossSites", "The two tickets belong to different sites. Move one to the other's site, then merge them."))
+			return refuse(i18n.T(
+				"ticket.mergeAcrossSites", "The two tickets belong to different sites. Move one to the other's site, then merge them.",
+			))
 		}
 		if hides, err := hidesOpenTicket(d, r, state, other); err != nil {
 			return nil, err
 		} else if hides {
-			return refuse(i18n.T("ticket.mergeTargetClosed", "An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two."))
+			return refuse(i18n.T(
+				"ticket.mergeTargetClosed",
+				"An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.",
+			))
 		}
 	}
 	return nil, nil

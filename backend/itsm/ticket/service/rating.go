@@ -38,7 +38,10 @@ func IsRateable(d *desk.Desk, state *record.State) bool {
 // lead, or else the service's owner or the assignee.
 func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Message) (record.Draft, error) {
 	if !rating.Valid() || !IsRateable(d, state) {
-		return record.Draft{}, fault.New(fault.Invalid, "desk.Rating", i18n.T("ticket.invalidRating", "Only resolved tickets can be rated, and the rating must be from 1 to 5."))
+		return record.Draft{}, fault.New(
+			fault.Invalid, "desk.Rating",
+			i18n.T("ticket.invalidRating", "Only resolved tickets can be rated, and the rating must be from 1 to 5."),
+		)
 	}
 	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: ticket.FieldRatings, Item: m.ID, Value: rating.Value()}
 	draft := m.ApplyTo(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)
@@ -50,7 +53,9 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 		cmp.Or(records.Get(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(desk.WithoutInactive(d.Views(), leads)...)
-	title := desk.LocaleOf(records.Get(lead)).Text(i18n.T("ticket.ratingFollowUp", "Follow up on a rating of {{.rating}} out of 5", "rating", rating.Mark))
+	title := desk.LocaleOf(records.Get(lead)).Text(i18n.T(
+		"ticket.ratingFollowUp", "Follow up on a rating of {{.rating}} out of 5", "rating", rating.Mark,
+	))
 	followUp, _, err := d.CreationDraft(desk.Actor{}, desk.Creation{
 		ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(),
 		Fields: map[string]record.Value{

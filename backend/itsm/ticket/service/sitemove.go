@@ -122,7 +122,11 @@ func moveEditsFor(
 		return nil, fault.New(
 			fault.Conflict,
 			"desk.Onward",
-			i18n.T("ticket.moveIDInUse", "Ticket {{.number}} cannot be moved to {{.site}}, because another record there uses its ID. The ticket is intact at its original site.", "number", old.Shown(trait.FieldNumber).AsText(), "site", sitemove.MovedTo(old)),
+			i18n.T(
+				"ticket.moveIDInUse",
+				"Ticket {{.number}} cannot be moved to {{.site}}, because another record there uses its ID. The ticket is intact at its original site.",
+				"number", old.Shown(trait.FieldNumber).AsText(), "site", sitemove.MovedTo(old),
+			),
 		)
 	case here == nil && (number == "" || recoverySettled):
 		draft, err := arrivalDraft(d, r, old, id)
