@@ -2,6 +2,7 @@
 package claims
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -13,10 +14,16 @@ import (
 // testReference matches a test cited in the documentation: its folder, its function and, after a slash, an optional subtest.
 var testReference = regexp.MustCompile("`((?:app|backend|sync)/[a-z/]+) ((?:Test|Fuzz|Benchmark)[A-Za-z0-9_]+)(?:/([^`]+))?`")
 
-// TestEveryNamedTestExists fails if a page in build/docs cites a test that does not exist, which would leave its claim unproven.
+// TestEveryNamedTestExists fails if a page below build/docs cites a test that does not exist, which would leave its claim unproven.
 func TestEveryNamedTestExists(t *testing.T) {
 	top := filepath.Join("..", "..", "..")
-	pages, err := filepath.Glob(filepath.Join(top, "build", "docs", "*.md"))
+	var pages []string
+	err := filepath.WalkDir(filepath.Join(top, "build", "docs"), func(path string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(path) == ".md" {
+			pages = append(pages, path)
+		}
+		return err
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +37,7 @@ func TestEveryNamedTestExists(t *testing.T) {
 			found++
 			folder := filepath.Join(top, filepath.FromSlash(m[1]))
 			if !testFilesContain(t, folder, "\nfunc "+m[2]+"(") || m[3] != "" && !testFilesContain(t, folder, strconv.Quote(m[3])) {
-				t.Errorf("%s names %s in %s, which is not there", filepath.Base(page), m[0], m[1])
+				t.Errorf("%s names %s in %s, which is not there", page, m[0], m[1])
 			}
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// scenarioCount is the number of acceptance scenarios in build/docs/scenarios.md.
+// scenarioCount is the number of acceptance scenarios in build/docs/contributing/scenarios.md.
 const scenarioCount = 35
 
 // scenarioRow matches a row of the table: the scenario's number, its requirement and the tests that cover it.
@@ -17,7 +17,7 @@ var scenarioRow = regexp.MustCompile(`(?m)^\| (\d+) \| ([^|]+) \| ([^|]+) \|$`)
 // TestEveryScenarioHasItsTests fails if a scenario is missing from the page, appears twice or cites no test. TestEveryNamedTestExists
 // checks that the cited tests exist.
 func TestEveryScenarioHasItsTests(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "scenarios.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "contributing", "scenarios.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

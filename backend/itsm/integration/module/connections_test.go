@@ -90,7 +90,7 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	p.WaitCommitted(t)
 	server := httptest.NewServer(gateway.Scripts(p.AuthenticateScript))
 	defer server.Close()
-	page, _ := os.ReadFile(testinput.Repository("build/docs/examples.md"))
+	page, _ := os.ReadFile(testinput.Repository("build/docs/reference/api.md"))
 	script := exec.Command(
 		"bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"),
 	)
