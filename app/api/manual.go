@@ -16,6 +16,7 @@ import (
 type ManualPage struct {
 	Name     string `json:"name"`
 	Title    string `json:"title"`
+	Guide    string `json:"guide" enum:"start,user,admin,reference"`
 	Part     string `json:"part" enum:"tasks,emergencies,reference"`
 	Language string `json:"language" doc:"the language of the page"`
 	HTML     string `json:"html,omitempty" doc:"omitted in lists"`
@@ -51,20 +52,24 @@ func (s deviceRoutes) registerManual(router huma.API) {
 func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) {
 	pages := []ManualPage{}
 	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
-		pages = append(pages, ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language})
+		pages = append(pages, manualPageSummary(page))
 	}
 	return Respond(Manual{pages}, nil)
 }
 
 // getManualPage responds with one page of the manual rendered as HTML, or fails with fault.NotFound.
 func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
-	for _, page := range docs.Manual(in.Language) {
-		if page.Name == in.Name {
-			html := markdown.New().HTML(page.RewriteLinks("/manual/", Base+"/manual/pictures/"))
-			return Respond(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
-		}
+	page, ok := docs.Lookup(in.Language, in.Name)
+	if !ok {
+		return nil, manualNotFoundError()
 	}
-	return nil, manualNotFoundError()
+	response := manualPageSummary(page)
+	response.HTML = markdown.New().HTML(page.RewriteLinks("/manual/", Base+"/manual/pictures/"))
+	return Respond(response, nil)
+}
+
+func manualPageSummary(page docs.Page) ManualPage {
+	return ManualPage{Name: page.Name, Title: page.Title, Guide: page.Guide, Part: page.Part, Language: page.Language}
 }
 
 // getManualPicture responds with one of the manual's PNG images, or fails with fault.NotFound.

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-//go:embed *.md runbooks/*.md manual
+//go:embed user admin runbooks reference pictures
 var files embed.FS
 
 // Runbooks returns the runbooks as Markdown files. README.md is their index.

@@ -1,7 +1,6 @@
 package docs
 
 import (
-	"io/fs"
 	"path"
 	"regexp"
 	"slices"
@@ -9,65 +8,122 @@ import (
 	"unicode"
 )
 
-// The parts of the manual. Tasks are available in every language; the other parts are in English only.
+// The guides of the manual, in reading order. GettingStarted and UserGuide are translated; the others are in the source language only.
+const (
+	GettingStarted = "start"
+	UserGuide      = "user"
+	AdminGuide     = "admin"
+	ReferenceGuide = "reference"
+)
+
+// The parts of the manual: an older grouping, which API clients still rely on.
 const (
 	Tasks       = "tasks"
 	Emergencies = "emergencies"
 	Reference   = "reference"
 )
 
+const (
+	sourceLanguage = "en"
+	userFolder     = "user" // has a subfolder for each language tag
+	contentsFile   = Overview + ".md"
+	firstPage      = "getting-started"
+)
+
 // Page is a page of the manual. Its name is the same in all languages.
 type Page struct {
-	Name, Part, Title, Language string
-	Text                        string // Markdown, without the title
-	file                        string
+	Name, Guide, Part, Title, Language string
+	Text                               string // Markdown, without the title
+	file                               string
 }
 
-// developerPages are left out of the manual, because they are useful only with the source code.
-var developerPages = []string{"architecture.md", "contributing.md", "libraries.md", "scenarios.md", "packages.md", "performance.md"}
+// section is a folder of pages, which its README.md lists in reading order.
+type section struct {
+	folder, namePrefix, guide, part string
+}
+
+var sections = []section{
+	{folder: userFolder + "/" + sourceLanguage, guide: UserGuide, part: Tasks},
+	{folder: "admin", namePrefix: "admin-", guide: AdminGuide, part: Reference},
+	{folder: "runbooks", namePrefix: "emergency-", guide: AdminGuide, part: Emergencies},
+	{folder: "reference", namePrefix: "reference-", guide: ReferenceGuide, part: Reference},
+}
 
 var markdownLink = regexp.MustCompile(`(!?)\[([^\]]*)\]\(([^):#]*)(?:#[^)]*)?\)`)
 
-// Manual returns all pages: the tasks in the order of their table of contents, then the runbooks and the reference. The tasks are in the
-// given language if the manual has a folder for it, and in English otherwise.
+// Manual returns all pages in reading order. A page of the user guide is in the given language if it has been translated, and in the
+// source language otherwise.
 func Manual(language string) []Page {
-	folder := "manual/" + language
-	contents, err := files.ReadFile(folder + "/README.md")
-	if err != nil {
-		folder = "manual/en"
-		contents, _ = files.ReadFile(folder + "/README.md") // embedded files cannot fail to read
-	}
-	var names []string
-	for _, found := range markdownLink.FindAllStringSubmatch(string(contents), -1) {
-		names = append(names, path.Join(folder, found[3]))
-	}
-	runbooks, _ := fs.Glob(files, "runbooks/*.md")
-	reference, _ := fs.Glob(files, "*.md")
 	var pages []Page
-	for _, file := range slices.Concat(names, runbooks, reference) {
-		if page, ok := loadPage(file); ok {
-			pages = append(pages, page)
+	for _, section := range sections {
+		for _, file := range section.listedFiles() {
+			page, ok := loadPage(file)
+			if section.guide == UserGuide {
+				if translated, exists := loadPage(userFolder + "/" + language + "/" + path.Base(file)); exists {
+					page, ok = translated, true
+				}
+			}
+			if ok {
+				pages = append(pages, page)
+			}
 		}
 	}
 	return pages
 }
 
-// loadPage reads an embedded page. It returns false if the file does not exist or is one of developerPages.
-func loadPage(file string) (Page, bool) {
-	raw, err := files.ReadFile(file)
-	if err != nil || slices.Contains(developerPages, file) {
+// Lookup returns the page that has the given name, or that replaced the page of that name.
+func Lookup(language, name string) (Page, bool) {
+	if current, renamed := formerNames[name]; renamed {
+		name = current
+	}
+	for _, page := range Manual(language) {
+		if page.Name == name {
+			return page, true
+		}
+	}
+	return Page{}, false
+}
+
+// listedFiles returns the section's README.md, followed by the files of the same folder that it links to.
+func (s section) listedFiles() []string {
+	listed := []string{path.Join(s.folder, contentsFile)}
+	contents, _ := files.ReadFile(listed[0]) // every section has one
+	for _, link := range markdownLink.FindAllStringSubmatch(string(contents), -1) {
+		if file := path.Join(s.folder, link[3]); path.Dir(file) == s.folder && !slices.Contains(listed, file) {
+			listed = append(listed, file)
+		}
+	}
+	return listed
+}
+
+// identifyPage returns the page that a file holds, without its title and text. It returns false if the file is not part of the manual.
+// That includes the user guide's README.md, which the program's table of contents replaces.
+func identifyPage(file string) (Page, bool) {
+	folder, language := path.Dir(file), sourceLanguage
+	if path.Dir(folder) == userFolder {
+		folder, language = path.Join(userFolder, sourceLanguage), path.Base(folder)
+	}
+	name, isMarkdown := strings.CutSuffix(path.Base(file), ".md")
+	i := slices.IndexFunc(sections, func(s section) bool { return s.folder == folder })
+	if i < 0 || !isMarkdown || (sections[i].guide == UserGuide && name == Overview) {
 		return Page{}, false
 	}
-	page := Page{Name: strings.ToLower(strings.TrimSuffix(path.Base(file), ".md")), Language: "en", file: file}
-	page.Title, page.Text, _ = strings.Cut(strings.TrimPrefix(string(raw), "# "), "\n")
-	switch folder := path.Dir(file); folder {
-	case ".":
-		page.Part, page.Name = Reference, "reference-"+page.Name
-	case "runbooks":
-		page.Part, page.Name = Emergencies, "emergency-"+page.Name
-	default:
-		page.Part, page.Language = Tasks, path.Base(folder)
+	section := sections[i]
+	page := Page{Name: section.namePrefix + strings.ToLower(name), Guide: section.guide, Part: section.part, Language: language, file: file}
+	if page.Name == firstPage {
+		page.Guide = GettingStarted
 	}
+	return page, true
+}
+
+// loadPage reads an embedded page. It returns false if the file does not exist or is not part of the manual.
+func loadPage(file string) (Page, bool) {
+	page, ok := identifyPage(file)
+	raw, err := files.ReadFile(file)
+	if !ok || err != nil {
+		return Page{}, false
+	}
+	page.Title, page.Text, _ = strings.Cut(strings.TrimPrefix(string(raw), "# "), "\n")
 	return page, true
 }
 
@@ -80,7 +136,7 @@ func (p Page) RewriteLinks(pages, pictures string) string {
 		if found[1] != "" {
 			return "![" + words + "](" + pictures + path.Base(target) + ")"
 		}
-		if other, ok := loadPage(target); ok {
+		if other, ok := identifyPage(target); ok {
 			return "[" + words + "](" + pages + other.Name + ")"
 		}
 		return words
@@ -88,10 +144,10 @@ func (p Page) RewriteLinks(pages, pictures string) string {
 }
 
 // Picture returns the embedded PNG with the given file name.
-func Picture(name string) ([]byte, error) { return files.ReadFile("manual/pictures/" + name) }
+func Picture(name string) ([]byte, error) { return files.ReadFile("pictures/" + name) }
 
 // Find returns the pages that contain every word of the query, ignoring case. The best title matches come first. Ties keep their order,
-// which for the result of Manual puts tasks first.
+// which for the result of Manual puts the user guide first.
 func Find(pages []Page, query string) []Page {
 	words := strings.Fields(strings.ToLower(query))
 	found := slices.DeleteFunc(slices.Clone(pages), func(p Page) bool {
@@ -102,13 +158,16 @@ func Find(pages []Page, query string) []Page {
 	return found
 }
 
-// titleScore awards 2 points for each query word that is a whole word of the title, and 1 for a substring. The title without its spaces
-// counts as a whole word, so "backup" matches "Back up".
+// titleScore awards 2 points for each query word that is a whole word of the title, and 1 for a substring. Two adjacent words also
+// count as one whole word, so "backup" matches "Back up".
 func titleScore(title string, words []string) (score int) {
 	title = strings.ToLower(title)
 	parts := strings.FieldsFunc(title, func(r rune) bool { return !unicode.IsLetter(r) })
+	for i := range len(parts) - 1 {
+		parts = append(parts, parts[i]+parts[i+1])
+	}
 	for _, word := range words {
-		if slices.Contains(parts, word) || word == strings.Join(parts, "") {
+		if slices.Contains(parts, word) {
 			score += 2
 		} else if strings.Contains(title, word) {
 			score++

@@ -5,48 +5,122 @@ import (
 	"os"
 	"path"
 	"slices"
+	"strings"
 	"testing"
 )
 
-func TestEveryTaskIsInBothLanguages(t *testing.T) {
-	english, german := Manual("en"), Manual("de")
-	if !slices.EqualFunc(english, german, func(a, b Page) bool { return a.Name == b.Name && (a.Part == Tasks) == (a.Text != b.Text) }) {
+func TestTheUserGuideIsInBothLanguages(t *testing.T) {
+	if !slices.EqualFunc(Manual("en"), Manual("de"), func(a, b Page) bool { return a.Name == b.Name && (a.Part == Tasks) == (a.Text != b.Text) }) {
 		t.Error("the two manuals have different pages")
 	}
-	written, err := fs.Glob(files, "manual/*/*.md")
-	for _, file := range written {
-		isListed := slices.ContainsFunc(slices.Concat(english, german), func(p Page) bool { return p.file == file })
-		if path.Base(file) != "README.md" && !isListed {
+	english, german := section{folder: "user/en"}.listedFiles(), section{folder: "user/de"}.listedFiles()
+	if !slices.EqualFunc(english, german, func(a, b string) bool { return path.Base(a) == path.Base(b) }) {
+		t.Errorf("the tables of contents differ: %v and %v", english, german)
+	}
+}
+
+func TestALanguageWithoutATranslationGetsEnglish(t *testing.T) {
+	for _, language := range []string{"tlh", "", "../admin"} {
+		if !slices.Equal(Manual(language), Manual("en")) {
+			t.Errorf("the manual for %q is not the English one", language)
+		}
+	}
+}
+
+func TestEveryPageIsInATableOfContents(t *testing.T) {
+	pages := slices.Concat(Manual("en"), Manual("de"))
+	for _, file := range markdownFiles(t, files) {
+		isListed := slices.ContainsFunc(pages, func(p Page) bool { return p.file == file })
+		if path.Base(file) != contentsFile && !isListed {
 			t.Errorf("no table of contents has %s", file)
 		}
 	}
-	if len(written) == 0 {
-		t.Error("there are no tasks", err)
+}
+
+func TestGuidesAreInReadingOrder(t *testing.T) {
+	var guides []string
+	for _, page := range Manual("en") {
+		guides = append(guides, page.Guide)
+	}
+	if got, want := slices.Compact(guides), []string{GettingStarted, UserGuide, AdminGuide, ReferenceGuide}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
 
 func TestNoLinkIsBroken(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, page := range slices.Concat(Manual("en"), Manual("de"), []Page{{Text: string(readme), file: "../../README.md"}}) {
-		for _, found := range markdownLink.FindAllStringSubmatch(page.Text, -1) {
-			if _, err := os.Stat(path.Join(path.Dir(page.file), found[3])); err != nil {
-				t.Errorf("%s: %v", page.file, err)
+	for _, file := range append(markdownFiles(t, os.DirFS(".")), "../../README.md") {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, found := range markdownLink.FindAllStringSubmatch(string(text), -1) {
+			if _, err := os.Stat(path.Join(path.Dir(file), found[3])); err != nil {
+				t.Errorf("%s: %v", file, err)
 			}
 		}
 	}
 }
 
-func TestSearchRanksTheMatchingTaskFirst(t *testing.T) {
+func TestLinksLeadOnlyToPagesOfTheManual(t *testing.T) {
+	page := Page{
+		file: "user/de/settings.md",
+		Text: "[a](keyboard.md) [b](../../admin/mail.md#setup) [c](../../contributing/README.md) [d](#e) ![f](../../pictures/sync-de.png)",
+	}
+	if got, want := page.RewriteLinks("/m/", "/p/"), "[a](/m/keyboard) [b](/m/admin-mail) c d ![f](/p/sync-de.png)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReleasedPageNamesStillOpenAPage(t *testing.T) {
+	unchanged := strings.Fields(`find-tickets get-help personal-data take-stock work-on-a-ticket
+		emergency-readme emergency-backup emergency-damaged-node emergency-found-laptop emergency-lost-majority emergency-lost-node
+		emergency-nodes-apart emergency-rebuild-from-a-laptop emergency-restore emergency-restored-node emergency-returned-node
+		emergency-stolen-laptop emergency-three-nodes
+		reference-assets reference-automation reference-changes reference-continuity reference-contracts reference-data-folder
+		reference-governance reference-knowledge reference-monitoring reference-stock reference-time-zones`)
+	for _, name := range unchanged {
+		if page, ok := Lookup("de", name); !ok || page.Name != name {
+			t.Errorf("%s opens %q", name, page.Name)
+		}
+	}
+	pages := Manual("de")
+	for former, current := range formerNames {
+		if page, ok := Lookup("de", former); !ok || page.Name != current {
+			t.Errorf("%s opens %q, want %s", former, page.Name, current)
+		}
+		if slices.ContainsFunc(pages, func(p Page) bool { return p.Name == former }) {
+			t.Errorf("the former name %s hides a current page", former)
+		}
+	}
+	if _, ok := Lookup("en", "architecture"); ok {
+		t.Error("a page for contributors is in the manual")
+	}
+}
+
+func TestSearchRanksTheMatchingPageFirst(t *testing.T) {
 	for query, want := range map[[2]string]string{
-		{"en", "Back up"}: "back-up", {"en", "second laptop"}: "add-a-laptop",
-		{"de", "sichern"}: "back-up", {"de", "INVENTUR"}: "take-stock",
-		{"en", "help"}: "get-help", {"en", "backup"}: "back-up",
+		{"en", "Back up"}: "admin-backup", {"en", "second laptop"}: "admin-devices",
+		{"de", "sichern"}: "getting-started", {"de", "INVENTUR"}: "take-stock",
+		{"en", "help"}: "get-help", {"en", "backup"}: "admin-backup",
+		{"en", "CMDB"}: "manage-assets", {"en", "CAB"}: "cab-meetings",
 	} {
 		if found := Find(Manual(query[0]), query[1]); len(found) == 0 || found[0].Name != want {
 			t.Errorf("%s does not find %s first", query, want)
 		}
 	}
+}
+
+func markdownFiles(t *testing.T, folder fs.FS) []string {
+	t.Helper()
+	var found []string
+	err := fs.WalkDir(folder, ".", func(file string, _ fs.DirEntry, err error) error {
+		if path.Ext(file) == ".md" {
+			found = append(found, file)
+		}
+		return err
+	})
+	if err != nil || len(found) == 0 {
+		t.Fatal("there are no pages", err)
+	}
+	return found
 }

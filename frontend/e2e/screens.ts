@@ -74,26 +74,50 @@ for (const language of ['en', 'de'] as const) {
   journey(`pictures of the manual: ${language}`, async ({ world }) => {
     const { device } = await world.site('A', { tickets: 3000, language });
     const { page } = await world.open(device, { locale: language === 'de' ? 'de-DE' : 'en-GB' });
-    const newest = async (query: string) =>
-      (await device.call<{ records: { id: string }[] }>('GET', `/records?limit=1&${query}`)).records[0]?.id ?? '';
+    const newest = async (query: string) => {
+      const { records } = await device.call<{ records: { id: string }[] }>('GET', `/records?limit=1&${query}`);
+      const id = records[0]?.id;
+      if (id === undefined) throw new Error(`the sample organisation has no record for ${query}`);
+      return id;
+    };
+    const ticket = await newest('kind=incident&filter=status:on_hold');
     const paths = {
       'my-work': '/my-work',
       invites: '/sync?tab=invites',
-      'new-ticket': '/tickets/new',
-      ticket: `/tickets/${await newest('kind=incident&filter=status:on_hold')}`,
+      ticket: `/tickets/${ticket}`,
       tickets: '/tickets',
+      'new-ticket': '/tickets/new',
       catalogue: '/catalogue',
       problem: `/problems/${await newest('kind=problem&filter=status:fixing')}`,
+      knowledge: '/knowledge',
       change: `/changes/${await newest('kind=change&view=open')}`,
+      'cab-meeting': `/meetings/${await newest('kind=meeting')}`,
       assets: '/assets',
+      'dependency-map': `/impact/${await newest('kind=asset&q=lyo-rack-01')}`,
       stock: '/stock',
+      contracts: '/contracts',
+      job: `/jobs/${ticket}`,
+      monitoring: '/monitoring',
+      'major-incident': `/continuity/majors/${await newest('kind=major_incident')}`,
       continuity: '/continuity',
-      figures: '/figures?board=management',
+      reports: '/figures?board=management',
+      governance: '/governance',
+      privacy: '/governance/privacy',
       import: '/import',
       configuration: '/configuration?file=priorities.yaml',
       sync: '/sync',
+      settings: '/settings',
     };
-    const pictures = Object.entries(paths).map(([name, path]) => ({ name, show: showPath(path) }));
+    const pictures = [
+      ...Object.entries(paths).map(([name, path]) => ({ name, show: showPath(path) })),
+      {
+        name: 'shortcuts',
+        show: showPath('/tickets', async (shown) => {
+          await shown.keyboard.press('?');
+          await shown.getByRole('dialog').waitFor();
+        }),
+      },
+    ];
     await new Gallery(page, world.folder).illustrate(language, pictures);
   });
 }

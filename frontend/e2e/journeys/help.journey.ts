@@ -24,8 +24,8 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
   await journey.step('Ctrl+K finds a task, which has its picture and leads on', async () => {
     await frame.openPalette();
     await page.keyboard.type('second laptop');
-    await page.getByRole('option', { name: /Invite a colleague/ }).click();
-    await expect(heading).toHaveText('Invite a colleague or a second laptop');
+    await page.getByRole('option', { name: /Add a colleague/ }).click();
+    await expect(heading).toHaveText('Add a colleague or a second laptop');
     await expect(page.getByRole('article').getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
     await page.getByRole('link', { name: 'set up three nodes' }).click();
     await expect(heading).toContainText(/three nodes/i);

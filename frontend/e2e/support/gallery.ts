@@ -7,7 +7,7 @@ import { expect, type Page } from '@playwright/test';
 import { readEnvironment } from './environment';
 
 const folder = join(readEnvironment().out, 'screens');
-const manual = fileURLToPath(new URL('../../../build/docs/manual/pictures', import.meta.url));
+const manual = fileURLToPath(new URL('../../../build/docs/pictures', import.meta.url));
 const standard = { width: 1280, height: 800 };
 /** Sections fetch their records after the page has loaded and do not mark themselves as busy. */
 const sectionsMs = 700;

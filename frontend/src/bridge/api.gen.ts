@@ -6793,6 +6793,8 @@ export interface components {
             pages: components["schemas"]["ManualPage"][];
         };
         ManualPage: {
+            /** @enum {string} */
+            guide: "start" | "user" | "admin" | "reference";
             /** @description omitted in lists */
             html?: string;
             /** @description the language of the page */

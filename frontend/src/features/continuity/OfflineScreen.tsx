@@ -84,7 +84,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
       {status.state === 'cut_off' && (
         <p>
           {t.offline.lost}:{' '}
-          <Link to="/manual/$name" params={{ name: 'recover' }}>
+          <Link to="/manual/$name" params={{ name: 'emergency-rebuild-from-a-laptop' }}>
             {t.offline.recover}
           </Link>
         </p>

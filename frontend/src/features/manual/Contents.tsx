@@ -9,7 +9,7 @@ import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './manual.module.css';
 
-const parts = ['tasks', 'emergencies', 'reference'] as const;
+const guides = ['start', 'user', 'admin', 'reference'] as const;
 
 /** The manual's table of contents, with a search box. */
 export function Contents() {
@@ -48,13 +48,13 @@ export function Contents() {
           pages.length === 0 ? (
             <Empty compact title={t.help.nothing} />
           ) : (
-            parts
-              .filter((part) => pages.some((page) => page.part === part))
-              .map((part) => (
-                <Section key={part} title={t.help.parts[part]}>
+            guides
+              .filter((guide) => pages.some((page) => page.guide === guide))
+              .map((guide) => (
+                <Section key={guide} title={t.help.guides[guide]}>
                   <ul className={classes.contents}>
                     {pages
-                      .filter((page) => page.part === part)
+                      .filter((page) => page.guide === guide)
                       .map(({ name, title, language: pageLanguage }) => (
                         <li key={name} lang={pageLanguage}>
                           <Link to="/manual/$name" params={{ name }}>

@@ -10,11 +10,13 @@ function filesIn(folder: string, named: RegExp): string[] {
     .map((name) => readFileSync(join(repoRoot, folder, name), 'utf8'));
 }
 
-it('the manual uses the same button and screen names as the app', () => {
-  const program = [...filesIn('build/locales', /\.json$/), ...filesIn('backend', /\.go$/)].join('\n');
-  const names = filesIn('build/docs/manual', /\.md$/).flatMap((page) =>
-    [...page.matchAll(/\*([^*\n]+)\*/g)].map((found) => found[1] ?? ''),
+const backend = filesIn('backend', /\.go$/).join('\n');
+
+it.each(readdirSync(join(repoRoot, 'build/docs/user')))('the user guide (%s) quotes the labels of the app', (tag) => {
+  const program = [...filesIn(`build/locales/${tag}`, /\.json$/), backend].join('\n');
+  const labels = filesIn(`build/docs/user/${tag}`, /\.md$/).flatMap((page) =>
+    [...page.matchAll(/\*\*([^*\n]+)\*\*/g)].map((found) => found[1] ?? ''),
   );
-  expect(names.length).toBeGreaterThan(100);
-  expect(names.filter((name) => !program.includes(`'${name}'`) && !program.includes(`"${name}"`))).toEqual([]);
+  expect(labels.length).toBeGreaterThan(100);
+  expect([...new Set(labels)].filter((label) => !program.includes(`"${label}"`))).toEqual([]);
 });

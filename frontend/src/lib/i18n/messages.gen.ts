@@ -1322,9 +1322,10 @@ export interface Messages {
     find: string;
     nothing: string;
     contents: string;
-    parts: {
-      tasks: string;
-      emergencies: string;
+    guides: {
+      start: string;
+      user: string;
+      admin: string;
       reference: string;
     };
     tour: string;
