@@ -27,8 +27,8 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await page.getByRole('option', { name: /Add a colleague/ }).click();
     await expect(heading).toHaveText('Add a colleague or a second laptop');
     await expect(page.getByRole('article').getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
-    await page.getByRole('link', { name: 'set up three nodes' }).click();
-    await expect(heading).toContainText(/three nodes/i);
+    await page.getByRole('link', { name: 'a stolen laptop' }).click();
+    await expect(heading).toHaveText('A laptop is lost or stolen');
   });
 
   await journey.step('The whole name of a screen leads there, whatever records have the word', async () => {
