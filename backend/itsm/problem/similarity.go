@@ -45,7 +45,7 @@ func Keywords(title string) []string {
 	return words
 }
 
-// Similarity returns the Jaccard index of two lists of words or word ids, from 0 (disjoint) to 1 (equal).
+// Similarity returns the Jaccard index of two lists of distinct words or word ids, from 0 (disjoint or empty) to 1 (equal).
 func Similarity[W comparable](a, b []W) float64 {
 	shared := 0
 	for _, word := range a {

@@ -4,7 +4,7 @@ import type { ConversationEntry } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { saveAttachment } from '../attachments/saveAttachment';
 
-/** The files that were sent with a reply, or belong to a note. */
+/** One button for each file of a reply or note, which saves that file to disk. */
 export function EntryFiles({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const files = entry.files ?? [];

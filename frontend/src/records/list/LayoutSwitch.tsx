@@ -6,7 +6,8 @@ import { useText } from '@/state/language';
 import { filterName } from './FilterBar';
 
 /**
- * Returns the fields that can define board columns or list groups: the state first, then other single-valued choice and reference fields.
+ * Returns the fields that can define board columns or list groups: the state first, then other single-valued choice and reference fields
+ * that the kind can be filtered by. The requester is left out.
  */
 export function groupableFields(kind: KindDetail | undefined): string[] {
   const fields = (kind?.fields ?? []).filter(
