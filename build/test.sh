@@ -20,11 +20,13 @@ desktop       12 compute  the program with its window builds, and the window's o
 old-releases  12 compute  the released programs build, so that the scenarios can run them beside this version
 lint          15 compute  staticcheck
 vet           12 compute  go vet, without and with the window
+released      15 compute  data of released programs still opens, and scripts written for them still work (../shared/released)
 frontend-lint  8 compute  the frontend passes Oxlint and Prettier
 shape          5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 types          6 compute  the frontend passes the type checker
 api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
+readme         5 compute  the README's first command serves the frontend where there is no display
 format         2 compute  every Go file is formatted by gofmt
 vitest        10 alone    the frontend's unit tests
 go            25 alone    the Go tests, with the race detector
@@ -33,8 +35,6 @@ scenarios     26 alone    scenarios with real processes: nodes and desktops on l
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
 journeys      30 alone    a browser drives two desktops and a node
-readme         5 alone    the README's first command serves the frontend where there is no display
-released      15 alone    data of released programs still opens, and scripts written for them still work (../shared/released)
 TABLE
 }
 
@@ -55,7 +55,8 @@ stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/to
 
 # Every set of compiler flags costs a compilation of the whole program. The linters and the window therefore use those of the race tests.
 # Test binaries are linked without debugging information, so the compiler need not produce it.
-with_race() { CGO_ENABLED=1 GOFLAGS="$GOFLAGS -race -gcflags=holdfast/...=-dwarf=false" "$@"; }
+# By default a race-enabled program sleeps for a second when it exits.
+with_race() { GORACE=atexit_sleep_ms=0 CGO_ENABLED=1 GOFLAGS="$GOFLAGS -race -gcflags=holdfast/...=-dwarf=false" "$@"; }
 
 stage_vet() {
   with_race go vet ./... && with_race go vet -tags specimen ./backend/itsm/loan && with_race go vet -tags "$desktop_tags" ./app/desktop
@@ -141,14 +142,18 @@ stage_go() {
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
 # and makes them five times slower.
 stage_slow() {
-  local whole marked slow
+  local whole marked slow background status
   whole=$(testplan without-race | grep -vxF ./app/scenario) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
   export CGO_ENABLED=0
-  go_test -p 3 -count=1 $whole && go_test -p 3 -count=1 -run "$slow" $marked && go_test -count=1 -tags specimen ./backend/itsm/loan
+  go_test -count=1 -run "$slow" $marked &
+  background=$!
+  go_test -count=1 $whole && go_test -count=1 -tags specimen ./backend/itsm/loan
+  status=$?
+  wait $background && return $status
 }
 
-# Scenarios spend most of their time waiting for elections and timeouts, so four run at once.
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 4 -count=1 -timeout 24m ./app/scenario/...; }
+# Scenarios spend most of their time waiting for elections and timeouts, so six run at once.
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 6 -count=1 -timeout 24m ./app/scenario/...; }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.
@@ -172,7 +177,7 @@ stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/ho
 stage_journeys() {
   build_static && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" . && cd frontend &&
     HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
-      HOLDFAST_OUT="$out/journeys" npm run --silent e2e
+      HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) npm run --silent e2e
 }
 
 stage_readme() {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -76,14 +77,8 @@ func newLAN(t *testing.T, places int) *lan {
 }
 
 // runOn makes everything that the test starts from now on run on one host.
-func (l *lan) runOn(t *testing.T, place int, binary string) {
-	t.Helper()
-	script := filepath.Join(t.TempDir(), "holdfast-there")
-	line := fmt.Sprintf("#!/bin/sh\nexec nsenter -t %s -n %s -- '%s' \"$@\"\n", l.hosts[place], strings.Join(l.enter, " "), binary)
-	if err := os.WriteFile(script, []byte(line), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv(binaryVariable, script)
+func (l *lan) runOn(t *testing.T, place int) {
+	hostsByTest.Store(t, slices.Concat([]string{"nsenter", "-t", l.hosts[place], "-n"}, l.enter, []string{"--"}))
 }
 
 // setAddress replaces a host's addresses with a new one.
@@ -101,11 +96,11 @@ func (l *lan) setAddress(t *testing.T, place int, address string) {
 // A node and two desktops all have new addresses. The desktops must discover each other and sync their pending edits. When the node
 // returns at yet another address, they must find it and have the edits committed.
 func TestDesktopsThatMovedFindEachOther(t *testing.T) {
+	t.Parallel()
 	network := newLAN(t, 3)
 	if network == nil {
 		return
 	}
-	binary := os.Getenv(binaryVariable)
 	node := &device{
 		name: "node", folder: filepath.Join(t.TempDir(), "data"),
 		args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode},
@@ -114,12 +109,12 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 	for place := range 3 {
 		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
 	}
-	network.runOn(t, 0, binary)
+	network.runOn(t, 0)
 	node.launch(t)
 	for place, d := range []*device{a, b} {
-		network.runOn(t, 0, binary)
+		network.runOn(t, 0)
 		invite := node.invite(t, "desktop")
-		network.runOn(t, 1+place, binary)
+		network.runOn(t, 1+place)
 		mustRun(t, "join", "--data", d.folder, invite, "--person", "Person "+d.name, "--device", "Desktop "+d.name)
 		d.launch(t)
 	}
@@ -131,13 +126,13 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 		network.setAddress(t, 1+place, fmt.Sprintf("10.77.0.%d", 12+place))
 	}
 	for place, d := range []*device{a, b} {
-		network.runOn(t, 1+place, binary)
+		network.runOn(t, 1+place)
 		d.launch(t)
 	}
 	a.importTicket(t, "Nobody is where they were")
 	b.awaitTicket(t, "Nobody is where they were")
 	network.setAddress(t, 0, "10.77.0.11")
-	network.runOn(t, 0, binary)
+	network.runOn(t, 0)
 	node.launch(t)
 	for _, d := range []*device{a, b} {
 		await(t, d.name+" has found the node", syncTimeout, func() bool {
@@ -149,11 +144,11 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 // A cluster's only node is lost, and a laptop recovers the cluster at an address that nobody knew. Restoring the backup on a third
 // computer must report that instead of recovering the cluster a second time.
 func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
+	t.Parallel()
 	network := newLAN(t, 3)
 	if network == nil {
 		return
 	}
-	binary := os.Getenv(binaryVariable)
 	node := &device{
 		name: "node", folder: filepath.Join(t.TempDir(), "data"),
 		args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode},
@@ -162,13 +157,13 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 	for place := range 3 {
 		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
 	}
-	network.runOn(t, 0, binary)
+	network.runOn(t, 0)
 	node.launch(t)
 	keyFile, backup := filepath.Join(t.TempDir(), "key.txt"), filepath.Join(t.TempDir(), "monday.age")
 	mustRun(t, "recovery-key", "--data", node.folder, "--recovery-key", keyFile)
 	key := strings.TrimSpace(string(readFile(t, keyFile)))
 	invite := node.invite(t, "desktop")
-	network.runOn(t, 1, binary)
+	network.runOn(t, 1)
 	mustRun(t, "join", "--data", laptop.folder, invite, "--person", "Ana", "--device", "Laptop")
 	laptop.launch(t)
 	mustRun(t, "backup", "--data", node.folder, backup)
@@ -177,7 +172,7 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 	network.setAddress(t, 1, "10.77.0.12")
 	mustRun(t, "recover", "--data", laptop.folder, "--recovery-key", key)
 	laptop.launch(t)
-	network.runOn(t, 2, binary)
+	network.runOn(t, 2)
 	if said := expectFailure(
 		t, "nodes_answer", "restore", "--data", filepath.Join(t.TempDir(), "new"), backup, "--recovery-key", key,
 	); !strings.Contains(

@@ -53,10 +53,20 @@ func programUnderTest(hostPrefix []string) []string {
 	return append(slices.Clip(hostPrefix), os.Getenv(binaryVariable))
 }
 
+// hostsByTest holds, for each test that has chosen another host, the command prefix that runs a program there.
+var hostsByTest sync.Map
+
+// currentHost returns the prefix of the host that the test has chosen, or nil for this one.
+func currentHost(t *testing.T) []string {
+	stored, _ := hostsByTest.Load(t)
+	prefix, _ := stored.([]string)
+	return prefix
+}
+
 // runHoldfast runs a command to completion.
 func runHoldfast(t *testing.T, args ...string) commandResult {
 	t.Helper()
-	return runHoldfastWith(t, programUnderTest(nil), args...)
+	return runHoldfastWith(t, programUnderTest(currentHost(t)), args...)
 }
 
 // runHoldfastWith runs a command to completion. prefix is the program, perhaps preceded by a command that runs it on another host.
@@ -114,7 +124,7 @@ type process struct {
 // launch starts a process that is killed when the test ends.
 func launch(t *testing.T, args ...string) *process {
 	t.Helper()
-	return launchWith(t, programUnderTest(nil), args...)
+	return launchWith(t, programUnderTest(currentHost(t)), args...)
 }
 
 func launchWith(t *testing.T, prefix []string, args ...string) *process {

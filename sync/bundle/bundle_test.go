@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package bundle_test
 
 import (

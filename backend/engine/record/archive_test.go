@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package record_test
 
 import (

@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package pdf_test
 
 import (
