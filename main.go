@@ -27,6 +27,7 @@ func main() {
 	os.Exit(run())
 }
 
+// run executes the command line until it finishes or is interrupted, and returns the exit status.
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

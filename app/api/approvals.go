@@ -86,6 +86,7 @@ type reassignInput struct {
 	}
 }
 
+// registerApprovals adds the routes that list the user's pending approvals, vote on one, and reassign one.
 func (s *Server) registerApprovals(router huma.API) {
 	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.listApprovals)
 	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)

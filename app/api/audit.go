@@ -21,6 +21,7 @@ type Audit interface {
 	Signer() audit.Signer
 }
 
+// registerHistoryExport adds the route to export the committed history with its hashes and signatures.
 func (s *Server) registerHistoryExport(router huma.API) {
 	HandleExport(
 		router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere",

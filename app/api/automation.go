@@ -28,6 +28,7 @@ type RuleDryRunMatch struct {
 	Times  int       `json:"times"`
 }
 
+// registerAutomation adds the route to dry-run an automation rule against past records.
 func (s configRoutes) registerAutomation(router huma.API) {
 	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
 		"What a rule would have done to past records, from its file as it is typed",

@@ -75,6 +75,7 @@ type bulkUndoInput struct {
 	}
 }
 
+// registerBulkEdit adds the routes that edit many records at once, preview such an edit, and undo it.
 func (s *Server) registerBulkEdit(router huma.API) {
 	Handle(
 		router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do",

@@ -164,6 +164,7 @@ type bundleChunkInput struct {
 
 type readBundleInput struct{ Body ReadBundleRequest }
 
+// registerBundles adds the routes that write, upload and import offline bundles, and report their progress.
 func (s syncRoutes) registerBundles(router huma.API) {
 	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
 	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.getBundleJob)

@@ -31,6 +31,7 @@ type CannedResponses struct {
 	Replies []CannedResponse `json:"replies"`
 }
 
+// registerCannedResponses adds the route to list the canned responses, filled in for a record.
 func (s *Server) registerCannedResponses(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record",

@@ -133,6 +133,7 @@ type Runbooks struct {
 	Runbooks []Runbook `json:"runbooks"`
 }
 
+// registerConfig adds the routes that read, edit, compare, merge and publish the configuration.
 func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)

@@ -39,6 +39,7 @@ type RevokeDeviceRequest struct {
 	Wipe bool   `json:"wipe,omitempty" doc:"erase its data the next time it reaches a node"`
 }
 
+// registerDevices adds the routes that list, revoke and reinstate devices.
 func (s syncRoutes) registerDevices(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.listDevices)
 	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.revokeDevice)

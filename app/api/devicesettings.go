@@ -23,6 +23,7 @@ type RenameDeviceRequest struct {
 	Name string `json:"name" minLength:"1" maxLength:"64"`
 }
 
+// registerDeviceSettings adds the routes that set a device's sites and name, and a node's address.
 func (s syncRoutes) registerDeviceSettings(router huma.API) {
 	Handle(
 		router,

@@ -29,6 +29,7 @@ type RecentRecords struct {
 	Records []Ref `json:"records"`
 }
 
+// registerDrafts adds the routes that keep this device's unsaved drafts and its list of recently opened records.
 func (s deviceRoutes) registerDrafts(router huma.API) {
 	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.listDrafts)
 	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.saveDraft)

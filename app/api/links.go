@@ -55,6 +55,7 @@ type linkInput struct {
 	}
 }
 
+// registerLinks adds the routes that list, add and remove the links between records.
 func (s *Server) registerLinks(router huma.API) {
 	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "What a record has to do with others", s.listLinks)
 	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record with another one", s.addLink)

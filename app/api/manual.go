@@ -39,6 +39,7 @@ type manualPictureInput struct {
 	Name string `path:"name"`
 }
 
+// registerManual adds the routes that serve the pages and pictures of the built-in manual.
 func (s deviceRoutes) registerManual(router huma.API) {
 	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", listManualPages)
 	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", getManualPage)

@@ -27,6 +27,7 @@ type MentionList struct {
 	Mentions []MentionView `json:"mentions"`
 }
 
+// registerMentions adds the route to list the records in which the user was mentioned and that they have not opened since.
 func (s *Server) registerMentions(router huma.API) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it",

@@ -58,6 +58,8 @@ type editInput struct {
 	}
 }
 
+// registerRecords adds the routes that list the kinds, and list, export, create, read, edit and erase records of any kind, with their
+// history.
 func (s *Server) registerRecords(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them",

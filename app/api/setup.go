@@ -75,6 +75,7 @@ type unlockInput struct {
 	}
 }
 
+// registerSetup adds the routes that create or join a site, unlock an encrypted data folder, and show new secrets until they are confirmed.
 func (s deviceRoutes) registerSetup(router huma.API) {
 	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.getSetup)
 	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.createSite)

@@ -42,6 +42,7 @@ type moveTaskInput struct {
 	}
 }
 
+// registerTasks adds the routes that list a record's tasks in their order, and reorder them.
 func (s *Server) registerTasks(router huma.API) {
 	Handle(
 		router,

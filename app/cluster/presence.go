@@ -20,6 +20,7 @@ type presenceService struct {
 	number  atomic.Uint64 // of the last message; it starts from the time, so that a later run repeats no number
 }
 
+// newPresenceService returns a service whose message numbers start at the current time, so that they still rise after a restart.
 func newPresenceService(service *Service) *presenceService {
 	c := &presenceService{service: service, tracker: presence.New()}
 	c.number.Store(uint64(service.wall().UnixMicro()))

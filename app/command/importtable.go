@@ -99,6 +99,7 @@ var warningFormats = map[string]string{
 		"Give different records different names.",
 }
 
+// printWarnings prints each warning of an import with the first line and value that caused it.
 func printWarnings(w io.Writer, warnings []api.ImportWarning) {
 	for _, warning := range warnings {
 		sentence := fmt.Sprintf(warningFormats[warning.Cause], warning.Column, warning.Count)

@@ -38,14 +38,14 @@ func (t *Table) choiceKey(field, word string) (key string, known bool) {
 	return found.key, found.known
 }
 
-// choiceKeyForKind is choiceKey for a kind other than the current one.
+// choiceKeyForKind returns the key of the choice that a cell's word names, in a field of another kind than the table's.
 func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key string, known bool) {
 	defer func(of *record.Kind) { t.kind = of }(t.kind)
 	t.kind = kind
 	return t.choiceKey(field, word)
 }
 
-// lookUpChoiceKey is choiceKey without the cache. A blank word is known and has the empty key.
+// lookUpChoiceKey returns the key of the choice that a cell's word names, without the cache. A blank word is known and has the empty key.
 func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	for mapped, key := range t.Mapping.Words[field] {
 		if vocabulary.Normalise(mapped) == vocabulary.Normalise(word) {

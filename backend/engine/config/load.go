@@ -322,7 +322,7 @@ func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 	}
 }
 
-// checkRole is checkRoles for one role.
+// checkRole reports a problem at path if the role is not defined.
 func (l *Loader) checkRole(d *Document, path, role string) {
 	if len(l.roleKeys) > 0 {
 		d.CheckAllowed(path, role, l.roleKeys, "role")

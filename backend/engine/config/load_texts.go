@@ -66,7 +66,7 @@ func (l *Loader) loadLetterhead(file string) {
 	}
 }
 
-// parseFieldValues is parseFieldValuesAt for the entry "fields".
+// parseFieldValues validates the field values in a file's entry "fields", and returns them. See parseFieldValuesAt.
 func (l *Loader) parseFieldValues(d *Document, kind string, written map[string]string, known []string) map[string]string {
 	return l.parseFieldValuesAt(d, "fields", kind, written, known)
 }

@@ -81,7 +81,7 @@ func transliterate(r rune) string {
 	return string(r)
 }
 
-// normaliseWithDigraphs is normaliseName for people who write ä as ae.
+// normaliseWithDigraphs normalises a name for comparison, with umlauts written as ae, oe and ue.
 func normaliseWithDigraphs(name string) string {
 	name = norm.NFC.String(strings.ToLower(name))
 	return normaliseName(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "å", "aa", "ø", "oe").Replace(name))

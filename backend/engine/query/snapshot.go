@@ -228,6 +228,7 @@ func (f *formerNumbers) restore(r *blockReader) {
 	}
 }
 
+// clear forgets all former numbers, and advances the revision.
 func (f *formerNumbers) clear() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -63,7 +63,7 @@ func addNewest(ids []EditID, id EditID) []EditID {
 	return ids
 }
 
-// addAllNewest is addNewest for many edits.
+// addAllNewest merges more into a sorted list that holds the newest edit of each incarnation. It does not modify ids.
 func addAllNewest(ids, more []EditID) []EditID {
 	if len(more) < linearSearchMax {
 		for _, id := range more {

@@ -65,7 +65,7 @@ func withAdd(elements []Element, value Value, id EditID) []Element {
 	return elements
 }
 
-// withAdds is withAdd for many edits.
+// withAdds returns a set's elements with value added by each of the edits in ids.
 func withAdds(elements []Element, value Value, ids []EditID) []Element {
 	if len(ids) == 0 {
 		return elements

@@ -42,7 +42,7 @@ func indexSynonyms(languages ...map[string]string) map[string]string {
 	return index
 }
 
-// indexAmbiguousSynonyms is indexSynonyms for words that may have several keys.
+// indexAmbiguousSynonyms maps each synonym in the lists to all the keys that it may stand for.
 func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
 	index := map[string][]string{}
 	for _, meaning := range slices.Sorted(maps.Keys(lists)) {

@@ -17,6 +17,7 @@ type OverdueLoans struct {
 	Loans []api.RecordSummary `json:"loans"`
 }
 
+// registerRoutes adds the route to list the overdue loans.
 func registerRoutes(router huma.API, server *api.Server) {
 	api.Handle(
 		router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReadContext(server, listOverdue),

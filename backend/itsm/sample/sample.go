@@ -405,6 +405,7 @@ func (b *recordBuilder) appendText(list, text string) error {
 	return b.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
 }
 
+// appendEntry adds a mutation that appends an entry with a new id to a list field.
 func (b *recordBuilder) appendEntry(list string, entry record.Value) error {
 	item, err := b.desk.NewID()
 	b.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})

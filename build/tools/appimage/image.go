@@ -24,6 +24,7 @@ type image struct {
 	offset, size int64
 }
 
+// openImage opens an AppImage and locates the file system that follows its ELF runtime.
 func openImage(path string) (*image, error) {
 	executable, err := os.Open(path)
 	if err != nil {

@@ -32,6 +32,7 @@ func main() {
 	}
 }
 
+// run handles the --appimage- options, or else starts the packaged program with the arguments.
 func run(args []string) error {
 	img, err := openImage("/proc/self/exe")
 	if err != nil {
@@ -57,6 +58,7 @@ func run(args []string) error {
 	return nil
 }
 
+// extract verifies the image and unpacks it into extractedFolder, which must not exist yet.
 func extract(img *image) error {
 	if _, err := os.Lstat(extractedFolder); err == nil {
 		return fmt.Errorf("%s is here already; delete it, or go to another folder", extractedFolder)

@@ -55,6 +55,7 @@ func (i *image) writeInto(folder string) error {
 	})
 }
 
+// writeFile copies one file of the image to a new file below root, and flushes it to the disk.
 func writeFile(root *os.Root, files fs.FS, name string, entry fs.DirEntry) error {
 	info, err := entry.Info()
 	if err != nil {

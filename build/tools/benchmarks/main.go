@@ -40,6 +40,7 @@ func main() {
 	}
 }
 
+// filterMeasurements returns the measurements whose name or package contains text.
 func filterMeasurements(all []measurement, text string) (chosen []measurement) {
 	for _, m := range all {
 		if strings.Contains(m.name, text) || strings.Contains(m.pkg, text) {
@@ -55,6 +56,7 @@ type benchmarkRunner func(ctx context.Context, m measurement) (string, error)
 // benchmarkTimeout limits one benchmark, including the preparation of its data.
 const benchmarkTimeout = 10 * time.Minute
 
+// newGoTestRunner returns a runner that runs a measurement's benchmark with go test in root and returns its output.
 func newGoTestRunner(root string) benchmarkRunner {
 	return func(ctx context.Context, m measurement) (string, error) {
 		ctx, cancel := context.WithTimeout(ctx, benchmarkTimeout+time.Minute)
@@ -118,6 +120,7 @@ func measureAll(ctx context.Context, chosen []measurement, run benchmarkRunner, 
 	return measured
 }
 
+// buildReport reads the measurement's value from a benchmark's output and compares it with the target, or records why it cannot.
 func (m measurement) buildReport(text string, err error) report {
 	l := report{Name: m.name, Unit: m.unit, Target: m.target}
 	value, found := parseMetric(text, m.bench, m.metric)

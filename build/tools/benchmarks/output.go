@@ -32,6 +32,7 @@ func parseMetric(text, bench, unit string) (value float64, found bool) {
 // maxErrorLines limits how many lines of a failed run's output are included in its error.
 const maxErrorLines = 6
 
+// describeFailure returns the error followed by the last lines of the output, on one line.
 func describeFailure(text string, err error) string {
 	lines := strings.Split(strings.TrimSpace(text), "\n")
 	if len(lines) > maxErrorLines {

@@ -49,6 +49,7 @@ func logoStrokes() []stroke {
 	return post
 }
 
+// encodeSVG returns the logo as an SVG file.
 func encodeSVG() []byte {
 	var out bytes.Buffer
 	fmt.Fprintf(&out, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"Holdfast\">\n",
@@ -97,6 +98,7 @@ func pixelColour(x, y, side float64) color.NRGBA {
 	return color.NRGBA{uint8(r / covered), uint8(g / covered), uint8(b / covered), uint8(255 * covered / (samplesPerSide * samplesPerSide))}
 }
 
+// colourAt returns the logo's colour at a point, and false outside its rounded square.
 func colourAt(p point) (c rgb, inside bool) {
 	if !isInRoundedSquare(p) {
 		return rgb{}, false
@@ -117,6 +119,7 @@ func isInRoundedSquare(p point) bool {
 	return math.Hypot(dx, dy) <= cornerRadius
 }
 
+// covers reports whether the stroke, with its width, covers a point.
 func (s stroke) covers(p point) bool {
 	for i := 1; i < len(s.points); i++ {
 		if distanceToSegment(p, s.points[i-1], s.points[i]) <= s.width/2 {

@@ -27,6 +27,7 @@ func main() {
 // icoSizes are the sizes that Windows shows, in pixels.
 var icoSizes = []int{16, 24, 32, 48, 64, 128, 256}
 
+// writeIcons renders the logo in every platform's icon format, and writes the files below root.
 func writeIcons(root string) error {
 	app, err := encodePNG(512)
 	if err != nil {
@@ -55,6 +56,7 @@ func writeIcons(root string) error {
 	return nil
 }
 
+// writeFile writes a file, and creates its folder if necessary.
 func writeFile(path string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
@@ -62,6 +64,7 @@ func writeFile(path string, content []byte) error {
 	return os.WriteFile(path, content, 0o644)
 }
 
+// encodePNG returns the logo as a square PNG with that many pixels a side.
 func encodePNG(size int) ([]byte, error) {
 	var out bytes.Buffer
 	encoder := png.Encoder{CompressionLevel: png.BestCompression}

@@ -47,6 +47,7 @@ func matchesAny(patterns []string, pkg string) bool {
 	return false
 }
 
+// forbids reports whether the rule forbids the package from to import the package to. Most rules exempt tests.
 func (r rule) forbids(from, to string, inTest bool) bool {
 	if inTest && !r.includeTests {
 		return false
@@ -93,6 +94,7 @@ func checkGo(module, file string, source []byte) []finding {
 	return append(found, checkDeclarations(file, pkg, inTest, tree, fset)...)
 }
 
+// checkImports returns a finding for each import of a file that a rule forbids.
 func checkImports(module, file, pkg string, inTest bool, tree *ast.File, fset *token.FileSet) (found []finding) {
 	for _, spec := range tree.Imports {
 		imported, err := strconv.Unquote(spec.Path.Value)
@@ -109,6 +111,7 @@ func checkImports(module, file, pkg string, inTest bool, tree *ast.File, fset *t
 	return found
 }
 
+// checkPackageNameAndLocation reports a Go file in a folder that may have none, and a package name such as util.
 func checkPackageNameAndLocation(file string, tree *ast.File) (found []finding) {
 	for _, folder := range foldersWithoutGoFiles {
 		if path.Dir(file) == folder {
@@ -121,6 +124,7 @@ func checkPackageNameAndLocation(file string, tree *ast.File) (found []finding) 
 	return found
 }
 
+// checkDeclarations reports init functions, and pure packages that read the clock.
 func checkDeclarations(file, pkg string, inTest bool, tree *ast.File, fset *token.FileSet) (found []finding) {
 	line := func(n token.Pos) int { return fset.Position(n).Line }
 	for _, declaration := range tree.Decls {

@@ -27,6 +27,7 @@ func newPackageSurvey() *packageSurvey {
 	return &packageSurvey{documented: map[string]bool{}, methods: map[string]int{}}
 }
 
+// add notes whether a source file has its package's doc comment, and counts its methods by type. It ignores tests.
 func (s *packageSurvey) add(file string, source []byte) {
 	if path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") || isExempt(file) {
 		return
@@ -55,6 +56,7 @@ func receiverName(method *ast.FuncDecl) (name string) {
 	return name
 }
 
+// findings reports the packages without a doc comment, and the types with too many methods.
 func (s *packageSurvey) findings() (found []finding) {
 	for _, folder := range slices.Sorted(maps.Keys(s.documented)) {
 		if !s.documented[folder] {

@@ -70,6 +70,7 @@ func (libs libraries) verifyAgainstBuildInfo(program string, built *buildinfo.Bu
 	return nil
 }
 
+// listLinkedPackages returns all packages of a built program, by running go list with its tags and platform.
 func listLinkedPackages(root string, built *buildinfo.BuildInfo) ([]goPackage, error) {
 	list := exec.Command("go", "list", "-deps", "-json=Dir,Standard,GoFiles,EmbedFiles,Module")
 	list.Dir = filepath.Join(root, strings.TrimPrefix(built.Path, modulePath))

@@ -21,6 +21,7 @@ func main() {
 	}
 }
 
+// run writes the licence notices of the programs' Go modules and of the bundled npm packages to output.
 func run(root, output string, programs []string) error {
 	if len(programs) == 0 {
 		return errors.New("name the programs that the package holds")

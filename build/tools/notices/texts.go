@@ -86,6 +86,7 @@ func (l *library) shippedLicenceTexts() (found []licenceText, licensed bool, err
 	return found, licensed, nil
 }
 
+// readText returns a file as valid UTF-8 with Unix line endings, without blank lines around it.
 func readText(file string) (string, error) {
 	raw, err := os.ReadFile(file)
 	content := strings.ToValidUTF8(strings.ReplaceAll(string(raw), "\r\n", "\n"), "\uFFFD")

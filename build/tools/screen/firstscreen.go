@@ -25,6 +25,7 @@ type readyInfo struct {
 	Text  string `json:"text"`
 }
 
+// awaitReady polls for the program's ready file and returns its content. It fails if the program exits or wait has passed.
 func awaitReady(ctx context.Context, file string, exited <-chan struct{}, wait time.Duration) (r readyInfo, err error) {
 	timeout := time.After(wait)
 	poll := time.NewTicker(pollInterval)
@@ -79,6 +80,7 @@ func awaitPaint(ctx context.Context, d *display, savePath string) (p paintStats,
 	}
 }
 
+// takeScreenshot captures the whole display with ImageMagick, and also saves the picture if savePath is set.
 func takeScreenshot(ctx context.Context, d *display, savePath string) (img image.Image, err error) {
 	file := savePath
 	if file == "" {

@@ -58,6 +58,7 @@ func startDisplay() (*display, error) {
 	return d, nil
 }
 
+// stop terminates the X server and waits for it to exit.
 func (d *display) stop() error {
 	if err := d.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		return err
@@ -82,6 +83,7 @@ type program struct {
 	log bytes.Buffer
 }
 
+// Write appends to the program's captured output.
 func (p *program) Write(b []byte) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -94,6 +96,7 @@ func (p *program) output() string {
 	return p.log.String()
 }
 
+// startProgram starts the desktop program on a display, with dir as its home folder and its output captured.
 func startProgram(p options, dir, displayName string) (*program, error) {
 	run := &program{envMarker: "HOLDFAST_SCREEN=" + dir, grace: exitTimeout, exited: make(chan struct{})}
 	args := make([]string, len(p.args))

@@ -34,6 +34,7 @@ func main() {
 	}
 }
 
+// run returns the output lines of one of the commands that the package comment lists.
 func run(root, command string, input io.Reader) ([]string, error) {
 	packages, err := listPackages(root)
 	if err != nil {

@@ -47,6 +47,7 @@ type mergeAssetInput struct {
 	}
 }
 
+// registerDataQuality adds the routes that list duplicate and implausible assets, and merge two assets.
 func (s routes) registerDataQuality(router huma.API) {
 	api.Handle(
 		router,

@@ -95,6 +95,7 @@ type depreciationInput struct {
 	api.ZoneParam
 }
 
+// registerDepreciation adds the routes that list and export book values, and return an asset's depreciation schedule.
 func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums",
@@ -264,6 +265,7 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 	return list, nil
 }
 
+// add counts one asset and adds its amounts to the total.
 func (t *BookValueTotal) add(line *BookValueLine) {
 	t.Count++
 	t.Price += line.Price

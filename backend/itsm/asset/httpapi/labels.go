@@ -27,6 +27,7 @@ type labelsInput struct {
 	api.LocaleParams
 }
 
+// registerLabels adds the route to print asset labels with a QR code and a barcode.
 func (s routes) registerLabels(router huma.API) {
 	api.HandleDownload(
 		router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF,

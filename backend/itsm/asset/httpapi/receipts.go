@@ -32,6 +32,7 @@ type handOverInput struct {
 	}
 }
 
+// registerReceipts adds the routes that check assets out to a person or back in, and print the receipt.
 func (s routes) registerReceipts(router huma.API) {
 	api.Handle(
 		router,

@@ -83,6 +83,7 @@ type scanInput struct {
 	}
 }
 
+// registerStocktake adds the routes that list stocktakes, record a scan, and return or export the result.
 func (s routes) registerStocktake(router huma.API) {
 	api.Handle(
 		router,

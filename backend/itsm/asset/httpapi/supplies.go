@@ -42,6 +42,7 @@ type bookInput struct {
 	}
 }
 
+// registerSupplies adds the routes that list consumables with their stock, and book pieces in or out.
 func (s routes) registerSupplies(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies,

@@ -84,6 +84,7 @@ type requestInput struct {
 	}
 }
 
+// registerForms adds the routes that list request forms, validate their answers, and submit a request.
 func (s routes) registerForms(router huma.API) {
 	api.Handle(router, http.MethodGet, "/forms", "list-forms", "What can be asked for with a service", s.listForms)
 	api.Handle(

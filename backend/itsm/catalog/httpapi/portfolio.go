@@ -43,6 +43,7 @@ type TeamLoad struct {
 	Pipeline int64   `json:"pipeline"`
 }
 
+// registerPortfolio adds the route to list the services by their stage in the portfolio.
 func (s routes) registerPortfolio(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired",

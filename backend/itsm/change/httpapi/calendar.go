@@ -53,6 +53,7 @@ type periodTimesInput struct {
 	}
 }
 
+// registerChangeCalendar adds the routes that export the change calendar as iCalendar, and read periods from such a file.
 func (s routes) registerChangeCalendar(router huma.API) {
 	api.HandleDownload(
 		router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar",

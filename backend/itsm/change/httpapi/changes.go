@@ -91,6 +91,7 @@ type riskInput struct {
 	}
 }
 
+// registerChanges adds the routes that return the change schedule and its conflicts, and read or answer a change's risk assessment.
 func (s routes) registerChanges(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something",

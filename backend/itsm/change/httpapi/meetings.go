@@ -53,6 +53,7 @@ type attendInput struct {
 	}
 }
 
+// registerMeetings adds the routes that return a CAB meeting's agenda, and record its minutes and attendance.
 func (s routes) registerMeetings(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.getAgenda,

@@ -40,6 +40,7 @@ type sendNoticeInput struct {
 	}
 }
 
+// registerNotices adds the routes that draft and send the notice to the people whom a change affects.
 func (s routes) registerNotices(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved",

@@ -56,6 +56,8 @@ type successInput struct {
 	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"how far back their planned end may be"`
 }
 
+// registerOutcomes adds the routes that relate changes to the incidents that they may have caused, and return due reviews and the success
+// rate.
 func (s routes) registerOutcomes(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.getChangeOutcome,

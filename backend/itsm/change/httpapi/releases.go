@@ -23,6 +23,7 @@ type notesInput struct {
 	Language string `query:"language" enum:"en,de" default:"en"`
 }
 
+// registerReleases adds the route to draft release notes from a release's contents.
 func (s routes) registerReleases(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes",

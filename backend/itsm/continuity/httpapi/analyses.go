@@ -34,6 +34,7 @@ type ObjectiveConflict struct {
 	Promised int      `json:"promised"`
 }
 
+// registerAnalyses adds the route to return a business impact analysis with its dependencies and contradictions.
 func (s routes) registerAnalyses(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it",

@@ -49,6 +49,7 @@ type confirmInput struct {
 	}
 }
 
+// registerContacts adds the routes that return the call tree, and confirm the user's contact details.
 func (s routes) registerContacts(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency",

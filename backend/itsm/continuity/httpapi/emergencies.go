@@ -43,6 +43,7 @@ type DueExercise struct {
 // exerciseReminderLead is how long before an exercise the plan's owner is reminded.
 const exerciseReminderLead = 30 * 24 * time.Hour
 
+// registerEmergencies adds the route to list the active continuity events and major incidents, with the user's part in them.
 func (s routes) registerEmergencies(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them",

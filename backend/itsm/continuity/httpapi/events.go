@@ -69,6 +69,7 @@ type stepUpdateInput struct {
 	Body StepUpdateRequest
 }
 
+// registerEvents adds the routes that activate a plan, return the event's steps and timeline, update a step, and print the report.
 func (s routes) registerEvents(router huma.API) {
 	api.Handle(
 		router, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already",

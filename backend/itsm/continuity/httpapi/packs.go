@@ -26,6 +26,7 @@ type PackSettings struct {
 	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why the pack is out of date"`
 }
 
+// registerPacks adds the routes that read and save the emergency pack's settings, and download it as PDF or HTML.
 func (s routes) registerPacks(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack",

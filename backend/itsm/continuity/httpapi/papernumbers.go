@@ -21,6 +21,7 @@ type PaperNumberIssuer struct {
 	You    bool     `json:"you"`
 }
 
+// registerPaperNumbers adds the routes that say who issues ticket numbers on paper, and print a sheet of them.
 func (s routes) registerPaperNumbers(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here",

@@ -85,6 +85,7 @@ type PlanFinding struct {
 	About    *api.Ref `json:"about,omitempty"`
 }
 
+// registerPlans adds the routes that return a plan's schedule and faults, list runbooks, and create a plan from one.
 func (s routes) registerPlans(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults",

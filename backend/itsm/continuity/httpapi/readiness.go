@@ -46,6 +46,7 @@ type UntestedService struct {
 	Planned bool    `json:"planned" doc:"a recovery plan covers it"`
 }
 
+// registerReadiness adds the route to list the plans, the exercises that are due, and what was never exercised.
 func (s routes) registerReadiness(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised",

@@ -61,6 +61,7 @@ type statusInput struct {
 	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
 }
 
+// registerServiceStatus adds the routes that return the services' status and availability as JSON, HTML or PDF.
 func (s routes) registerServiceStatus(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability",

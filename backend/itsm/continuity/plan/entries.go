@@ -116,6 +116,7 @@ func EncodeObjective(service record.ID, objective bia.Objective) record.Value {
 	return entryValue(named)
 }
 
+// decodeObjective returns the service and the RTO and RPO that a stored entry names.
 func decodeObjective(value record.Value) (service record.ID, objective bia.Objective) {
 	named := value.AsNamed()
 	return cmp.Or(decodeIDs(named["service"])...), bia.Objective{

@@ -54,6 +54,7 @@ type termsInput struct {
 	api.ZoneParam
 }
 
+// registerContracts adds the routes that list and snooze notice reminders, return a contract's terms, and renew it.
 func (s routes) registerContracts(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near",

@@ -68,6 +68,7 @@ const fieldExpires = record.CustomFieldPrefix + "expires_on"
 // overdueDays is how long an expired item stays in the list.
 const overdueDays = 30
 
+// registerExpiries adds the routes that list and export the contracts, licences, certificates, domains and warranties that end soon.
 func (s routes) registerExpiries(router huma.API) {
 	api.Handle(
 		router,

@@ -56,6 +56,7 @@ type LicencePositions struct {
 // maxLicenceUses limits the uses in a response. The totals cover all uses.
 const maxLicenceUses = 500
 
+// registerLicences adds the routes that compare the seats owned with those used, for all licences or for one.
 func (s routes) registerLicences(router huma.API) {
 	api.Handle(
 		router,

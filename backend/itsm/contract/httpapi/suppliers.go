@@ -53,6 +53,7 @@ const (
 	maxScored  = 1000
 )
 
+// registerSuppliers adds the route to return a supplier's scorecard.
 func (s routes) registerSuppliers(router huma.API) {
 	api.Handle(
 		router,

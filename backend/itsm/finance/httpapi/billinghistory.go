@@ -37,6 +37,7 @@ type BillingVersion struct {
 	Text  string    `json:"text"`
 }
 
+// registerBillingHistory adds the route to return a record's prices, rates and cost shares over time.
 func (s routes) registerBillingHistory(router huma.API) {
 	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
 		"Prices, rates and shares of a contract, licence, supply, budget or customer over time",

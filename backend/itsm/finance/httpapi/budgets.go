@@ -36,6 +36,7 @@ type BudgetsInput struct {
 	On string `query:"on" default:"today" doc:"report the state at the end of this day"`
 }
 
+// registerBudgets adds the route to list budgets with their actual and forecast spending.
 func (s routes) registerBudgets(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents",

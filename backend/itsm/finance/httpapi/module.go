@@ -15,6 +15,7 @@ func Module() api.Module {
 // routes carries the handlers of this package.
 type routes struct{ *api.Server }
 
+// register adds all of the area's routes.
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerBillingHistory(router)

@@ -42,6 +42,7 @@ type reviewAnswerInput struct {
 	Body ReviewAnswer
 }
 
+// registerAccessReviews adds the routes that return an access review, and record a reviewer's decisions.
 func (s routes) registerAccessReviews(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review",

@@ -29,6 +29,7 @@ type AuditSample struct {
 	numbers    []string
 }
 
+// registerAudits adds the routes that return an audit's samples and findings, and download its audit pack.
 func (s routes) registerAudits(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit",

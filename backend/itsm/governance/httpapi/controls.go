@@ -40,6 +40,7 @@ type controlsInput struct {
 	Of string `query:"of" doc:"a record's id: only the controls that it refers to"`
 }
 
+// registerControls adds the routes that list the controls with their effectiveness, and return one with its evidence.
 func (s routes) registerControls(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/controls", "list-controls", "Which controls hold",

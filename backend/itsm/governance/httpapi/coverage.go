@@ -41,6 +41,7 @@ type coverageInput struct {
 	api.LocaleParams
 }
 
+// registerCoverage adds the route to return what covers each entry of a framework such as ISO 27001.
 func (s routes) registerCoverage(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework",

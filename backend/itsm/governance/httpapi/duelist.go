@@ -30,6 +30,7 @@ type DueRecord struct {
 // daysAhead is how many days before its date a review is shown.
 const daysAhead = 14
 
+// registerDue adds the route to list the user's reviews that are overdue or due within two weeks.
 func (s routes) registerDue(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late",

@@ -50,6 +50,7 @@ type policyReadInput struct {
 	}
 }
 
+// registerPolicies adds the routes that return a policy's versions and readers, publish a version, and record that the user has read one.
 func (s routes) registerPolicies(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy",

@@ -52,6 +52,7 @@ type personalInput struct {
 
 const maxMatchesShown = 2000
 
+// registerPrivacy adds the routes that find a person's data, export it for a subject access request, and erase it permanently.
 func (s routes) registerPrivacy(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files",

@@ -41,6 +41,7 @@ type retentionInput struct {
 
 const maxRecordsPerRun = 100
 
+// registerRetention adds the routes that preview and run a retention rule, which erases data permanently.
 func (s routes) registerRetention(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove",

@@ -48,6 +48,7 @@ type HeatMap struct {
 	Cells []governance.Exposure `json:"cells" doc:"all 25, in rows from the most likely"`
 }
 
+// registerRisks adds the routes that return the risk heat map, proposed risks, and one risk with its treatment options.
 func (s routes) registerRisks(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls",

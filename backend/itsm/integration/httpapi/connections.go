@@ -81,6 +81,8 @@ type secretInput struct {
 
 const maxTrafficLines = 20
 
+// registerConnections adds the routes that list the integrations with their status, set a secret, and list the messages that they
+// exchanged.
 func (s routes) registerConnections(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand",

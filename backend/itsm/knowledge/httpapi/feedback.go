@@ -40,6 +40,7 @@ type ArticlesToReview struct {
 	Articles []ArticleToReview `json:"articles"`
 }
 
+// registerFeedback adds the route to list the user's articles that are due for review or have reader feedback.
 func (s routes) registerFeedback(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/articles/waiting", "waiting-articles",

@@ -34,6 +34,7 @@ type SuggestedArticles struct {
 	Articles []SuggestedArticle `json:"articles"`
 }
 
+// registerSuggestions adds the route to suggest published articles for a text.
 func (s routes) registerSuggestions(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.suggestArticles,

@@ -42,6 +42,7 @@ type AlertView struct {
 
 const maxAlertsShown = 20
 
+// registerAlerts adds the routes that create an alert source's token, and list the alerts behind an incident.
 func (s routes) registerAlerts(router huma.API) {
 	api.Handle(
 		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts",

@@ -20,6 +20,7 @@ func Module() api.Module {
 // routes carries the handlers of this package.
 type routes struct{ *api.Server }
 
+// register adds all of the area's routes.
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerNotifications(router)

@@ -40,6 +40,7 @@ const maxNotificationAge = 24 * time.Hour
 // maxRecordsScanned bounds how many records are searched for notifications, the most recently edited first.
 const maxRecordsScanned = 100
 
+// registerNotifications adds the routes that list the user's notifications, and save their notification preferences.
 func (s routes) registerNotifications(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to",

@@ -57,6 +57,7 @@ type rotationOrderInput struct {
 	}
 }
 
+// registerOnCall adds the routes that return who is on call, set a rotation's order, and export the shifts as iCalendar.
 func (s routes) registerOnCall(router huma.API) {
 	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReadContext(s.Server, getOnCall))
 	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",

@@ -85,6 +85,8 @@ type createProblemInput struct {
 	}
 }
 
+// registerProblems adds the routes that list problem candidates and known errors, create a problem from incidents, and preview or send its
+// workaround.
 func (s routes) registerProblems(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely",

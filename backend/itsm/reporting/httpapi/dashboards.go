@@ -35,6 +35,7 @@ type dashboardInput struct {
 
 const dashboardFolder = "dashboards/"
 
+// registerDashboards adds the routes that list the dashboards, and save one into the configuration.
 func (s routes) registerDashboards(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles",

@@ -45,6 +45,7 @@ const (
 	minIncidentsPerCause = 5
 )
 
+// registerProposals adds the route to propose improvements from the trends of metrics.
 func (s routes) registerProposals(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest",

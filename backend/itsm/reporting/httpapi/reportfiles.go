@@ -36,6 +36,7 @@ type reportFileInput struct {
 	ReportParams
 }
 
+// registerReportFiles adds the route to download a metric or the service report as a file.
 func (s routes) registerReportFiles(router huma.API) {
 	api.HandleDownload(
 		router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF,

@@ -102,6 +102,7 @@ type MetricView struct {
 	Periodic   bool         `json:"periodic" doc:"the metric accepts a period"`
 }
 
+// registerReports adds the routes that list the metrics with their definitions, and compute one.
 func (s routes) registerReports(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions",
@@ -129,6 +130,7 @@ func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, loc
 	return list, nil
 }
 
+// getReport validates the request's options and computes the named metric.
 func getReport(ctx context.Context, r *api.ReadContext, in *reportInput, localizer api.Localizer) (Report, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
 		return Report{}, err

@@ -43,6 +43,7 @@ type measureInput struct {
 	}
 }
 
+// registerTargets adds the routes that list service targets with their attainment, return a record's metric, and measure an improvement.
 func (s routes) registerTargets(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached",

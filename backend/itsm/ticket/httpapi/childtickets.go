@@ -33,6 +33,7 @@ type replyToChildrenInput struct {
 	}
 }
 
+// registerChildTickets adds the routes that list a ticket's child tickets, and reply to or resolve all of them at once.
 func (s routes) registerChildTickets(router huma.API) {
 	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "The tickets that are part of one", s.listChildTickets)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",

@@ -63,6 +63,8 @@ const (
 	maxOverdue = 10
 )
 
+// registerHandover adds the routes that list the shift handover notes of the user's teams, and the tickets that the next shift must attend
+// to.
 func (s routes) registerHandover(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here",

@@ -42,6 +42,7 @@ type moveInput struct {
 	}
 }
 
+// registerSiteMoves adds the routes that list the sites to which this device may move tickets, and move one.
 func (s routes) registerSiteMoves(router huma.API) {
 	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.listMoveTargets)
 	api.Handle(

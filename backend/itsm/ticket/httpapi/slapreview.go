@@ -61,6 +61,7 @@ func (s routes) registerSLAPreview(router huma.API) {
 		"What the draft would change for open tickets, with one file as it is typed", s.previewSLAImpact)
 }
 
+// previewSLAImpact returns how an unsaved configuration file would change the SLA targets of existing tickets.
 func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {
 	v, err := s.Services("api.configEffects")
 	if err != nil {

@@ -23,6 +23,7 @@ type ratingInput struct {
 	Body ticket.Rating
 }
 
+// registerSurveys adds the routes that return and record a requester's satisfaction rating.
 func (s routes) registerSurveys(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket",

@@ -71,6 +71,7 @@ type TicketForm struct {
 	Templates []api.FormTemplate `json:"templates"`
 }
 
+// registerTickets adds the routes that list and return tickets and the new-ticket form, take a ticket, and add a reply or an internal note.
 func (s routes) registerTickets(router huma.API) {
 	api.Handle(router, http.MethodGet, "/tickets", "list-tickets", "Incidents and requests with filters, sort and counts",
 		func(ctx context.Context, in *api.ListInput) (*api.Body[api.Page], error) {

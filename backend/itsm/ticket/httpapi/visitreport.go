@@ -20,6 +20,7 @@ import (
 // maxPhotos limits the photos in a report.
 const maxPhotos = 24
 
+// registerVisitReport adds the route to print the report of a record's field visits.
 func (s routes) registerVisitReport(router huma.API) {
 	api.HandleDownload(
 		router, "/records/{id}/visits/report", "visit-report",

@@ -100,6 +100,7 @@ type dayInput struct {
 	Zone string `query:"zone" doc:"the time zone of the day, such as Europe/Berlin; defaults to the site's"`
 }
 
+// registerVisits adds the routes that list a technician's jobs for today, and a record's field visits.
 func (s routes) registerVisits(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/jobs", "list-jobs",
