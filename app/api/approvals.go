@@ -127,7 +127,7 @@ func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[PendingApp
 	return Respond(v.PendingApprovals())
 }
 
-// PendingApprovals returns the records that await the actor's vote, earliest deadline first.
+// PendingApprovals returns the records that await the actor's vote or have been escalated to the actor, earliest deadline first.
 func (se *Services) PendingApprovals() (PendingApprovals, error) {
 	all := PendingApprovals{Records: []PendingApproval{}}
 	r := se.NewReadContext()
@@ -262,7 +262,9 @@ func dismissLateVotes(ctx context.Context, v *Services, state *record.State) err
 	return err
 }
 
-// ApprovalView returns the approval status of a record for the actor, or nil if no approval was requested.
+// ApprovalView returns a record's approval round with its deadline, outcome and the votes of each group, or nil if no approval was
+// requested. It also says whether the actor may vote, for themselves, for another approver or after an escalation, and which approvers the
+// actor may reassign.
 func (se *Services) ApprovalView(state *record.State) *ApprovalView {
 	status := se.Desk.Approvals().ApprovalOf(state, se.Actor.Person)
 	if status == nil {

@@ -80,8 +80,9 @@ func (s *Server) HandleList(router huma.API, path, label, kind string) {
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
 }
 
-// ListPage responds with a filtered and sorted page of the table that holds kind. A text search covers kind and the kinds in others,
-// which share that table.
+// ListPage responds with a filtered and sorted page of the table that holds kind, optionally limited to a named view or to the records of
+// one import. The page is chosen by offset, by cursor or around a record. A text search covers kind and the kinds in others, which share
+// that table.
 func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (*Body[Page], error) {
 	v, err := s.Services("api.list")
 	if err != nil {

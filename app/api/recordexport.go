@@ -152,7 +152,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 	return columns, nil
 }
 
-// writeTable writes the headings and a row for each record that still exists.
+// writeTable writes the headings and a row for each record, skipping records that no longer exist or are of an unknown kind.
 func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns []tableColumn, ids []record.ID, localizer Localizer) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
@@ -186,7 +186,8 @@ func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns 
 	return nil
 }
 
-// tableCell returns a record's value for a column, in a form that an import can read back.
+// tableCell returns a record's value for a field, a built-in column or a count of linked records, in a form that an import can read back.
+// Times are in the localizer's time zone, and the members of a set are joined with semicolons.
 func tableCell(v *Services, kind *record.Kind, state *record.State, column string, localizer Localizer) tabular.Cell {
 	zone := localizer.Location
 	switch column {

@@ -116,8 +116,9 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	return Respond(list, nil)
 }
 
-// BuildQuery converts a selection to a table query. It also returns the first selected kind and, if in.Loose is set, the invalid
-// filters that it ignored.
+// BuildQuery converts a selection's kinds, filters, named view and text search to a table query, and also returns the first kind. It fails
+// if a kind is unknown or the kinds do not share a table. An invalid filter is an error too, unless in.Loose is set, in which case it is
+// returned in ignored.
 func (se *Services) BuildQuery(
 	ctx context.Context, op string, in *RecordSelection,
 ) (first *record.Kind, q query.Request, ignored []string, err error) {
@@ -231,8 +232,9 @@ func parseCursor(op, cursor string) (int, error) {
 	return offset, nil
 }
 
-// rowWithValues adds the values of the named fields, or of all fields, to a row. It does not read the record if no fields are
-// requested. A record that has disappeared gets no values.
+// rowWithValues adds to a row the record's creator and the values of the named fields and link counts, leaving out lists and empty fields.
+// An empty fields argument selects them all, and query.None alone selects none, without reading the record. A record that has disappeared
+// or is of an unknown kind gets no values.
 func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
 	full := RecordRow{Row: row, Values: map[string]any{}, Display: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {

@@ -61,7 +61,8 @@ func (se *Services) deviceName(id record.DeviceID) NamedID {
 	return NamedID{ID: id.String(), Name: name}
 }
 
-// RecordView returns a record with all its fields except lists and the number.
+// RecordView converts a record to its JSON form, with its number, its possible duplicates and every other field except lists. A conflict
+// about archiving appears as an extra field. A record of an unknown kind has no fields and is marked as needing a newer version.
 func (se *Services) RecordView(state *record.State) RecordView {
 	kind, known := se.Kinds.Kind(state.Kind)
 	if !known {
@@ -201,7 +202,8 @@ func (se *Services) baseText(definition record.Definition, written record.Held) 
 	return nil
 }
 
-// isReadOnly reports whether the program maintains a field, so that users cannot set it.
+// isReadOnly reports whether the program maintains a field, so that users cannot set it, as with computed fields, the priority and the
+// resolution time. In machine-written and internal kinds, every field except the status and the end time is read-only.
 func (se *Services) isReadOnly(kind string, definition record.Definition) bool {
 	presenter := se.presenter(kind)
 	if presenter.MachineWritten || se.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed

@@ -28,8 +28,9 @@ type authGuard struct {
 	readTimeout time.Duration
 }
 
-// ServeHTTP refuses requests with a foreign host or origin or without the token, and passes the others on. A request for "/?token=…"
-// gets the cookie and a redirect instead.
+// ServeHTTP refuses a foreign host or origin with 403 and a request without the token with 401, and passes the others on. A request for the
+// root path with a token parameter gets the cookie and a redirect instead. An unauthenticated connection gets a read deadline and is closed
+// after the response.
 func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !g.isLocalHost(r.Host) || !g.isAuthenticated(r) {
 		// An unauthenticated client must not hold a connection by sending slowly, and the server reads the rest of a refused request.

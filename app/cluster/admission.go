@@ -22,8 +22,9 @@ import (
 // admissionTimeout limits how long a joining device waits for its admission to be committed.
 const admissionTimeout = 15 * time.Second
 
-// admitDevice records a new device and waits for the commit, so that the whole cluster knows it before it gets its certificate. It
-// fails if the invited person is inactive or another device used the invite, and does nothing for a certificate renewal.
+// admitDevice records a new device and waits for the commit, so that the whole cluster knows it before it gets its certificate. If the
+// cluster has no people yet, the device's person becomes an administrator. It fails if the invited person is inactive or another device
+// used the invite, and does nothing for a certificate renewal.
 func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil

@@ -17,8 +17,9 @@ import (
 // maxSitesPerDevice limits a device's sites, because its certificate names them all.
 const maxSitesPerDevice = 8
 
-// SetSites assigns a device to sites. When the edit reaches the device, it renews its certificate and joins or leaves spaces without a
-// restart.
+// SetSites assigns a device to its home site and further sites, and saves nothing if they are unchanged. It fails without the permission to
+// manage the cluster, and for an unknown device, an invalid site code or more than maxSitesPerDevice sites. When the edit reaches the
+// device, it renews its certificate and joins or leaves spaces without a restart.
 func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesRequest) error {
 	const op = "program.SetSites"
 	if err := a.checkMayManage(op); err != nil {

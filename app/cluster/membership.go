@@ -21,9 +21,9 @@ import (
 // memberRetryInterval is how often the leader rechecks nodes that are not voters yet.
 const memberRetryInterval = time.Second
 
-// watchMembers keeps the Raft membership in line with the device records. The leader adds admitted nodes as non-voters, promotes them
-// once they have caught up, and removes revoked ones. It follows the lists rather than the store, because it finds the nodes in the
-// lists, which are updated a moment later.
+// watchMembers keeps the Raft membership in line with the device records and disconnects revoked devices, until ctx ends. The leader adds
+// admitted nodes as non-voters, promotes them once they have caught up, and removes revoked ones. It follows the lists rather than the
+// store, because it finds the nodes in the lists, which are updated a moment later.
 func (s *Service) watchMembers(ctx context.Context) {
 	changes := s.config.Changes.Subscribe(ctx)
 	leadership, done := s.node.LeadershipChanges()

@@ -229,8 +229,9 @@ func Reachable(advertised, listening []string) []string {
 // IsNode reports whether this device is enrolled as a node.
 func (r *Replica) IsNode() bool { return r.Trust.Identity().Role == enrol.Node }
 
-// startNode starts the Raft member and its background work, if this device is a node of the current generation. A node whose log is
-// damaged starts to rebuild instead.
+// startNode starts the Raft member, its background work and the leader's jobs, if this device is a node of the current generation; an
+// embedded node then waits for leadership. It instead leaves the Raft cluster and rebuilds in the background if an earlier attempt to leave
+// is unfinished, or if its log is damaged and there are other nodes. For an embedded or sole node, a damaged log is an error.
 func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 	if !s.replica.IsNode() || s.IsFenced() {
 		return nil

@@ -129,8 +129,8 @@ func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint6
 	return s.syncer.PeerCommit(device, space)
 }
 
-// Status returns the sync status for the interface, with peers and notices. Its message puts a revocation, a recovery, damage or an
-// inactive person before the state of the sessions.
+// Status returns the sync status for the interface, with peers, notices, the progress of an initial sync and a warning if this computer's
+// clock is behind. Its message puts a revocation, a recovery, damage or an inactive person before the state of the sessions.
 func (s *Service) Status() api.SyncStatus {
 	status := s.syncer.Status()
 	membership := s.replica.Trust.Membership()

@@ -37,8 +37,8 @@ func (s *Service) runDailyMaintenance(ctx context.Context) {
 	}
 }
 
-// MaintainStore trims commits older than days, drops this device's own edits that a backup covers, and frees disk space. If days is 0,
-// a desktop keeps defaultKeepLogDays and a node keeps everything.
+// MaintainStore trims commits older than days, drops this device's own edits that a backup of the current generation covers, and frees disk
+// space. If days is 0, a desktop keeps defaultKeepLogDays and a node keeps all commits.
 func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 	if days == 0 && !r.IsNode() {
 		days = defaultKeepLogDays

@@ -364,7 +364,9 @@ func exampleValues(choices []api.Choice) string {
 	return strings.Join(keys, "|")
 }
 
-// operationFor converts an assignment into the operation that suits its field's merge rule.
+// operationFor converts an assignment into the operation that suits its field's merge rule: a transition for a state, a text edit for
+// merged text, an add or (with a minus sign) a removal for a set, an append for a list, and otherwise a plain set. The seen edits and the
+// base text come from found, the record as it was fetched.
 func operationFor(a *assignment, value any, found *api.RecordDetail) api.MutationRequest {
 	operation := api.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
 	at := slices.IndexFunc(found.Fields, func(f api.FieldView) bool { return f.Name == a.field.Name })
@@ -504,7 +506,9 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 	)
 }
 
-// resolveRecordID finds exactly one record by id, by current or former number, with or without leading zeros, or by its full title.
+// resolveRecordID finds exactly one record by current or former number, with or without leading zeros, or by its full title, within kind if
+// that is given. An id is returned without checking that the record exists. It fails with fault.NotFound, or with fault.Conflict if several
+// records match.
 func resolveRecordID(ctx context.Context, conn *client, word, kind string) (string, error) {
 	if id, err := uuid.Parse(word); err == nil {
 		return id.String(), nil

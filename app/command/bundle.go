@@ -158,7 +158,8 @@ func (e *environment) cancelBundleJob(conn *client, id string) {
 	_ = conn.call(ctx, http.MethodPost, "/bundles/jobs/"+id+"/cancel", nil, nil)
 }
 
-// waitForBundleJob polls a job until it has ended. It returns an error if the job failed or was cancelled.
+// waitForBundleJob polls a job until it has ended, and returns an error if the job failed or was cancelled. If ctx ends between polls, it
+// cancels the job.
 func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (api.BundleJob, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()

@@ -57,7 +57,8 @@ func (e *environment) inviteCommand() *cobra.Command {
 	return c
 }
 
-// personID resolves a person's name or id. It fails with fault.NotFound, or with fault.Conflict if several people have the name.
+// personID returns the id of the person with a name, ignoring case; an id or an empty string is returned unchecked. It fails with
+// fault.NotFound, suggesting similar names, or with fault.Conflict if several people have the name.
 func (c *client) personID(ctx context.Context, nameOrID string) (string, error) {
 	const op = "command.person"
 	if nameOrID == "" || uuid.Validate(nameOrID) == nil {

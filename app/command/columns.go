@@ -26,7 +26,8 @@ const (
 	columnSite    = "site"
 )
 
-// selectColumns resolves the column names that the user chose, or returns the default columns for the kind.
+// selectColumns resolves the column names that the user chose among the kind's fields, except lists, and the built-in columns. If none are
+// chosen, it returns the kind's default columns. An unknown name is fault.Invalid.
 func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 	known := []column{{name: columnNumber, label: "Number"}}
 	add := func(c column) {
@@ -89,7 +90,8 @@ func findColumn(known []column, word string) *column {
 	return nil
 }
 
-// formatCell returns the text of a record's value in a column.
+// formatCell returns the text of a record's value in a column, with dates and the created, changed and due times in zone. A record without
+// a number shows its provisional one.
 func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 	if c.dateOnly {
 		return formatDate(r.Display[c.name], time.DateOnly, zone)

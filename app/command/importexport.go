@@ -189,7 +189,8 @@ func uploadImport(ctx context.Context, conn *client, path string, flags importFl
 // pollInterval is how often a job's progress is requested.
 const pollInterval = 100 * time.Millisecond
 
-// waitForImport polls an import, showing its progress, until it reaches a state.
+// waitForImport polls an import, showing its progress, until it reaches state. It returns an error if the import fails or is cancelled, or
+// if ctx ends.
 func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (api.Import, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()

@@ -44,8 +44,9 @@ func (se *Service) publishDraft(ctx context.Context, message string) (api.Public
 	return publication, err
 }
 
-// submitAndAwait submits the draft and waits up to outcomeTimeout for the outcome. If another publication wins, it merges and submits
-// again, at most maxPublishAttempts times. After a conflict, the published version is merged into the draft for review.
+// submitAndAwait submits the draft and applies it locally once it is committed, or reports the state "waiting" if there is no outcome
+// within outcomeTimeout. If another publication wins, it merges and submits again, at most maxPublishAttempts times; any other rejection is
+// fault.Forbidden. After a conflict, the published version is merged into the draft for review.
 func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	merged := false

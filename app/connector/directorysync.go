@@ -43,8 +43,9 @@ func (j *job) runDirectorySync(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// syncPeople compares the directory with the person records. It applies the differences unless the connection is in preview mode or too
-// many people would leave.
+// syncPeople compares the directory with the person records, applies the differences, and records the result on the connection. It applies
+// nothing in preview mode or if too many people would leave, and it keeps the last active administrator active. The last two cases are
+// recorded as the connection's error instead of being returned.
 func (j *job) syncPeople(ctx context.Context) error {
 	directory, err := j.OpenDirectory(ctx, j.connection)
 	if err != nil {

@@ -105,7 +105,8 @@ func (r *mailReader) unreadableList() string {
 	return strings.Join(slices.Sorted(maps.Values(r.unreadable)), "; ")
 }
 
-// receiveBatch imports messages. It moves the bookmark and marks them as read only once the resulting edits are committed.
+// receiveBatch imports messages, and marks them as read only once the resulting edits are committed. A message that fails is postponed or
+// interrupts the batch. After an interruption, it saves the bookmark for the messages received so far and returns the error.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
 	records := r.desk.CommittedRecords()
 	incoming := integrationservice.IncomingMail{

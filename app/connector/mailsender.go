@@ -117,8 +117,9 @@ func (s *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pen
 	return pending, obsolete
 }
 
-// dueEnvelopes groups notices into the mails that are due, oldest first: one for each person and record, or a digest if an agent has
-// many.
+// dueEnvelopes groups notices into the mails that are due, oldest first, one for each person and record. A mail that pages someone is due
+// at once, and the others after batchDelay. An agent gets routine mail about a record at most once per agentMailInterval, and as one digest
+// if at least digestRecordsMin records are due.
 func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	now := s.Services.Now()
 	maps.DeleteFunc(s.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })

@@ -307,7 +307,7 @@ func (f *Files) runEviction(ctx context.Context) {
 }
 
 // Evict removes the files that the policy does not require, that arrived more than evictionGrace ago, and that a valid node is known to
-// hold. It returns their number.
+// hold, and returns their number. It does nothing if the policy is fixed or is neither KeepRecent nor KeepDemand.
 func (f *Files) Evict(ctx context.Context) (int, error) {
 	policy, fixed := f.Policy()
 	if fixed || policy.Keep != prefs.KeepRecent && policy.Keep != prefs.KeepDemand {

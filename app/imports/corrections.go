@@ -8,8 +8,9 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// applyCorrections returns the mapping with the user's corrections. Choosing another kind discards the column mapping, so that it is
-// suggested anew.
+// applyCorrections returns the mapping with the user's corrections to its kind, key, columns, values and answers; an empty field name
+// unmaps a column. Choosing another kind discards everything but the answers, so that the mapping is suggested anew. An answer to an
+// unknown question is fault.Invalid.
 func applyCorrections(mapping exchange.TableMapping, corrections *api.ImportCorrections) (exchange.TableMapping, error) {
 	if corrections.Kind != "" && corrections.Kind != mapping.Kind {
 		mapping = exchange.TableMapping{Kind: corrections.Kind, Answers: mapping.Answers}

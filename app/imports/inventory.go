@@ -95,8 +95,9 @@ func (im *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Invent
 	return exchange.NewDirectory(ctx, im.config.DeviceWalker(exchange.NameMatcher(names)))
 }
 
-// openDevice makes s a source that imports an inventory's devices and software through the table import, so that local edits are kept
-// and reported. Users who match no single person, and fields that assets lack, are dropped.
+// openDevice makes s a source that imports an inventory's devices and software as assets through the table import, so that local edits are
+// kept and reported. Users who match no single person, and fields that assets lack, are dropped. It fails with fault.Invalid if the
+// inventory does not identify its device.
 func (im *Imports) openDevice(ctx context.Context, s *source, report *inventory.Inventory, corrections *api.ImportCorrections) error {
 	s.agent = true
 	kind, _ := im.config.Kinds().Kind(asset.Asset)

@@ -40,7 +40,9 @@ func (s *source) close() {
 	_ = s.file.Close()
 }
 
-// openSource opens the job's file in its declared format, or in the detected one.
+// openSource opens the job's file as a ServiceNow log, an inventory, a table or an export, detecting the format if none is declared. A
+// corrected kind is saved in the job's request. If the file cannot be read in that format, the job still gets the columns and mapping found
+// so far, so that the user can correct them.
 func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *api.ImportCorrections) (*source, error) {
 	const op = "imports.source"
 	file, err := im.box.Open(j.path)

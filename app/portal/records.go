@@ -48,7 +48,9 @@ type recordView struct {
 	state          *record.State
 }
 
-// newRecordView builds the visitor's view of a record. It fails unless they follow the record, or are or were one of its approvers.
+// newRecordView builds the visitor's view of a record: the messages that they may see, including those of merged tickets, the outcome, and
+// whether they can reply or rate it. An approver who does not follow the record gets only its summary, its description and any pending
+// approval. Anyone who neither follows it, is asked to approve it nor has voted on it gets errPageNotFound.
 func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	if state == nil {
 		return nil, errPageNotFound

@@ -57,8 +57,9 @@ type Tracker struct {
 // New returns an empty Tracker.
 func New() *Tracker { return &Tracker{open: map[record.ID]*openRecord{}} }
 
-// HandleLocal processes a signal from a record's page and returns the signal to send to other devices. While nobody else is present,
-// only the initial Opened is sent.
+// HandleLocal tracks a signal from a record's page and returns the signal to send to other devices, or NoSignal. While nobody else is
+// present, only the initial Opened is sent. Otherwise Left is sent at once, Typing at most once per typingInterval, and Here after
+// heartbeatInterval without another signal.
 func (t *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -167,7 +167,9 @@ func checkReadable(folder string) error {
 	return nil
 }
 
-// openFolder finishes what a crash interrupted, unlocks the folder, and opens its site if it has one.
+// openFolder loads the settings, finishes an interrupted wipe, unlocks the folder and opens its site; on a first run it only prepares the
+// device. It refuses a folder with an unfinished restore, but only logs unreadable settings. If the user can be asked to unlock the folder
+// in the interface, it returns nil and leaves the folder locked.
 func (p *Program) openFolder(ctx context.Context) error {
 	if err := recovery.CheckRestoreFinished(p.folder); err != nil {
 		return err

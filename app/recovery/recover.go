@@ -160,8 +160,9 @@ func (r *recovery) refound(ctx context.Context, key string) error {
 	return r.markAsFounder(number)
 }
 
-// openAuthority obtains the key that signs for the cluster: with the recovery key, or from this node's folder if the cluster never had
-// one.
+// openAuthority sets r.authority to the key that signs for the cluster, unsealing it with the recovery key, or loading it from this node's
+// folder if the cluster never had one. It fails if the recovery key is missing or wrong, if the signing key belongs to another cluster, or
+// on a desktop whose cluster has no recovery key.
 func (r *recovery) openAuthority(key string) error {
 	const op = "program.Recover"
 	p := r.folder

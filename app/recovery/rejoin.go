@@ -124,9 +124,9 @@ func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 // closeWithError closes p and returns err joined with the result.
 func closeWithError(p Program, err error) error { return errors.Join(err, p.Close()) }
 
-// awaitHandover waits until the cluster holds all of the old node's data, or the node turns out to be revoked. Meanwhile it dials the
-// invite's addresses and reports progress. It fails with fault.Conflict if the device has no reason to rejoin, and with
-// fault.Unavailable if ctx ends.
+// awaitHandover waits until the cluster holds all of the old node's data, or the node turns out to be revoked, and meanwhile dials the
+// invite's addresses and reports progress. It fails with fault.Conflict if the device is not a node of the invite's cluster, or is
+// undamaged and still in sync with it. It fails with fault.Unavailable if ctx ends.
 func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	changes := p.Changes(ctx)
@@ -223,8 +223,9 @@ func (r *rejoiner) saveProgress() error {
 	return diskfile.Replace(r.folder.Path(RejoinFile), raw, 0o600)
 }
 
-// moveContentAside moves everything except the settings into one subfolder of the data folder. It only renames, and starts with the
-// device's identity.
+// moveContentAside moves the data folder's content into one subfolder, except for the settings, RejoinFile and folders that were set aside
+// earlier. It only renames, and starts with the device's identity. It saves its completion in the rejoin progress, so that a later attempt
+// moves nothing.
 func (r *rejoiner) moveContentAside() error {
 	const op = "program.Rejoin"
 	aside := r.folder.Path(r.progress.Aside)

@@ -59,7 +59,8 @@ func (c *transitionCache) proposeDue(ctx context.Context, env *Env) error {
 	return due.Send(ctx)
 }
 
-// scanTable proposes the due transitions of one table's records, and notes in seen when those of the others are due.
+// scanTable proposes the timed edits that are due on one table's records, and notes in seen when those of the others are due. It skips
+// records with tentative edits, and does not reread a record whose cached due time is still valid.
 func (c *transitionCache) scanTable(
 	ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals,
 ) error {

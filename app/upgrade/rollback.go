@@ -52,8 +52,9 @@ func beginRollback(ctx context.Context, data, aside string) error {
 	return diskfile.Rename(copyFolder, filepath.Join(data, Folder, restoringName))
 }
 
-// finishRollback swaps each part of the copy into place. It is idempotent: while a part is still in the copy, the one in the data
-// folder is the newer one.
+// finishRollback completes a started rollback, and does nothing if there is none. It moves each newer part of the data folder aside, puts
+// the copy's part in its place, and then removes the copy. It can be repeated after a crash, because a part that has left the copy is
+// already in place.
 func finishRollback(data string) error {
 	restoring := filepath.Join(data, Folder, restoringName)
 	aside, err := os.ReadFile(filepath.Join(restoring, asideFile))

@@ -19,8 +19,10 @@ import (
 // ApprovalOpen is the code of a transition that one person may not take, because other approvers have not decided yet.
 const ApprovalOpen fault.Code = "approval_open"
 
-// advanceApproval derives what an edit means for a record's approval: it starts a round, counts the votes, and takes the transition
-// that they result in. If a field under approval changes, a new round starts.
+// advanceApproval returns the mutations that an edit causes in a record's approval, and none for an import. It submits a new record whose
+// form needs approval, starts a round when the record enters an approval state or a field under approval changes, and otherwise counts the
+// votes and takes the resulting transition or updates the pending approvers. A rejection that was made first but arrives after the approval
+// still rejects the record.
 func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.desk.WorkflowOf(state)

@@ -48,7 +48,9 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 	return policy != nil && len(policy.Groups) == 0
 }
 
-// resolveApprovers returns the people whom an approver group of the configuration currently stands for.
+// resolveApprovers returns the people whom an approver group of the configuration currently stands for: the owners of the record's services
+// or assets, the members of its team or of a named team, the holders of a role, and named people. The result may contain duplicates, and
+// zero ids for missing owners.
 func (d *Decider) resolveApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) []record.ID {
 	var found []record.ID
 	if rule.Owner {

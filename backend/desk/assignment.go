@@ -19,8 +19,9 @@ func assignedState(machine *workflow.Machine) string {
 	return ""
 }
 
-// assignmentTransition moves a new record to the assigned state when it gets an assignee and has all required fields. When the assignee
-// is removed, it moves the record back to the initial state.
+// assignmentTransition returns the transition from the initial to the assigned state when a record gets an assignee, provided that it has
+// the required fields and the author's roles allow it. When the assignee of a record in the assigned state is removed, it returns the
+// transition back. It returns nil for imports and for edits that change an existing record's status themselves.
 func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.desk.WorkflowOf(state)

@@ -34,8 +34,8 @@ type BulkRefusal struct {
 	Why    error
 }
 
-// BulkEdit applies intents to 1 to maxBulkRecords records. The valid ones are saved durably in one atomic batch, and the others are
-// reported with their errors. With dryRun, nothing is saved.
+// BulkEdit applies intents to 1 to maxBulkRecords records. The valid ones are saved durably in one atomic batch, those that would change
+// nothing are only counted, and the others are reported with their errors. With dryRun, nothing is saved.
 func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryRun bool) (*BulkResult, error) {
 	const op = "desk.ChangeTogether"
 	if len(intents) == 0 || len(intents) > maxBulkRecords {

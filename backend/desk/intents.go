@@ -16,7 +16,9 @@ import (
 // EndsBeforeItBegins is the message for a period whose end lies before its start.
 const EndsBeforeItBegins = "The end lies before the start. Correct one of the two."
 
-// completeCreation validates a creation and fills in what it leaves open: the id, defaults, derived fields and the initial state.
+// completeCreation fills in what a creation leaves open: the id, defaults, priority, derived fields and initial state. It refuses a
+// person's creation that lacks required fields or, unless it is an import, ends before it starts. A system creation other than an import
+// loses its assignee if that person is inactive.
 func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation) error {
 	if c.ID == (record.ID{}) {
 		id, err := d.NewID()
@@ -79,7 +81,9 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 	return nil
 }
 
-// creationMutations turns a creation into mutations, in the order of the kind's fields, so that equal intents produce equal edits.
+// creationMutations turns a creation into a create mutation followed by its values, set members and list entries, in the order of the
+// kind's fields. Each list entry gets a new id. It fails on an unknown field in c.Fields and on a value or set member that does not suit
+// its field.
 func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mutation, error) {
 	mutations := []record.Mutation{{Op: record.OpCreate, Record: c.ID, Kind: kind.Name}}
 	handled := 0

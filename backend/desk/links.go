@@ -69,7 +69,9 @@ func allowsLinkType(d *Desk, state *record.State, linkType link.Type) bool {
 	return allowed == nil || slices.Contains(allowed, linkType.Key)
 }
 
-// Link links a record to another one. If the link already exists, nothing changes.
+// Link links record id to another one with the link type as, and returns the state of record id; an existing link changes nothing. If the
+// other record is the one that holds such links, the inverse link is saved there instead. It fails with fault.Invalid for a link to itself,
+// an unknown link type, or records that do not allow the link.
 func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
 	const op = "desk.Link"
 	state, err := d.Find(op, id)

@@ -22,7 +22,9 @@ const (
 	ActionUndo    = "undo"    // undoes an earlier edit of the same person
 )
 
-// permissionsForEdit returns the permissions that an edit needs, each once, in the order of its mutations.
+// permissionsForEdit returns the permissions that an edit needs, each once, in the order of its mutations. Some mutations need none: adding
+// a former number, reporting a cloned device, clearing a mention, votes and self-reported entries outside imports, and whatever the kind's
+// rules leave unrestricted.
 func (d Permissions) permissionsForEdit(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
 	created := map[record.ID]string{}
 	needed := map[string]bool{}
@@ -81,7 +83,9 @@ func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutat
 	return needed
 }
 
-// permissionForField returns the permission that a mutation of one field needs. creating is true if the same edit creates the record.
+// permissionForField returns the permission that a mutation of one field needs; creating is true if the same edit creates the record.
+// Erasures, ticket imports, approval reassignments, tickets, configuration, roles, devices and the cluster have permissions of their own.
+// For other records it is the one that the kind's rules name, or else one named after the kind, usually for editing.
 func (d Permissions) permissionForField(kind, action string, m *record.Mutation, creating bool) string {
 	if m.Op.Redacts() {
 		return policy.RecordRedact

@@ -54,8 +54,9 @@ func (d derivation) priorityFromMatrix(impact, urgency record.Value) (key string
 	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
 
-// withPriority adds the derived priority to an edit of impact, urgency or the override reason, so that people see it before the edit is
-// committed. It fails with ReasonMissing if the edit overrides the priority without a reason.
+// withPriority adds the priority from the matrix to an edit of impact, urgency or the override reason, so that people see it before the
+// edit is committed. A priority with an override reason stays, and clearing the reason ends the override. It fails with ReasonMissing if
+// the edit sets the priority without setting a reason, unless that resolves a conflict.
 func (d derivation) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
 	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil

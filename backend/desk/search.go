@@ -13,7 +13,9 @@ import (
 	"holdfast/backend/format/markdown"
 )
 
-// SearchDocument returns what the search index stores about a record: its title, its numbers, and the text of every searchable field.
+// SearchDocument returns what the search index stores about a record: its title, its numbers, the text of its searchable fields, and
+// whether it is done or archived. A record that has moved to another site is searchable only by title and numbers. One of an internal or
+// unknown kind gets nothing searchable.
 func (d *Desk) SearchDocument(state *record.State) search.Document {
 	changed := state.LastChange(trait.SLALogFields...) // as in lists; for an imported record, the time in the source tool
 	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: isDone(d, state), Gone: state.Archived}

@@ -73,8 +73,8 @@ func isSuperseded(state *record.State, e *record.Edit) bool {
 	})
 }
 
-// UpsertDrafts returns the system edit that creates a record, or updates an existing one, so that it has the fields and set members of
-// c. It returns none if the record already has them.
+// UpsertDrafts returns the system edit that creates a record, or updates an existing one, so that it has the fields and set members of c.
+// Other fields and set members stay as they are. It returns none if the record already has them.
 func (d *Desk) UpsertDrafts(c Creation) ([]record.Draft, error) {
 	c.Action = cmp.Or(c.Action, ActionUpsert)
 	state, err := d.store.View(c.ID)

@@ -15,7 +15,8 @@ func StampOf(at time.Time) clock.Stamp {
 	return clock.At(at)
 }
 
-// TimedEdit returns the system edit that is due on a record because time has passed. If none is due, next is when one will be if the
+// TimedEdit returns the first system edit that is due on a record because time has passed, checking in this order: automatic closing,
+// resuming from a hold, the kind's timer, a transition on a date, and an inactivity rule. If none is due, next is when one will be if the
 // record does not change, or zero.
 func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if draft, due = d.AutoClose(state, now); due {

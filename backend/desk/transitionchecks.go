@@ -11,9 +11,10 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Transition returns the reason why the record's workflow does not allow a transition, or nil. It checks the current state, the
-// required fields, the author's roles, and that the subject of an approval is unchanged. Imports, arrivals from another site and system
-// actions that skip the workflow are exempt.
+// Transition returns the reason why the record's workflow does not allow a transition, or nil, checking the current state, the required
+// fields, the author's roles, and that the subject of an approval is unchanged. Imports, arrivals from another site and system actions that
+// skip the workflow are exempt. It also accepts the undo of one's own transition, and an assignment or intermediate transition to the state
+// that the record is already in.
 func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
 	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
 		return nil

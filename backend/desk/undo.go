@@ -8,8 +8,9 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// UndoIntent returns the intent that undoes an edit of a record. rows is the record's history, and derived reports which fields are
-// computed from others. If somebody has changed one of the fields since, it returns that field's name and no intent.
+// UndoIntent returns the intent that undoes an edit of a record: it restores the earlier values and status, reverses changes to sets, and
+// retracts the edit's comments. rows is the record's history, and derived reports which fields are computed from others and need no undo.
+// If a single-valued field has since been changed or is in conflict, it returns that field's name and no intent.
 func (d *Desk) UndoIntent(
 	id record.ID,
 	edit record.EditID,

@@ -35,9 +35,9 @@ type Ballot struct {
 	Alone bool
 }
 
-// Vote saves the actor's approval or rejection of a record, which in a meeting also counts for the approvers whom they represent. The
-// leader determines the result from all votes, but an urgent record with enough votes advances at once. It fails if no approval is
-// pending, the round has changed, or a rejection has no reason.
+// Vote saves the actor's approval or rejection of a record, which in a meeting also counts for the approvers whom they represent; with
+// b.Alone, the actor decides alone instead. The leader determines the result from all votes, but an urgent record with enough votes
+// advances at once. It fails if no approval is pending, the record is on hold, the round has changed, or a rejection has no reason.
 func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
 	const op = "desk.Vote"
 	state, err := d.Find(op, id)
@@ -280,8 +280,9 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 	return nil, nil
 }
 
-// validateVote refuses a vote that is backdated, is for the author's own request, is for an approver whom the author does not
-// represent, or rejects without a reason.
+// validateVote refuses a vote that is for an unknown round, is backdated or in another person's name, is for the author's own request, or
+// rejects without a reason. The vote must also be for one of the round's approvers, who is the author or someone whom the author represents
+// as a deputy or in a meeting.
 func (d Approvals) validateVote(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
 	refuse := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
 	vote := approval.DecodeVote(m.Value, author, 0)

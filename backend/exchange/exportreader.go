@@ -154,8 +154,9 @@ func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
 	return read, err
 }
 
-// lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk.
-// Existing records and clusterKinds are skipped. A bad line becomes an item with a Problem; errors come from the store.
+// lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk;
+// existing records and clusterKinds are skipped. A line that is unreadable, of a newer format or an unknown kind, or too large for one edit
+// becomes an item with a Problem. Errors come from the store.
 func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
 	read, err := parseLine(parser, raw)

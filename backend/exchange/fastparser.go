@@ -213,7 +213,8 @@ func (p *fastParser) expect(c byte) {
 // nestingMax is the deepest nesting of values that the fast parser handles.
 const nestingMax = 4
 
-// parseAny parses a value into the types that encoding/json uses with UseNumber.
+// parseAny parses a value into the types that encoding/json uses with UseNumber. It sets p.failed on malformed input, arrays, duplicate
+// keys and nesting deeper than nestingMax.
 func (p *fastParser) parseAny(depth int) any {
 	p.skipSpace()
 	switch {

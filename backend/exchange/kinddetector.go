@@ -20,8 +20,9 @@ func (t *Table) kindDetector() kindDetector { return kindDetector{t} }
 // peekRows is how many rows are read to detect the kind.
 const peekRows = 50
 
-// detect sets the mapping's kind, or asks for it, and reopens the file. A list exported by Holdfast is recognised by its numbers, a
-// kind column, its sheet name or the names of existing records. Headings alone are not enough, because every kind has a title.
+// detect sets the mapping's kind, or asks for it, and reopens the file. A list exported by Holdfast is recognised by its numbers, a kind
+// column, its sheet name or the names of existing records, and a saved mapping for another kind is then discarded except for its answers.
+// The headings are only a fallback when no kind is set.
 func (d kindDetector) detect(from io.ReadSeeker) error {
 	var rows []tabular.Row
 	for len(rows) < peekRows {

@@ -30,9 +30,9 @@ func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 	)
 }
 
-// resolve returns the id of the record that a cell names, or the zero id for a cell that means nobody. It queues a new record if none
-// exists, and an update if the table adds details to an existing person. problem is set if the name is ambiguous, or if it is unknown
-// and its kind is not created from a name alone.
+// resolve returns the id of the record that a cell names, which may be an archived person or another row of the table, or the zero id for a
+// cell that means nobody. It queues a new record if none exists, and an update if the table adds details to an existing person. problem is
+// set if the name is ambiguous, or if it is unknown and its kind is not created from a name alone.
 func (r nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {

@@ -232,8 +232,9 @@ func (m recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, colu
 	return nil, "", ""
 }
 
-// fillMissingFields adds the row's values for the fields that the existing record lacks. Existing values stay, except that a person is
-// deactivated if the user chose that for inactive people.
+// fillMissingFields adds the row's values for the fields that the existing record lacks, except unique values that are already taken, and
+// marks the item as skipped if there are none. Existing values stay, except that a person is deactivated if the user chose that for
+// inactive people. Stock counts are left to completeStock.
 func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.State) (problem string, err error) {
 	deactivates := func(field string) bool { return field == identity.FieldActive && t.Mapping.Inactive == "leave" }
 	missing := slices.Clone(cells)

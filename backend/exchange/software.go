@@ -60,7 +60,8 @@ func (s *softwareSource) Next() (Item, error) {
 	return item, nil
 }
 
-// softwareMutations returns the additions and removals for the device, and notes them as differences in the item.
+// softwareMutations returns the additions and removals that make the device's software list match programs, which must be sorted, and notes
+// the differences from an existing device in the item. A program that was last added or removed by hand stays as it is.
 func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]record.Mutation, error) {
 	existing, err := s.views.View(item.Record)
 	if err != nil {

@@ -84,8 +84,9 @@ type Survey struct {
 	zone        *time.Location
 }
 
-// ReadTable opens a table whose rows become records of the mapping's kind. Names in it are resolved through the directory. If the
-// layout has unanswered questions, the rows must not be read.
+// ReadTable opens a table whose rows become records, detecting the kind and suggesting the column mapping where they are missing. It scans
+// the rows in advance for their layout, unless options supplies a survey, and for references between them. It returns early if the user
+// must answer a question, and the rows must then not be read.
 func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, options TableOptions) (*Table, error) {
 	if options.Zone == nil {
 		options.Zone = time.UTC
@@ -252,7 +253,9 @@ func (t *Table) headingOf(field string) string {
 	return ""
 }
 
-// queueRow turns one row into an item that creates, updates, skips or rejects a record.
+// queueRow turns one row into an item that creates or updates a record; an existing record of a kind that is known by name only has its
+// missing fields filled. It skips annotation rows, repeats of an earlier row and existing records that are not to be updated. It rejects a
+// row with a number that the spreadsheet rounded, an ambiguous match, an invalid value, or no title for an unmatched record.
 func (t *Table) queueRow(row tabular.Row) error {
 	if t.isAnnotationRow(row.Cells) {
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: "The line says something about the table, and is no row of it."})

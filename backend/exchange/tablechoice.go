@@ -45,7 +45,9 @@ func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key str
 	return t.choiceKey(field, word)
 }
 
-// lookUpChoiceKey returns the key of the choice that a cell's word names, without the cache. A blank word is known and has the empty key.
+// lookUpChoiceKey returns the key of the choice that a cell's word names, without the cache. The mapping's own words take precedence over
+// the configured choices, and those over built-in synonyms. A category path falls back to its first part, and a blank word is known and has
+// the empty key.
 func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	for mapped, key := range t.Mapping.Words[field] {
 		if vocabulary.Normalise(mapped) == vocabulary.Normalise(word) {

@@ -37,8 +37,8 @@ func (b *rowBuilder) add(m record.Mutation) {
 	b.item.Mutations = append(b.item.Mutations, m)
 }
 
-// addFields adds the mutations for each mapped cell with a value, except the state, comments and creation or completion times, which
-// other steps add. It stops at the first cell with a problem.
+// addFields adds the mutations for each mapped cell with a value, except the state, comments and creation or completion times, which other
+// steps add. A category path also supplies the subcategory if no column does. It stops at the first cell with a problem.
 func (b *rowBuilder) addFields() (problem string, err error) {
 	b.filled = map[string]bool{}
 	for _, i := range b.table.order {
@@ -96,7 +96,8 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 	return b.filled[field.Name]
 }
 
-// addField adds the mutations for one cell. Additional assignees become watchers.
+// addField parses one cell and adds the mutations that suit the field's merge rule, splitting a list of people or set members into its
+// values. A single-valued field takes the first person, and additional assignees become watchers. problem is set if a value cannot be used.
 func (b *rowBuilder) addField(field record.Definition, column int, cell string) (problem string, err error) {
 	op := record.OpAdd
 	if field.Rule != record.RuleSet {
@@ -134,8 +135,9 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 	return "", nil
 }
 
-// parseValue converts a word into a value of the field's type, queueing any person, category or other record that it names and that
-// does not exist yet. It returns nil for a word that means no value.
+// parseValue converts a word into a value of the field's type, queueing any person, category or other record that it names and that does
+// not exist yet. It returns nil for a word that means no value, and also for an unknown record number or a word outside a fixed list of
+// choices, both of which it reports as left out or unreadable. problem is set for an invalid value or a name that cannot be resolved.
 func (b *rowBuilder) parseValue(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
 	t := b.table
 	switch field.Type {
@@ -224,7 +226,9 @@ func (t *Table) toMarkdown(text string) string {
 	return text
 }
 
-// addState moves the record into its state through the phases that the row implies, so that SLA times match the source.
+// addState moves the record into the row's state through the phases that the row implies, so that SLA times match the source. If the row
+// names no state, an existing record keeps its own, and a new one gets the default state, or "in use" for an asset that is checked out.
+// problem is set for an unknown state.
 func (b *rowBuilder) addState() (problem string, err error) {
 	t := b.table
 	name := t.stateField()
@@ -261,8 +265,9 @@ func (b *rowBuilder) phaseOf(state string) string {
 	return b.table.options.Phase(b.table.kind.Name, state)
 }
 
-// addTransition adds the transition to a state, with its phase history and its resolution and closing times. An existing record keeps
-// its state if that was edited locally, or if it is closed and the source still says resolved.
+// addTransition adds the transition to a state with its phase history, and sets the resolution and closing times, or clears them for an
+// open or paused state. An existing record that is already in the state gets only those times. It keeps its state if that was edited
+// locally, or if it is closed and the source still says resolved.
 func (b *rowBuilder) addTransition(name, key, phase string) {
 	before := ""
 	if b.update != nil {

@@ -44,8 +44,9 @@ func (t *Table) newUpdate(existing *record.State, m *rowTimes) *recordUpdate {
 	return r
 }
 
-// apply reduces the row's mutations to those that change the record, including the clearing of emptied cells, and reports the local
-// edits that it keeps. It then calls complete to add the mutations that follow from them, and marks the item as skipped if none remain.
+// apply reduces the row's mutations to those that change the record, including the clearing of emptied cells, and reports the local edits
+// that it keeps. It then calls complete to add the mutations that follow from them, and marks the item as skipped if none remain. The
+// source data is updated along with any change and, for a record with several sources, even if the item is skipped.
 func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 	all := slices.Concat(item.Mutations, r.clearEmptyCells(cells), r.clearPlaceholders(cells))
 	item.Mutations, item.IsNew = nil, false
@@ -108,8 +109,9 @@ func (r *recordUpdate) withUpdateTime(facts record.Mutation) record.Mutation {
 	return facts
 }
 
-// prepareMutation reports whether a mutation changes the record, and otherwise whether a differing local edit is kept. It fills in the
-// merge metadata of a mutation that applies.
+// prepareMutation reports whether a mutation changes the record, and otherwise whether a differing local edit is kept; it fills in the
+// merge metadata of one that applies. Equivalent values, existing members and comments, and values that this source has not changed since
+// its last import normally count as no change. Nothing is added to a set from which someone has removed members.
 func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) {
 	field := r.existing.Fields[m.Field]
 	switch m.Op {

@@ -55,7 +55,8 @@ func (r personRef) cellText() string {
 	return r.name + " <" + r.address + ">"
 }
 
-// parseScalar parses a date, an integer, an amount or a yes or no, according to the field's type.
+// parseScalar parses a date, an integer, an amount in cents or a yes or no, according to the field's type. A blank word gives nil, and an
+// unreadable one gives a problem message for the user.
 func (t *Table) parseScalar(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
 	if isBlank(word) {
 		return nil, "", nil

@@ -123,8 +123,10 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 	return all, nil
 }
 
-// baseFrontier returns the frontier after which a space's commits are written: the lowest that the intended readers are known to hold.
-// It is the empty frontier if nothing useful is known about them, or if the request is not for missing commits only.
+// baseFrontier returns the frontier after which a space's commits are written: the lowest that the intended readers are known to hold, but
+// not beyond this device's own. A single named reader on an abandoned branch gets its own frontier, because it needs a snapshot. The result
+// is the empty frontier if a reader holds nothing, if nothing useful is known about any reader, or if the request is not for missing
+// commits only.
 func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 	none := record.Frontier{Space: space}
 	if e.request.Commits == All || e.request.Commits == None {

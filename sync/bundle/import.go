@@ -140,7 +140,9 @@ func importSection(ctx context.Context, cfg *Config, o *openSection, author Auth
 	return nil
 }
 
-// startSession creates the session and decides what may be imported from the section. It rewrites hello to announce only that.
+// startSession starts a receive-only session for a section of the bundle, and rewrites hello to announce only what may be imported. The
+// section's commits are skipped if this device gets its commits from Raft, if the bundle's author is revoked or has an expired certificate,
+// or if the generation check refuses them; signed edits are still imported. The session trusts the author only if it is a trusted node.
 func (im *importer) startSession(hello *session.Hello, author Author) {
 	im.writerFrontier.Space = im.space
 	for _, position := range hello.Positions {
@@ -198,7 +200,8 @@ func (im *importer) refuseCommits(code fault.Code, sentence string) {
 }
 
 // importMessages feeds the Hello and the section's messages to the session, and counts them. A differing history or generation ends the
-// section with a recorded reason instead of an error.
+// section with a recorded reason instead of an error. An incompatible protocol version is returned as fault.NewerFormat, and a protocol
+// violation as InvalidContent.
 func (im *importer) importMessages(ctx context.Context, hello *session.Hello, o *openSection) error {
 	err := im.step(ctx, hello)
 	for err == nil {

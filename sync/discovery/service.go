@@ -138,7 +138,8 @@ func (se *Service) pause(ctx context.Context, length time.Duration) {
 	}
 }
 
-// sendLoop announces this device and sends queries while searching, until the interfaces change.
+// sendLoop announces this device twice and, while the service is searching, sends queries at doubling intervals that a wake-up resets. It
+// returns when ctx ends, or when the network interfaces change or cannot be listed.
 func (se *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
 	se.announce(s)
 	reannounce := time.NewTimer(queryIntervalMin) // an announcement may be lost

@@ -216,7 +216,9 @@ func (r *request) validate() error {
 	return errors.Join(checkAddresses(r.Hosts), checkAddresses(r.Addresses))
 }
 
-// join checks the proofs of the invite and the device key, uses up the invite and issues a certificate. A node also gets the authority.
+// join checks the proofs of the invite and the device key, uses up the invite and issues a certificate for its role and site. A node also
+// gets the certificate authority, encrypted for it. It refuses a revoked device, an expired or used invite, and a name that
+// checkSimilarNames rejects.
 func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, binding []byte) (*response, error) {
 	const op = "enrol.Issuer.join"
 	issued, err := i.Ledger.Find(ctx, r.Invite)

@@ -107,8 +107,9 @@ func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string)
 	return a.verifyResponse(granted, trust.Fingerprint())
 }
 
-// tryAddresses tries the addresses in order until one grants or refuses the request. It moves on if an address is unreachable, belongs
-// to somebody else, or fails temporarily.
+// tryAddresses tries the addresses in order until one grants or refuses the request, moving on if one is unreachable, belongs to somebody
+// else or fails temporarily. It stops at once on clock skew, a newer format or the end of ctx. If all fail, it prefers the error of a
+// device that answered to fault.Unavailable.
 func (a Applicant) tryAddresses(
 	ctx context.Context,
 	addresses []string,

@@ -48,7 +48,9 @@ type leaderTerm struct {
 	lastFormat uint64 // the format of the last entry written
 }
 
-// lead decides edits until leadership is lost. It returns true if leadership was regained in the meantime.
+// lead runs one term as Raft leader: it catches up with earlier leaders' commits, then decides and proposes pending edits until leadership
+// is lost or the node closes. It hands over leadership if the state machine halts. It returns true if leadership was regained in the
+// meantime.
 func (n *Node) lead() bool {
 	ctx, cancel := context.WithCancel(n.lifetime)
 	defer cancel()

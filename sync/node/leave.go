@@ -120,8 +120,9 @@ func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
 	return writeAndCloseWrite(conn, raw)
 }
 
-// approveLeave decides on the leader whether a member with damaged data may leave. It returns nil if the Raft cluster can do without
-// it. A member that has stopped is also removed.
+// approveLeave decides on the leader whether a member with damaged data may leave the Raft cluster, and returns nil if it may or is no
+// longer a member. It refuses if there is no other voter, and otherwise removes a stopped member at once. A running member gets
+// fault.Unavailable while another node is still a non-voter or the other voters lack a healthy majority.
 func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped bool) error {
 	const op = "node.letGo"
 	if err := n.Barrier(ctx); err != nil {

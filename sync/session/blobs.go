@@ -78,8 +78,8 @@ func (t blobTransfer) reportBlobMissing(hash record.Hash) {
 	t.controlQueue = append(t.controlQueue, &BlobChunk{Hash: hash, Missing: true})
 }
 
-// nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window
-// is full.
+// nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window is
+// full. A blob that is damaged or gone is reported to the peer as missing instead of causing an error.
 func (t blobTransfer) nextBlobMessages() ([]Message, error) {
 	if t.cfg.Blobs == nil {
 		return nil, nil
@@ -142,7 +142,9 @@ func (t blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
 	return m, err
 }
 
-// handleBlobChunk stores a chunk of a requested blob. A corrupt blob or a full disk ends that download but not the session.
+// handleBlobChunk stores a chunk of a requested blob and, once the blob is complete, tells the peer that it has arrived. A blob that is
+// missing at the peer, corrupt, erased meanwhile or too large for the disk ends that download but not the session. Remaining chunks of an
+// abandoned download are dropped, and a chunk that was never requested is a protocol violation.
 func (t blobTransfer) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
 	if t.peerLacks[m.Hash] && !m.Missing {
 		t.receivedCount++ // the rest of an abandoned download

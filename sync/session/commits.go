@@ -53,8 +53,9 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 	)
 }
 
-// applyCommits verifies and applies the new commits in m, first advancing the space's generation if needed. It ignores them on an
-// abandoned branch, and returns false if the frontier moved concurrently.
+// applyCommits verifies and applies the new commits in m, first advancing the space's generation if needed, and returns false if the
+// frontier moved concurrently. It ignores commits that are already here, and all commits while this replica is on an abandoned branch. It
+// fails on a gap, a broken hash chain or a generation that still differs.
 func (s *Session) applyCommits(ctx context.Context, state *spaceState, m *Commits) (bool, error) {
 	frontier := s.replica.Frontier(state.space)
 	frontier.Space = state.space

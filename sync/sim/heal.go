@@ -10,8 +10,9 @@ import (
 // maxHealRounds limits the rounds of syncing until every edit is decided and known everywhere.
 const maxHealRounds = 200
 
-// heal repairs the network and the disks, finishes the upgrades, and syncs all devices with the final leader until nothing changes any
-// more. It readmits the revoked device halfway, and fails if the devices have not converged after maxHealRounds.
+// heal repairs the network and the disks, finishes the upgrades, and syncs all devices with the final leader until they have converged and
+// no former numbers or follow-up edits of moves remain to be saved. Halfway through maxHealRounds it calls readmitToUnblock for the revoked
+// device, and after the last round it fails with a convergence error.
 func (w *world) heal() error {
 	w.tracef("everything is mended")
 	clear(w.partitionSide)

@@ -85,7 +85,8 @@ func (w *world) recoverOnRandomDevice() error {
 	return w.recoverOn(founder)
 }
 
-// recoverOn permanently loses some nodes and makes f the founder, the first node of a new generation. Another node may join later.
+// recoverOn simulates a disaster recovery: it permanently loses a random set of the other nodes, signs the statement of a new generation,
+// and restarts founder as the first node of a new Raft cluster. It may schedule another node to join later.
 func (w *world) recoverOn(founder *device) error {
 	w.network().disconnect(founder)
 	if founder.activeIn != nil { // It may apply more of its log first.

@@ -106,8 +106,9 @@ func (pr prober) hasSessionAt(address string, c *candidate) bool {
 	return false
 }
 
-// probeDueCandidates dials the candidates that are due and returns the time until the next one, or zero if there is none. The caller
-// holds mu.
+// probeDueCandidates starts background probes of the due candidates that have no session, least recently probed first and at most probesMax
+// at a time. It returns the time until the next candidate is due, or zero if there is none, and does nothing while discovery is not needed.
+// The caller holds mu.
 func (pr prober) probeDueCandidates() time.Duration {
 	if len(pr.candidates) == 0 || !pr.needsDiscoveryLocked() {
 		return 0

@@ -30,7 +30,9 @@ const (
 	attemptsPerRound = 3
 )
 
-// runLink dials a peer, runs a session and redials with jittered back-off, until ctx ends.
+// runLink dials a peer, runs a session, records any failure and redials with jittered exponential back-off, until ctx ends. A long or
+// productive session, or a request to dial now, resets the back-off. The peer is deprioritised after every attemptsPerRound consecutive
+// failures to connect.
 func (s *Syncer) runLink(ctx context.Context, l *link) {
 	wait := s.initialBackoff(l.device)
 	for misses := 0; l.first != nil || ctx.Err() == nil; {

@@ -24,8 +24,9 @@ const (
 	maxShownRunes = 2000
 )
 
-// For calls probe until it reports true, and returns the value from that call. condition completes the sentence "waiting for …". The probe
-// runs on the caller's goroutine, so it may fail the test itself.
+// For calls probe until it reports true, and returns the value from that call; condition completes the sentence "waiting for …". It fails
+// the test if the value stays the same for stallTimeout, or after totalTimeout, but waits without limit in a benchmark. The probe runs on
+// the caller's goroutine, so it may fail the test itself.
 func For[T any](t testing.TB, condition string, probe func() (value T, ok bool)) T {
 	t.Helper()
 	_, unlimited := t.(*testing.B)

@@ -58,7 +58,8 @@ func (r *Repository) Commit(ctx context.Context, parents []Hash, edits []FileEdi
 	return r.writeCommit(s, parents, after, info)
 }
 
-// applyEdits validates and stores the edited files, and returns before with the edits applied.
+// applyEdits stores the edited files as normalised git blobs, and returns a copy of before with the edits and removals applied. It stores
+// nothing and fails if a file is not text or exceeds maxFileBytes, or if the resulting paths are invalid.
 func (r *Repository) applyEdits(ctx context.Context, s *filesystem.Storage, before blobs, edits []FileEdit) (blobs, error) {
 	const op = "config.Commit"
 	after := maps.Clone(before)

@@ -272,7 +272,8 @@ func (l *Loader) loadWorkflowOverrides() {
 	}
 }
 
-// LoadWorkflow loads the workflow of a kind from a file, and checks the fields and roles that it names.
+// LoadWorkflow loads the workflow of a kind from a file, and checks its structure and the fields and roles that it names. Unknown required
+// fields are dropped. If the file has problems, they are reported and the workflow is not added to the configuration.
 func (l *Loader) LoadWorkflow(kind, file string) {
 	content := workflow.Definition{}
 	d := l.Read(file, &content)

@@ -79,7 +79,8 @@ func CustomFieldShape(extra ...Field) Shape {
 	}, extra...)...)
 }
 
-// loadCustomFields loads one file of custom fields and adds them to the kinds that it names.
+// loadCustomFields loads one file of custom fields and adds them to the kinds that it names. It reports and skips unknown kinds, invalid
+// fields and duplicate keys, and saves the shown_when conditions for resolveFieldConditions.
 func (l *Loader) loadCustomFields(file string) {
 	var content struct {
 		Kinds  []string      `yaml:"kinds"`

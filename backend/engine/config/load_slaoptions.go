@@ -77,7 +77,8 @@ func slaMetricNames() []string {
 	return names
 }
 
-// loadSLAOptions applies an options file to the SLA policy of the same name.
+// loadSLAOptions applies an options file to every target set of the SLA policy of the same name: reminders, the behaviour on reopening, the
+// approval target, and team agreements, which may be limited to some priorities. If there is no such policy, it only adds a notice.
 func (l *Loader) loadSLAOptions(file string) {
 	var content slaOptionsFile
 	d := l.Read(file, &content)

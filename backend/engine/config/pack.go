@@ -23,8 +23,8 @@ const (
 	maxParents       = 16
 )
 
-// Pack returns a git pack, without deltas, of the objects that are reachable from want but not from have. It ignores commits in have
-// that are not on this device.
+// Pack returns a git pack, without deltas, of the objects that are reachable from want but not from have. It ignores commits in have that
+// are not on this device. It fails if a commit in want is missing or the pack exceeds maxPackBytes.
 func (r *Repository) Pack(ctx context.Context, have, want []Hash) ([]byte, error) {
 	const op = "config.Pack"
 	r.mu.Lock()

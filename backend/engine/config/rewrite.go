@@ -130,7 +130,9 @@ func (r *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[str
 	return append(out, fresh...)
 }
 
-// rewriteEntry returns the lines of one mapping entry, from line to end, changed so that it holds wanted.
+// rewriteEntry returns the lines of one YAML mapping entry, from line to end, changed so that it holds wanted. An unchanged entry keeps its
+// text, and block mappings and lists are rewritten member by member. Any other value is rendered anew, and keeps its trailing comment if it
+// fits on one line.
 func (r *rewriter) rewriteEntry(entry *ast.MappingValueNode, wanted any, shape Shape, indent string, line, end int) []string {
 	var old any
 	if decode(entry.Value.String(), &old) == nil && reflect.DeepEqual(normalizeJSON(old), wanted) {
@@ -180,7 +182,9 @@ func isSameItem(a, b any) bool {
 	return false
 }
 
-// rewriteSequence returns the lines between from and to, changed so that the list holds items.
+// rewriteSequence returns the lines between from and to, changed so that the YAML list holds items in their order. Unchanged items keep
+// their text and comments even if they move, and a changed item keeps the comments above it. New items follow the style of the list's first
+// item.
 func (r *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Shape, indent string, from, to int) []string {
 	type item struct {
 		node             ast.Node

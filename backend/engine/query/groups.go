@@ -104,7 +104,8 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 	return days, nil
 }
 
-// validateRequest returns the index of the request's sort order, or an Invalid fault if the table cannot answer the request.
+// validateRequest returns the index of the request's sort order. It fails with fault.Invalid if the page size or offset is out of range, or
+// if the table lacks the sort order, a filter, a range column or the facet to group by.
 func (t *Table) validateRequest(op string, q *Request) (by int, err error) {
 	if q.Limit < 1 || q.Limit > limit.PageRowsMax || q.Offset < 0 {
 		return 0, fault.Newf(fault.Invalid, op, "A page holds between 1 and %d rows.", limit.PageRowsMax)

@@ -38,7 +38,8 @@ func (e *evaluation) poisonOutcome() *Outcome {
 	})
 }
 
-// buildWrites returns a write for every modified field and stamps the modified records.
+// buildWrites returns a write for every modified field and stamps the modified records. A list's write holds only its new items, and a new
+// record without modified fields gets one write that names no field.
 func (e *evaluation) buildWrites() []Write {
 	count := 0
 	for _, fields := range e.modifiedFields {

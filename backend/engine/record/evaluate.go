@@ -104,8 +104,9 @@ func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clo
 	}
 }
 
-// run applies the edit's mutations to the working copies, followed by its consequences, which are the mutations that the rules derive
-// from it. It then numbers new records and marks duplicates of unique values. It returns a Reason if the edit is rejected.
+// run applies the edit's mutations to the working copies, reactivating archived records where the edit calls for it, followed by its
+// consequences, which are the mutations that the rules derive from it. It then numbers new records and marks duplicates of unique values.
+// It returns a Reason at the first rejected mutation, or for a redaction edit that redacts nothing.
 func (e *evaluation) run() (*Reason, error) {
 	if e.edit.Action == ActionRedact && !slices.ContainsFunc(e.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change says that it removes something for good, and removes nothing."}, nil
@@ -151,7 +152,9 @@ func (e *evaluation) addWorkingCopy(before, s *State) *State {
 	return s
 }
 
-// applyMutation applies one mutation of the edit, or returns the reason for rejecting it.
+// applyMutation applies one mutation of the edit to its record's working copy, or returns the reason for rejecting it, such as an
+// inaccessible record or a failed guard. An unknown operation is skipped if the edit allows that, and otherwise rejected with ReasonNewer.
+// A mutation that resolves parked edits is only noted.
 func (e *evaluation) applyMutation(m *Mutation) (*Reason, error) {
 	switch {
 	case !isKnownOp(m.Op):

@@ -75,7 +75,8 @@ func (h *historyBuilder) addRejectedRows() {
 	}
 }
 
-// addMutationRows adds the rows for a mutation and for the fields in its With.
+// addMutationRows adds a history row with the old and new value for a mutation and for each field in its With, and remembers the new values
+// for later rows. Unknown operations and mutations that resolve parked edits get no row.
 func (h *historyBuilder) addMutationRows(m *Mutation) {
 	if !isKnownOp(m.Op) || resolvesParkedEdit(m) {
 		return
@@ -210,7 +211,8 @@ func (h *historyBuilder) isAppendedByEdit(id ID, item ID) bool {
 }
 
 // addRowsForWrite adds the history rows for a field that the leader changed as a consequence: one for each new list item or changed set
-// element, and otherwise one with the old and new value if they differ.
+// element, and otherwise one with the old and new value if they differ. A unique field gets a row even if its value is unchanged, so that
+// redaction can find the outcome.
 func (h *historyBuilder) addRowsForWrite(w *Write) {
 	c := Change{
 		Edit: h.edit.ID, Author: h.edit.Author, At: h.effectiveTime(), Action: h.edit.Action, Field: w.Field,

@@ -37,7 +37,8 @@ type matcher struct {
 
 var matchers = sync.Pool{New: func() any { return new(matcher) }}
 
-// match adds the matching documents of one part to the top hits.
+// match adds to the top hits the documents of one index part that match every clause, are of a wanted kind and are not deleted. A document
+// scores higher if the query matches its whole title, and if it is still open, unless the query is a number.
 func (m *matcher) match(p part, clauses []clause, kinds []string, typos bool, to *topHits) error {
 	all := p.documents()
 	m.part, m.typos = p, typos
@@ -138,7 +139,9 @@ func (m *matcher) matchClause(d clause) error {
 	}
 }
 
-// matchWord scores the documents that contain a word. It tries whole words first, because only a document's first match counts.
+// matchWord scores the documents that contain any spelling of a word. With allowPrefix it also matches terms that start with it and, if
+// typos are enabled and the word qualifies, terms that are one typo away. Whole words come first, because only a document's first match
+// counts.
 func (m *matcher) matchWord(word spellings, allowPrefix bool) error {
 	for _, spelling := range word {
 		if e, found := m.lookup(spelling); found {

@@ -51,7 +51,8 @@ func (in *Index) nextSegmentNumber() uint64 {
 	return in.lastSegmentNumber
 }
 
-// runFlusher flushes new documents to disk until the context ends.
+// runFlusher writes new documents to disk SaveDelay after a flush is requested, or sooner on flushNow, until the context ends. A failed
+// flush is logged and retried with the next change. It does not flush when the context ends.
 func (in *Index) runFlusher(ctx context.Context) {
 	for {
 		select {

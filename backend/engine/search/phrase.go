@@ -105,7 +105,8 @@ func postingsSize(candidates []candidate) (size int) {
 	return size
 }
 
-// extendMatches advances the partial matches by one word, in the documents that contain all wordCount words.
+// extendMatches keeps only the partial phrase matches that are directly followed by one of candidates, and advances them by that word. If
+// first is set, every occurrence of a candidate starts a match instead. It considers only the documents that contain all wordCount words.
 func (m *matcher) extendMatches(candidates []candidate, wordCount uint8, first bool) error {
 	m.occurrences = m.occurrences[:0]
 	for _, c := range candidates {

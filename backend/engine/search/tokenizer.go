@@ -32,7 +32,8 @@ const (
 	tokenUnhyphenated // a compound of letters and hyphens as one word: wifi for Wi-Fi. It follows the compound
 )
 
-// tokenize calls emit for each token of a text, in order.
+// tokenize splits a text into normalised search tokens and calls emit for each, in order. Words that are joined by a hyphen or a similar
+// separator are treated as the parts of a compound.
 func (t *tokenizer) tokenize(text string, emit func(word []byte, kind tokenKind)) {
 	t.emit = emit
 	if !norm.NFC.IsNormalString(text) {

@@ -73,8 +73,8 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 	}
 }
 
-// appendLoop is the appender, the only goroutine that writes the journal. Until the store closes, it writes queued saves in groups,
-// trims the journal and reissues edits that lost their ids.
+// appendLoop is the appender, the only goroutine that writes the journal. Until the store closes, it writes queued saves in groups, trims
+// the journal and reissues edits that lost their ids. With Config.Manual, it trims and reissues only on a settle request.
 func (s *Store) appendLoop() {
 	trimRequested, lost := s.trimSignal, s.reissueSignal
 	if s.cfg.Manual {
@@ -136,7 +136,9 @@ func estimateDraftBytes(d *record.Draft) int {
 	return size
 }
 
-// appendGroup seals a group of saves, writes them with one journal sync, makes them visible and replies to the callers.
+// appendGroup seals a group of saves, writes them with one journal sync, makes them visible and replies to the callers. Saves may become
+// visible before the sync, but success is reported only after it. A save that cannot be sealed fails alone, whereas a journal error fails
+// them all.
 func (s *Store) appendGroup(group []*appendRequest) {
 	s.resetSkewedClock()
 	s.dropEndedIncarnations()

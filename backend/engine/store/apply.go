@@ -247,7 +247,8 @@ func (d *decision) decodeEdit() error {
 	return nil
 }
 
-// applyOutcome validates one outcome and computes its sequence, history, state and log rows.
+// applyOutcome advances the applier's frontier by one outcome, and computes its sequence, history, state and log rows and any redaction. It
+// fails if the outcome is not the next commit, or does not match its edit or the entry's space.
 func (a *applier) applyOutcome(d *decision) error {
 	o := &d.outcome
 	if o.Commit != a.frontier.Commit+1 {

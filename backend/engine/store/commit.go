@@ -55,7 +55,9 @@ func (s *Store) writeLocked(c *storeUpdate) error {
 	return err
 }
 
-// updateMemory applies an update to the in-memory state. The caller holds writing and mu.
+// updateMemory applies an update to the in-memory tentative edits, missing blobs, frontier, redactions, Raft position and import state. It
+// drops the cached views of the affected records, or all if c.everything is set, and increments the revision. The caller holds writing and
+// mu.
 func (s *Store) updateMemory(c *storeUpdate) {
 	s.pending.remove(c.removed)
 	for _, e := range c.removed {

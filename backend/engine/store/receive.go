@@ -59,8 +59,9 @@ func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]
 	return edits, nil
 }
 
-// receive classifies verified edits as known, new or forked. It stores new ones as tentative and quarantines forked ones. It fails with
-// Gap if the run does not follow the stored edits. The caller holds writing.
+// receive stores the new edits of a verified run as tentative, counts the known ones, and quarantines the first forked edit and every edit
+// after it. It fails with Gap if edits are missing before the run, and returns success without storing anything if the stored edits have a
+// gap that the run does not fill. The caller holds writing.
 func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	space, incarnation := edits[0].Space, edits[0].ID.Incarnation
 	var result Received
@@ -141,8 +142,8 @@ func fillsGap(run []*record.Edit, first *record.Edit, held uint64, last record.H
 	return false
 }
 
-// commitReceived durably writes the edits of a run. Unknown edits from this device mean that a clone of it exists or existed, so new
-// incarnations are started.
+// commitReceived durably writes the edits of a run and advances the clock past the new ones, or does nothing if there are no rows to write.
+// A fork is counted and logged. Unknown edits from this device mean that a clone of it exists or existed, so new incarnations are started.
 func (s *Store) commitReceived(c *storeUpdate, from record.Incarnation, forked bool) error {
 	if len(c.set.rows) == 0 {
 		return nil

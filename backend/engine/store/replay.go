@@ -120,7 +120,8 @@ func (j *journal) readSegment(number int) (segmentContents, error) {
 	return c, j.parseFrames(&c, raw)
 }
 
-// parseFrames reads a segment's frames into c. The length fields let it skip frames with damaged bodies.
+// parseFrames reads a segment's complete saves into c and notes how many leading bytes are intact. It skips damaged frames and drops the
+// unfinished save before them. Damage marks the segment as broken only if a valid frame follows, so a torn end does not.
 func (j *journal) parseFrames(c *segmentContents, raw []byte) error {
 	var open save
 	at, intactSoFar := int64(segmentHeadBytes), true
@@ -215,8 +216,9 @@ func errWrongJournalKey(err error) error {
 	return errWrongKey(errors.Join(errors.New("a frame of the journal does not open"), err))
 }
 
-// recoverSegment passes a segment's edits to each and registers the segment, or moves it aside if it is damaged. The last segment is
-// reopened for writing. knownSize is the size that it is known to have had, or zero.
+// recoverSegment passes a segment's readable edits to each, and then registers the segment and reopens it for writing if it is the last. A
+// segment that is broken, or intact for less than knownSize, is moved aside and reported as damaged instead, and one without intact bytes
+// is deleted. knownSize is the size that it is known to have had, or zero.
 func (j *journal) recoverSegment(
 	c segmentContents, knownSize int64, last bool, each func(journalEdit, *record.Header) error,
 ) (damaged bool, err error) {

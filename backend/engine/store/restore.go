@@ -74,7 +74,8 @@ func (s *Store) beginRestore() (*database, error) {
 	return s.createDatabase()
 }
 
-// loadSnapshot reads a snapshot stream into an empty database and verifies every space's digest.
+// loadSnapshot reads a snapshot stream into the empty database fresh, and verifies the stream's checksum and every space's digest. It fails
+// if the snapshot is damaged, disk space is short or ctx ends, and leaves the rows written so far in fresh.
 func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) error {
 	in := bufio.NewReaderSize(r, 1<<16)
 	magic := make([]byte, len(snapshotMagic))

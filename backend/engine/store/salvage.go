@@ -109,7 +109,8 @@ type logReplayer struct {
 	applied int
 }
 
-// addRow adds one log row to the current entry, first applying that entry if the row starts another.
+// addRow adds one log row to the current entry, first applying that entry if the row starts another. A commit that is out of sequence,
+// unreadable or redacted marks its space as broken without an error: the current entry is discarded and the space's later rows are ignored.
 func (r *logReplayer) addRow(ctx context.Context, key, value []byte) error {
 	space, rest, ok := splitSpace(key)
 	if !ok || len(rest) != 8 {

@@ -249,8 +249,9 @@ func (i *SpaceImport) isSpaceRow(key []byte) bool {
 	return ok && space == i.frontier.Space && len(key) <= maxKeyBytes && bytes.IndexByte([]byte(spaceFamilies), key[0]) >= 0
 }
 
-// Finish verifies the digest and atomically installs the space at its frontier. If the digest is wrong, it discards the import and
-// returns a corrupt fault.
+// Finish verifies the digest and atomically installs the space at its frontier, replacing the local state if the import was staged. It
+// rebases the tentative edits, starts new incarnations and has lost edits of this device reissued. If the digest is wrong, it discards the
+// import and returns a corrupt fault.
 func (i *SpaceImport) Finish(ctx context.Context) error {
 	s := i.store
 	s.writing.Lock()

@@ -137,7 +137,9 @@ func (s *Store) newDiskGuard(reserve uint64) *diskGuard {
 // Blobs returns the store of attached files.
 func (s *Store) Blobs() *Blobs { return s.blobs }
 
-// start opens the database, blobs and journal and starts the background goroutines. On error the caller must call closeAfterFailedOpen.
+// start checks the folder, opens the database and blobs, replays the journal and starts the background goroutines. A damaged database is
+// replaced, its readable commits are replayed unless Config.Rebuild is set, and the store is marked as recovering. On error the caller must
+// call closeAfterFailedOpen.
 func (s *Store) start(ctx context.Context) error {
 	if err := checkFormat(s.cfg.Dir); err != nil {
 		return err

@@ -2,8 +2,8 @@ package vocabulary
 
 import "slices"
 
-// KindsOf returns the kinds that characteristic headings point to: none if the table has no such headings, and several, the likeliest
-// first, if they are ambiguous.
+// KindsOf returns the kinds that characteristic headings of assets, licences, supplies, locations or suppliers point to, the likeliest
+// first if they are ambiguous. It returns nil if there are no such headings, or if the table looks like a plain list of tickets or people.
 func KindsOf(headings []string) []string {
 	normalised := normaliseAll(headings)
 	if namesField(normalised, ticketHeadings, "priority", "urgency", "resolved_at") {

@@ -58,8 +58,9 @@ func ReadHolidays(text string, today sla.Date) (Holidays, error) {
 	return found, nil
 }
 
-// addHolidays adds the all-day occurrences of a series to found, or a single Yearly holiday if it repeats on a fixed date. A series
-// with other occurrences is counted as skipped.
+// addHolidays adds the all-day occurrences of a series to found, or a single Yearly holiday if it repeats on a fixed date. Other recurrence
+// rules are expanded from last year to holidayYearsAhead years ahead, and found.LastYear is set if one continues beyond that. A series with
+// occurrences that are not all-day is counted as skipped.
 func (f *file) addHolidays(found *Holidays, s series, today sla.Date) error {
 	if s.master != nil && !coversWholeDays(s.master.start, s.master.length) && len(s.overrides) == 0 {
 		found.Skipped++

@@ -16,8 +16,9 @@ type series struct {
 	overrides []*event
 }
 
-// series groups the file's events by UID, in the order of the file, and drops revisions that a higher SEQUENCE has replaced. Masters
-// that share both UID and SEQUENCE all count: some holiday feeds give every event the same UID.
+// series groups the file's events by UID into a master and its overrides, and drops masters that a higher SEQUENCE has replaced. Masters
+// that share both UID and SEQUENCE all count, because some holiday feeds give every event the same UID. The series come in file order,
+// followed by those that have overrides but no master.
 func (f *file) series() ([]series, error) {
 	var masters []*event
 	var overridden []string
@@ -125,7 +126,8 @@ func (f *file) occurrences(s series, horizon time.Time) ([]occurrence, error) {
 	return all, nil
 }
 
-// scheduled returns, by slot, what the master's DTSTART, RRULE and RDATE properties generate.
+// scheduled returns, by slot, the occurrences that the master's DTSTART, RRULE and RDATE properties generate, following rules up to
+// horizon. It returns nil for a series without a master, and fault.Invalid if a rule is unsupported or the file has too many occurrences.
 func (f *file) scheduled(s series, horizon time.Time) (map[time.Time]occurrence, error) {
 	master := s.master
 	if master == nil {

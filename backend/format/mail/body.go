@@ -15,8 +15,9 @@ import (
 	"holdfast/backend/format/icalendar"
 )
 
-// readBody fills in the text, the attachments (also those inside winmail.dat), and any bounce report or invitation. It sets Partial if
-// content was unreadable or over a limit.
+// readBody fills in the text, the attachments (also those inside winmail.dat), placeholders for inline images, and any invitation or bounce
+// report. A bounce report also marks the mail as automatic. Text and attachments are cut to their limits, and Partial is set if content was
+// unreadable or over a limit.
 func (m *Mail) readBody(e *enmime.Envelope) {
 	placeholders := map[string]string{} // by Content-ID
 	var packed winmail

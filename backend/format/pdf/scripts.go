@@ -106,8 +106,8 @@ func (d *Document) fontFor(r rune, style face) (rune, string) {
 	return known.rune, known.family
 }
 
-// findFont returns the character and the family that can print it: "" for the run's own font, else the built-in text font or a system
-// font. If none can, it notes the script as missing and returns the box.
+// findFont returns the character and the family that can print it: "" for the run's own font, else the built-in text font or a system font.
+// If none can, or if the script needs glyph shaping, it notes the script as missing and returns the replacement box.
 func (d *Document) findFont(r rune, style face) (rune, string) {
 	own := plain
 	if style == mono {

@@ -32,8 +32,8 @@ type separatorFit struct {
 	rows      []Row
 }
 
-// findSeparator sets t.Separator, unless it is already set, to the one that the file declares or that gives the rows equal widths. If
-// several fit, it sets t.Question instead.
+// findSeparator sets t.Separator, unless it is already set, to the one that the file declares or that gives most rows equal widths. If
+// several fit, it sets t.Question instead. If none fits, it uses one that leaves the table as a single column, or else a comma.
 func (t *Table) findSeparator(from io.ReadSeeker) error {
 	if t.Separator != "" {
 		return nil

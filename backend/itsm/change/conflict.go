@@ -62,7 +62,8 @@ type Schedule struct {
 	RelatedAssets func(asset record.ID) []record.ID
 }
 
-// Conflicts returns all conflicts of a change, longest first. A change without dates has none.
+// Conflicts returns the schedule conflicts of a change, longest first: overlaps with other changes on the same or related assets or by the
+// same person, time in a blackout period, and time outside its maintenance windows. A change without dates has none.
 func (s *Schedule) Conflicts(planned *Planned) []Conflict {
 	if !planned.hasDates() {
 		return nil

@@ -55,7 +55,8 @@ type Notice struct {
 	Contact          string
 }
 
-// Text drafts the notice. translate returns a sentence in the reader's language.
+// Text drafts the notice about a change, saying whether it is planned, under way, cancelled or finished, and with what result. It adds what
+// is affected, the reason for a scheduled change, and whom to contact. translate returns a sentence in the reader's language.
 func (n *Notice) Text(translate func(string) string) string {
 	var lines []string
 	add := func(sentence string, values ...any) {

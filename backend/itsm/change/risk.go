@@ -99,8 +99,9 @@ type Assessment struct {
 	Unanswered  []string // the keys of the unanswered questions
 }
 
-// Assess computes the risk of a change from the answers (by question key) and from the first matching condition. The higher of the two
-// applies.
+// Assess computes the risk of a change from the weighted answers (by question key) and from the first matching condition, and the higher of
+// the two applies. If any answer is missing or out of range, its question is listed as unanswered, the score is -1, and only the condition
+// counts.
 func (m *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 	a := Assessment{Score: -1}
 	for _, question := range m.Questions {

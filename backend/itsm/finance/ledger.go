@@ -119,8 +119,9 @@ func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 	return worth
 }
 
-// Ledger returns the ledger entries for the days [from, to). A payment in a foreign currency is converted at the rate of its day.
-// Payments without a rate are left out and returned as unrated.
+// Ledger returns the ledger entries for the days [from, to), splitting each payment evenly among its services and over the months that it
+// covers, within its own period of validity. A payment in a foreign currency is converted at the rate of its day. Payments without a rate
+// are left out and returned as unrated.
 func Ledger(payments []Payment, currency string, rates []Rate, from, to sla.Date) (entries []Entry, unrated []*Payment) {
 	for i := range payments {
 		p := &payments[i]

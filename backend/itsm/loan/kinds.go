@@ -18,6 +18,7 @@ const (
 	stateBack = "back"
 )
 
+// kinds returns the one kind of this area: a numbered loan with a borrower, a return date and a deposit.
 func kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Kind, Label: "Loan", Prefix: "LOA", Title: trait.FieldTitle, Like: "ticket",
@@ -29,6 +30,7 @@ func kinds() []record.Kind {
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Tagged, trait.HasComments, trait.Linked)}
 }
 
+// workflows returns the workflow of a loan, which is first lent out and then back.
 func workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,

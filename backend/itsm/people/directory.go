@@ -61,8 +61,9 @@ type Update struct {
 // DirectoryID returns the value that links a person to a directory entry.
 func DirectoryID(directory record.ID, entry string) string { return directory.String() + "/" + entry }
 
-// PlanSync compares a directory's entries with the existing people and returns the updates to apply. People whose account is gone or
-// disabled are deactivated. active is the number of the directory's people who were active before the sync.
+// PlanSync compares a directory's entries with the existing people and returns a summary and the updates that create, change or deactivate
+// people. People whose account is gone or disabled are deactivated, while ambiguous accounts are skipped and reported as conflicts. active
+// is the number of the directory's people who were active before the sync.
 func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (run DirectoryRun, updates []Update, active int) {
 	run.Read = len(entries)
 	matched, ids, staying := match(directory, entries, existing), map[string]record.ID{}, map[record.ID]bool{}

@@ -109,8 +109,9 @@ func (m *matching) competingAccounts(entry *Entry, found candidates) []*Entry {
 	return []*Entry{entry}
 }
 
-// link pairs an account with the unlinked person who has its email address, or else its login, and records that in m.people. If the
-// match is ambiguous, it marks the account as skipped and its candidates as contested. It returns a description of any conflict, or "".
+// link pairs an account with the unlinked person who has its email address, or else its login, records that in m.people, and returns a
+// description of any conflict, or "". An ambiguous account is marked as skipped and its candidates as contested, but an existing pairing
+// stays. A disabled account never causes a conflict, and is paired only with a person whom no enabled account claims.
 func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
 	if entry.Disabled { // an old account may still carry the address of a new one, which then comes first

@@ -148,8 +148,8 @@ func keywordIDs(reports []Report) [][]int {
 	return all
 }
 
-// similarPairs returns all pairs of similar reports of the same service, most similar first, then oldest first. Only reports that share
-// a word are compared.
+// similarPairs returns the pairs of reports that belong to the same service, are at most clusterSpan apart, share a word and reach
+// minSimilarity. The reports must be sorted oldest first. The pairs come most similar first, then oldest first.
 func similarPairs(reports []Report, words [][]int) []pair {
 	reportsByWord := map[int][]int{}
 	compared := make([]int, len(reports)) // for each report, 1 + the index of the report that it was last compared with

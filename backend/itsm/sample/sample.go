@@ -350,7 +350,8 @@ func (b *recordBuilder) addLinks(links map[string][]string) error {
 	return nil
 }
 
-// addStep adds the mutations of a later edit.
+// addStep adds the mutations for a later event in a sample record's history: its field values, rating, note and reply, attributed to the
+// step's author and time.
 func (b *recordBuilder) addStep(step *sampleStep) error {
 	if err := b.setOrigin(step.Ago, step.By); err != nil {
 		return err

@@ -102,8 +102,9 @@ func withVote(counted []Vote, vote Vote) []Vote {
 	return counted
 }
 
-// evaluate computes each group's outcome from the counted votes. A round is approved when all binding groups approve, and refused as
-// soon as one cannot reach its quorum.
+// evaluate computes the outcome of each group and of the round from the counted votes. The round is approved when all binding groups
+// approve, and refused as soon as one of them cannot reach its quorum. Advisory groups have no effect on it, and a round without binding
+// groups keeps waiting.
 func evaluate(round *Round, counted []Vote) Result {
 	result := Result{Counted: counted}
 	var binding []Outcome

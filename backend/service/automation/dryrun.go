@@ -9,8 +9,9 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// DryRun replays a record's history up to now and returns when a rule would have fired. The rule's own effects and their consequences
-// are not simulated. requesterField names the field that holds the requester.
+// DryRun replays a record's history and returns the times at which a rule would have fired, on edits or after periods of inactivity up to
+// now. Parked and poison edits are ignored, and the rule's own effects are not simulated. requesterField names the field that holds the
+// requester.
 func DryRun(
 	rule *Rule, kind *record.Kind, rows []record.Change, requesterField string, refers func(record.ID, string) bool, now time.Time,
 ) []time.Time {

@@ -43,7 +43,8 @@ type Submission struct {
 	unescaped string
 }
 
-// Fill validates answers against a form and computes the request's title, text and price. Answers to hidden questions are dropped.
+// Fill validates answers against a form and computes the request's title, Markdown text and price from the valid ones. Missing or invalid
+// answers are reported in the submission's Errors by question key, and answers to hidden questions are dropped.
 func (f *Form) Fill(answers map[string]string) Submission {
 	accepted := map[string]string{}
 	if requester := strings.TrimSpace(answers[RequesterKey]); requester != "" {

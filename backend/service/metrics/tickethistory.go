@@ -94,7 +94,9 @@ func (h *TicketHistory) addFirstContactPoint(f *Fact) {
 	)
 }
 
-// addSLAPoints adds the outcome of each SLA clock, and the times to response and resolution in business hours.
+// addSLAPoints adds a met or breached outcome for each SLA clock, and the times to response and resolution in business hours. A running
+// clock of an open ticket counts as breached at its future deadline. A clock that ended only because the ticket was cancelled gets no met
+// outcome, and an imported first response of unknown time gets none at all.
 func (h *TicketHistory) addSLAPoints(f *Fact) {
 	var worked []time.Duration
 	for _, c := range h.Clocks {

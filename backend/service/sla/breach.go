@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// evaluateCycle computes one run of an SLA clock, with its deadline and breaches, under each set of targets that applied during it. It
-// returns false if no target applies at its end and none was breached.
+// evaluateCycle computes the status, deadline and breaches of one run of an SLA clock, under each set of targets that applied during it.
+// For the resolution clock, a manual due time replaces the targets from the moment it was set. It returns false if no target applies at the
+// run's end and none was breached.
 func (ti *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	clock := Clock{Metric: c.metric, PartyName: c.party.name, Status: Running, Start: c.from}
 	end := ti.now

@@ -65,8 +65,8 @@ type Reached struct {
 	At       time.Time
 }
 
-// Reminders returns the steps that running clocks have reached by now, and when the next one is due (zero if never). Offsets are in
-// elapsed time, not open time, because that is how people plan.
+// Reminders returns the steps that running clocks have reached by now, and when the next one is due (zero if never). It returns nothing
+// while the ticket's clocks are paused. Offsets are in elapsed time, not business hours, because that is how people plan.
 func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time, err error) {
 	s := newTimeline(events, now)
 	s.deadlinesOnly = true

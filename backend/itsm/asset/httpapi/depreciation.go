@@ -196,7 +196,9 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 	return in.Download("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
 }
 
-// computeBookValues computes the depreciation of all assets that were owned during a fiscal year.
+// computeBookValues returns the opening value, depreciation and closing value of each asset that was owned during a fiscal year, highest
+// closing value first, with totals by class and overall. It defaults to the current year, can be limited to one class, and leaves out
+// archived assets.
 func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput) (BookValueReport, error) {
 	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {

@@ -52,8 +52,9 @@ func (s routes) registerReceipts(router huma.API) {
 	)
 }
 
-// handOver marks assets as issued to a person or as returned, in one atomic edit, and then creates a receipt. If a receipt with the
-// given id exists, it returns that and changes nothing.
+// handOver marks assets as issued to a person or as returned, in one atomic edit, and then creates and returns a receipt. If a receipt with
+// the given id exists, it returns that and changes nothing. It fails with fault.NotFound, before any change, if one of the assets is not
+// available on this device.
 func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.RecordView], error) {
 	const op = "api.handOver"
 	v, err := s.Services(op)

@@ -168,8 +168,9 @@ func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	}
 }
 
-// findAssetByCode returns the asset with a scanned code, or the zero id. It tries the tag, the serial number and the number, in that
-// order, and prefers assets that are not retired.
+// findAssetByCode returns the asset with a scanned code, or the zero id. It tries the code as a record id, and then each of its possible
+// spellings as a tag, a serial number and a record number, ignoring case if necessary. Among several matches, it prefers assets that are
+// not retired.
 func findAssetByCode(v *api.Services, code string) record.ID {
 	table := v.Tables.For(asset.Asset)
 	if id, err := api.ParseID(code); err == nil { // labels of assets without a number carry the id
@@ -288,8 +289,9 @@ func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stock
 	return api.Respond(c.view(maxAssetsPerOutcome), nil)
 }
 
-// view classifies the seen and expected assets as found, elsewhere, retired, missing or on loan. It counts all of them and lists up to
-// maxAssets for each outcome.
+// view returns the stocktake's rounds, its unknown codes, and its assets classified as found, elsewhere, retired, missing or on loan, with
+// a total and up to maxAssets entries for each outcome. An unseen asset that is on loan does not count as expected, and one with the same
+// tag as a seen asset is left out as a duplicate.
 func (t *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
 	for _, round := range t.rounds {

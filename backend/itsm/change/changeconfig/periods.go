@@ -39,7 +39,8 @@ func periodShape() config.Shape {
 	)
 }
 
-// loadPeriod loads one maintenance window or blackout period. It returns false if the file does not say when the period is.
+// loadPeriod loads one maintenance window or blackout period, and reports its problems to the loader. It returns false if the file cannot
+// be read, does not give exactly one of a recurrence, single times and a calendar, or names a calendar that is unknown or always open.
 func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 	var content struct {
 		Label    string `yaml:"label"`

@@ -63,8 +63,9 @@ func eventOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	return known
 }
 
-// alertedOutages derives outages from the critical alerts of each service, merging those that overlap. They are titled with the
-// service's name, because alert texts are not meant for the public.
+// alertedOutages derives the outages that had not ended by from out of each service's critical alerts, merging those that overlap. A
+// silenced alert counts as announced maintenance, and any other as downtime. The outages are titled with the service's name, because alert
+// texts are not meant for the public.
 func alertedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(alert.Kind)
 	for _, service := range ServicesInUse(r) {

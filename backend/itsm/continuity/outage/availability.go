@@ -18,8 +18,9 @@ type Availability struct {
 	Failures int
 }
 
-// ComputeAvailability computes the availability in [from, to) from the outages of a service and its dependencies. A nil calendar is
-// always open.
+// ComputeAvailability computes the agreed service time, the downtime and the number of failures in [from, to), counting only the calendar's
+// open hours; a nil calendar is always open. Announced outages reduce the agreed time instead of counting as downtime, and impaired service
+// is ignored. Outages less than minFailureGap apart count as one failure.
 func ComputeAvailability(calendar *sla.Calendar, from, to time.Time, outages []Outage) Availability {
 	var announced, down []sla.Span
 	for _, o := range outages {

@@ -135,8 +135,9 @@ func (e *Event) progressEntries() map[string][]TimelineEntry {
 	return byStep
 }
 
-// PrepareEntry validates a new timeline entry and returns why it is refused, or "". An entry that reopens a step is made to list the
-// entries that it undoes, so that concurrent entries by others survive.
+// PrepareEntry returns why a new timeline entry is refused, or "": its time is before the event or in the future, its note is empty, its
+// step is unknown, or it completes a decision without a valid answer. It clears an answer that does not apply. An entry that reopens a step
+// is made to list the entries that it undoes, so that concurrent entries by others survive.
 func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) string {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {

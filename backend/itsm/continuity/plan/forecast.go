@@ -144,7 +144,9 @@ func (p *Progress) linkPrerequisites(earlier map[string]*Progress) {
 	}
 }
 
-// applyTimeline sets a step's status and times from its timeline entries, oldest first. Done takes precedence over skipped.
+// applyTimeline sets a step's status, times, participants and given answers from its timeline entries, which come oldest first. Done takes
+// precedence over skipped, and skipped over begun. A step that is under way is expected to end after its planned duration, but not before
+// now.
 func (p *Progress) applyTimeline(entries []TimelineEntry, now time.Time) {
 	first := map[string]time.Time{}
 	for _, entry := range entries {
@@ -204,7 +206,9 @@ func (p *Progress) readyAt(start time.Time) time.Time {
 
 func (p *Progress) plannedDuration() time.Duration { return time.Duration(p.Minutes) * time.Minute }
 
-// schedule computes the times of all steps and returns the steps in the order in which they were scheduled.
+// schedule computes the times of the steps, always taking next the one that can start earliest among those whose predecessors are
+// scheduled, and returns them in that order. It also makes each person's next open step a successor of their previous one, unless the two
+// exclude each other, so that delays carry over.
 func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	var due []*Progress
 	for i := range f.Steps {

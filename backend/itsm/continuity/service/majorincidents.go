@@ -138,8 +138,9 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 	return drafts, nil
 }
 
-// statusPageDrafts returns the edits that publish an update on the outages of a major incident. The first update creates an outage.
-// Once the incident is over, its outages get its end time.
+// statusPageDrafts returns the edits that publish an update on the outages of a major incident; once the incident is over, ongoing outages
+// also get its end time. If there is no outage to update, as on the first update or after a recurrence, it creates one. That fails with
+// fault.Invalid if the update has no heading and the ticket names no service.
 func statusPageDrafts(
 	d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate,
 ) (drafts []record.Draft, err error) {

@@ -122,8 +122,9 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
 
-// findExpiries returns the contracts, licences, certificates, domains and warranties that expire or need notice within in.Days, most
-// urgent first, with totals by type. Except for warranties, it includes overdue ones.
+// findExpiries returns the contracts, licences, certificates, domains and warranties that expire or need notice within in.Days, most urgent
+// first, with counts and costs by type. It includes overdue contracts, and licences, certificates and domains that expired within the last
+// overdueDays, but no expired warranties.
 func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
 	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {

@@ -190,7 +190,8 @@ func licenceUses(v *api.Services, program, metric string, pool []*record.State) 
 	return uses, nil
 }
 
-// usesByPerson counts each person once, however many devices they have. A device without a user counts as one person.
+// usesByPerson returns one seat for each person who is a named user of a licence in the pool or has the program installed, however many
+// devices they have. The seat is for the newest version that they use. A device without a user takes a seat of its own.
 func usesByPerson(v *api.Services, installed []installation, pool []*record.State) []LicenceUse {
 	var uses []LicenceUse
 	at := map[string]int{}

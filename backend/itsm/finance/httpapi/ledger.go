@@ -40,7 +40,9 @@ func CostModels(r *api.ReadContext, zone *time.Location) (all []finance.Budget) 
 	return all
 }
 
-// Ledger returns all costs of the days in [from, to), with notes on those that it could not price.
+// Ledger returns the costs of visits, signed contracts, licences and expenses at the selected sites for the days in [from, to), in the
+// accounting currency. Archived contracts and licences are included. Payments without an exchange rate and work without an hourly rate are
+// left out and described in notes.
 func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (entries []finance.Entry, notes []string) {
 	zone := localizer.Location
 	payments, unpriced := visitPayments(r, metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})

@@ -84,7 +84,10 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 	return append(s.personEdits, drafts...), err
 }
 
-// route returns the outcome to record for the mail, and the edits that carry it out. There is always at least one draft.
+// route returns the outcome to record for the mail and at least one draft that carries it out. Loops, duplicates and reactions such as
+// bounces that match no ticket are set aside; other mail without a ticket opens one, as does a public reply to a closed or archived ticket.
+// The rest becomes a reply, a rating or, if automatic or internal, a note, and an agent's verified internal answer to a page assigns them
+// an unassigned ticket.
 func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	t := r.findThread()
 	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
@@ -204,8 +207,9 @@ func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	}
 }
 
-// newTicketDrafts returns the edits that create an incident from the mail, linked to related if that is not nil. The other recipients
-// become watchers. If an agent forwards a mail, its original author becomes the requester and the agent's remark a note.
+// newTicketDrafts returns the edits that create an incident from the mail, linked to related (if not nil) and to the tickets of the mail's
+// other copies. Unless the mail is automatic, up to maxMailWatchers other recipients become watchers, and a note reports any excess. If an
+// agent forwards a mail, its original author becomes the requester and the agent's remark a note.
 func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	var m, remark *ticketservice.Message
 	requester, title := r.requester(), r.title()

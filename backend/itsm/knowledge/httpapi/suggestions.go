@@ -57,8 +57,9 @@ const (
 	maxHitsPerWord = 50 // articles scored for each word
 )
 
-// suggestArticles returns the published articles that best match a text. It scores them by how many of the text's keywords they
-// contain, and rare words count for more.
+// suggestArticles returns up to in.Limit published articles that best match a text's keywords, with rare words counting for more, and how
+// many tickets each has helped. An article qualifies only if it has a keyword in its title, or contains several keywords and more than a
+// third of those searched for.
 func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[SuggestedArticles], error) {
 	v, err := s.Services("api.fittingArticles")
 	if err != nil {

@@ -44,8 +44,9 @@ type signalRecorder struct {
 	drafts  []record.Draft
 }
 
-// add collects the edits for one signal: it finds or creates the alert that the signal is about, and counts or clears it. A new
-// occurrence also clears the earlier ones of its series.
+// add collects the edits for one signal: it finds or creates the signal's alert, and counts or clears it unless it is archived. A signal
+// that names its occurrence also clears the other firing alerts of its series. A clear signal without an occurrence clears them all, and
+// creates an alert only if it has an end time and the series has none yet.
 func (r *signalRecorder) add(s *alert.Signal) error {
 	start, end := s.Times(r.now)
 	series := []string{s.SeriesID(r.origin).String()}

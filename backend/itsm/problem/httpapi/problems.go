@@ -136,7 +136,8 @@ func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[Proble
 	return api.Respond(list, nil)
 }
 
-// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause.
+// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
+// title was erased, and stops after the page on which it reaches maxCandidateIncidents.
 func recentUnexplainedIncidents(v *api.Services, since time.Time) ([]problem.Report, error) {
 	table := v.Tables.For(ticket.Incident)
 	var reports []problem.Report

@@ -99,8 +99,9 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	return file, err
 }
 
-// reportsFor computes the requested metric, or all metrics of the service report. Those that the filters do not fit are left out, with
-// a note on the first report.
+// reportsFor computes the requested metric, or all metrics of the service report, which shows charges instead of costs when it is filtered
+// by customer. An error in the first metric is returned. Later metrics that the filters do not fit are left out, with a note on the first
+// report.
 func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {

@@ -8,7 +8,9 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// checkReportOptions rejects options that would have no effect, so that nobody misreads the result.
+// checkReportOptions rejects an unknown metric, and options that would have no effect, so that nobody misreads the result. Those are a
+// named period together with dates, drill-down options without Explain, a grouping for the service report, a statistic for a metric that is
+// not a duration, and any period but today for a forecast.
 func checkReportOptions(known metrics.Catalogue, name string, params ReportParams, drillDown DrillDown) error {
 	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
 	named, dated := params.Period != "" && params.Period != "all", params.From+params.To != ""

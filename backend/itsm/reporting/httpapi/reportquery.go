@@ -120,8 +120,9 @@ var kindByDimension = map[metrics.Dimension]string{
 	metrics.Customer: customer.Customer,
 }
 
-// resolveKeys returns the keys that a filter value matches, by key or label. It rejects an unknown value, so that a typo does not look
-// like a result of 0.
+// resolveKeys returns the keys that a filter value matches by id, record title (also of archived records), key, label or workflow phase.
+// The value "me" means the current user or their teams. An unknown value fails with fault.Invalid and a list of the valid ones, so that a
+// typo does not look like a result of 0.
 func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
 	switch kind := kindByDimension[d]; {
 	case word == metrics.None || b.HasRecord(word):

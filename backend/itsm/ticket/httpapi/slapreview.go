@@ -85,7 +85,9 @@ func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bo
 	return effects, err
 }
 
-// compareDueTimes compares the due times of open tickets with those that the draft would give them.
+// compareDueTimes counts the open tickets that would fall due earlier or later under a draft configuration, or become overdue at once, and
+// lists up to maxPreviewExamples of them. Unless all is true, it may check only some of the tickets. It returns a partial result without an
+// error if ctx ends, and Left counts the unchecked tickets.
 func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (SLAImpact, error) {
 	tickets, now := v.Tables.For(ticket.Incident), v.Now()
 	open := tickets.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}})

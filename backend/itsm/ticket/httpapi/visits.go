@@ -196,7 +196,8 @@ func inRouteOrder(jobs []JobView) []JobView {
 	return ordered
 }
 
-// jobView returns what a technician needs to get to a job.
+// jobView returns a job's start, due time, location, contact, site address and the current user's latest visit. For a task, the location
+// and contact come from its parent record. An explicit due date takes precedence over the computed one.
 func jobView(v *api.Services, state *record.State) (JobView, error) {
 	job := JobView{RecordSummary: v.RecordSummary(state.ID), Pending: state.Pending > 0}
 	about := state // the record that holds location and requester
@@ -394,8 +395,8 @@ func technicianName(v *api.Services, r visit.Report) string {
 // maxPresumedDevices limits the requester's assets shown if the job names none.
 const maxPresumedDevices = 3
 
-// jobDevices returns the assets linked to a job or, for a task, to its parent. If there are none, it returns the requester's assets in
-// use.
+// jobDevices returns the assets linked to a job or, if there are none, to its parent, each with its last ticket; a parent that is an asset
+// counts itself. Failing that, it returns up to maxPresumedDevices of the requester's assets in use, marked as presumed.
 func jobDevices(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 	devices := []DeviceAtJob{}
 	parent, err := v.Store.View(state.Shown(task.FieldFor).AsRef())

@@ -247,8 +247,9 @@ func (f *fulfilment) dropTasks() []record.Mutation {
 	return steps
 }
 
-// advanceRequest returns the transitions that move the request into fulfilment once the first task is done, and resolve it after the
-// last one. A request that was reopened after all its tasks were done stays open.
+// advanceRequest returns the transitions that move a just-approved request into fulfilment once a task is done, and that resolve a request
+// when no task remains open. It returns none if the request is not in an open phase, has no done task (dropped ones do not count), or was
+// reopened after its last task was finished.
 func (f *fulfilment) advanceRequest(status string) []record.Mutation {
 	var done, last int64 // how many are done, and when the last one was finished
 	open := 0

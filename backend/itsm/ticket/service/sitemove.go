@@ -154,8 +154,9 @@ func withRecord(id record.ID, mutations []record.Mutation) []record.Mutation {
 	return mutations
 }
 
-// arrivalDraft returns the edit that creates a ticket at its new site: every field with its author and time, and as much of the
-// conversation as fits.
+// arrivalDraft returns the system edit that creates a moved ticket at its new site, with its fields, their authors and times, and as much
+// of the conversation as fits. The old numbers become former numbers, the ticket records where it came from, and an archived ticket stays
+// archived. A note lists any conflicting values and references that only the old site can show.
 func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID) (record.Draft, error) {
 	mutations := []record.Mutation{{Op: record.OpCreate, Kind: old.Kind, By: old.Created.Author, On: old.Created.When()}}
 	var names []string

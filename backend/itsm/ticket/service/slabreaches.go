@@ -33,8 +33,8 @@ func BreachEdits(d *desk.Desk, r record.Reader, state *record.State, now time.Ti
 	return drafts, next
 }
 
-// breachEntries returns the entries that a ticket lacks: for SLA targets that were breached, and for recorded breaches that did not
-// happen.
+// breachEntries returns the entries that record a ticket's new SLA breaches, and those that retract recorded breaches that did not happen.
+// A breach of an earlier, stricter target is not retracted. next is the earliest future deadline of a running clock, or zero.
 func breachEntries(
 	d *desk.Desk, r record.Reader, state *record.State, now time.Time,
 ) (breached, retracted []record.Mutation, next time.Time) {

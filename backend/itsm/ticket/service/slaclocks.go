@@ -100,8 +100,9 @@ func replyEvents(state *record.State) (events []sla.Event) {
 	return events
 }
 
-// importedCompletionEvents returns the events for a ticket that was imported already finished. It counts as answered by then, because
-// its replies are seldom imported. Some such tickets have no phase entries.
+// importedCompletionEvents returns the SLA events that end the clocks of a ticket that was imported already finished, or nil for any other
+// ticket. The time comes from its phase history, or else its resolution, closing or status time, and is never before its creation. Unless
+// it was cancelled, the ticket also counts as answered by then, because replies are seldom imported.
 func importedCompletionEvents(d *desk.Desk, state *record.State) []sla.Event {
 	status := state.Fields[trait.FieldStatus].Values
 	isImported := func(o *record.Origin) bool { return o.Edit == state.Created.Edit || o.On != 0 } // set on creation, or by a later import

@@ -61,7 +61,8 @@ type reminderChecks struct{ scheduler.CheckCache }
 // maxReminderReads limits the tickets that one run reads. After a start or a new configuration, the rest follow in later runs.
 const maxReminderReads = 5000
 
-// proposeReminders records the reminder steps that SLA clocks have reached since the last run. It costs nothing if no SLA has steps.
+// proposeReminders proposes the edits that record the reminder steps that the SLA clocks of open tickets have reached. It skips tickets
+// whose last check is still current, and reads at most maxReminderReads others in one run. It does nothing if no SLA has reminder steps.
 func proposeReminders(ctx context.Context, env *scheduler.Env) error {
 	rules := env.Rulebook()
 	if !rules.HasReminders {

@@ -144,8 +144,9 @@ func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.Tar
 	return targets
 }
 
-// recordFormerTerms records the SLA, priority, team or approval period that applied to a ticket until an edit changed it, so that its
-// clocks can be computed from the record alone.
+// recordFormerTerms returns the mutation that records the SLA, priority, team or approval period that applied to a ticket until an edit
+// changed it, so that its clocks can be computed from the record alone. A former team is recorded only if it had an agreed target. It
+// returns nil for imports, new records and edits that change none of these.
 func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, consequences := c.Desk, c.Reader, c.Edit, c.State, c.Derived
 	if e.Action == desk.ActionImport || !d.Kinds().Has(state.Kind, trait.HasSLA) {
