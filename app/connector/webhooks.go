@@ -58,7 +58,9 @@ func (j *job) runWebhook(ctx context.Context) error {
 		return err
 	}
 	hook := remote.Webhook{URL: j.connection.Text(connection.FieldURL), Secret: secret, Trust: trust}
-	if before := j.progress(); before == nil || before.Changed.At < j.configuredAt {
+	// An error without a response concerns the secret, which is in order now. It may have been stored just after the secret was entered.
+	if before := j.progress(); before == nil || before.Changed.At < j.configuredAt ||
+		before.Text(connection.FieldError) != "" && before.Text(connection.FieldLastResponse) == "" {
 		err = j.reportSuccess(ctx, nil)
 	} else if before.Text(connection.FieldError) == goneMessage {
 		return fault.New(fault.NotFound, "connector.callWebhook", goneMessage)
