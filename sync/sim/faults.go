@@ -155,8 +155,8 @@ func (w *world) isExpectedDiskFull(d *device, err error) bool {
 	return true
 }
 
-// damageDatabase damages a stopped device's database. The store must still open, with what it can salvage and what its journal and
-// peers hold.
+// damageDatabase closes a random device's store, damages a file of its database and opens it again, unless that device may not lose data.
+// The store must open, with what it can salvage and what its journal and peers hold.
 func (f faults) damageDatabase() error {
 	d := pick(f.world, f.devices)
 	if !f.mayLoseData(d) || d.disk.limitedSpace > 0 {

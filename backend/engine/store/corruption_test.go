@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/badger/v4/options"
+	"github.com/dgraph-io/badger/v4/table"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
@@ -231,7 +232,10 @@ func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 		must(t, os.WriteFile(name, spoiled, fileMode))
 		_, wrong := checkTable(name, o, options.Snappy, nil, nil)
 		if wrong == nil {
-			t.Errorf("a wrong byte at %d of %d is not noticed", at, len(raw))
+			// Checksums cover the decompressed blocks, and a changed back-reference can point at equal bytes.
+			if !slices.Equal(tableRows(t, spoiled), tableRows(t, raw)) {
+				t.Errorf("a wrong byte at %d of %d changes the rows and is not noticed", at, len(raw))
+			}
 			continue
 		}
 		if text := wrong.Error(); strings.Contains(text, "sync file") || strings.Contains(text, "munmap") ||
@@ -245,6 +249,22 @@ func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 	if mismatches == 0 {
 		t.Error("no damage was of the kind that Badger itself unmaps the table for")
 	}
+}
+
+// tableRows returns the keys, flags and values in the content of a table file.
+func tableRows(t *testing.T, content []byte) (rows []string) {
+	t.Helper()
+	opened, err := table.OpenInMemoryTable(content, 1, &table.Options{Compression: options.Snappy})
+	must(t, err)
+	each := opened.NewIterator(0)
+	for each.Rewind(); each.Valid(); each.Next() {
+		rows = append(rows, fmt.Sprintf("%x %v", each.Key(), each.Value()))
+	}
+	must(t, errors.Join(each.Close(), opened.DecrRef()))
+	if len(rows) == 0 {
+		t.Fatal("the table has no rows")
+	}
+	return rows
 }
 
 // TestABlockWithAHugeLengthIsNotDecompressed matters because Badger allocates whatever a damaged length says, up to 4 GiB, which a
