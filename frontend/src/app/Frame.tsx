@@ -44,7 +44,10 @@ type Overlay = 'palette' | 'shortcuts' | null;
 
 const collapseMediaQuery = '(width < 900px)';
 
-/** The app shell: sidebar, top bar, banners and global keyboard shortcuts. */
+/**
+ * The app shell around the current screen: sidebar, top bar, banners, tour, command palette and shortcut overview. It also activates the
+ * global shortcuts, native menu, deep links and notifications, and remembers whether the sidebar is collapsed.
+ */
 export function Frame() {
   const t = useText();
   const [overlay, setOverlay] = useState<Overlay>(null);

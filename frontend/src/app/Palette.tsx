@@ -126,7 +126,11 @@ function useManualPages(q: string): Item[] {
 /** The maximum number of records shown. The ticket list shows the rest. */
 const hitsMax = 12;
 
-/** Returns the items that match the typed text. `settled` is true once the search results reflect the latest text. */
+/**
+ * Returns the palette's items for the typed text: matching page actions, screens, saved views, records, commands and manual pages, and an
+ * item that starts a ticket with that title. Without text, recently opened records replace the search results. `settled` is true once the
+ * search results reflect the latest text.
+ */
 function useItems(typed: string, showShortcuts: () => void): { items: Item[]; settled: boolean } {
   const t = useText();
   const language = useLanguage();

@@ -19,7 +19,10 @@ export function toastWithUndo(t: Catalogue, message: string, undo: () => void): 
   toast({ tone: 'good', message, action: { label: t.common.undo, run: undo }, undoes });
 }
 
-/** Returns a function that undoes the user's latest edit on any record and reports the result in a toast. */
+/**
+ * Returns a function that undoes the user's latest edit or bulk edit on any record and reports the result in a toast that offers redo.
+ * Fields that have changed since are left as they are, and an irreversible action is only reported.
+ */
 export function useUndo(): () => void {
   const t = useText();
   const client = useQueryClient();

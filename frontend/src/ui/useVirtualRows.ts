@@ -44,7 +44,10 @@ export const initialVisibleRange = (scrolled: number, size: number): VisibleRang
 const same = (a: VisibleRange, b: VisibleRange): boolean =>
   a.first === b.first && a.last === b.last && a.shift === b.shift;
 
-/** Virtualises a long list by returning only the visible rows and a few around them. */
+/**
+ * Virtualises a long list: returns the positions of the visible rows and a few around them, the container's height, a scroll handler and a
+ * function that scrolls a row into view. It updates the visible range through `setShown` on scrolling and resizing.
+ */
 export function useVirtualRows({
   scroller,
   count,

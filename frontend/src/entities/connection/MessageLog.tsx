@@ -16,7 +16,10 @@ import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
-/** Lists the emails and webhook calls of a connection or a record. */
+/**
+ * Lists the emails and webhook calls of a connection or a record, each with its sender or recipient, outcome and next retry. Renders
+ * nothing if there are none.
+ */
 export function MessageLog({ record }: { record: { id: string } }) {
   const t = useText();
   const language = useLanguage();

@@ -10,7 +10,10 @@ import classes from './handover.module.css';
 import { HandoverButton } from './HandoverButton';
 import { Receipts } from './Receipts';
 
-/** Lists the assets assigned to a person, which can be selected and returned together, for example when the person leaves. */
+/**
+ * Lists the assets assigned to a person, followed by that person's handover receipts. Assets can be selected and returned together, for
+ * example when the person leaves.
+ */
 export function AssignedAssets({ person }: { person: { id: string; title: string } }) {
   const t = useText();
   const [ticked, setTicked] = useState<readonly string[]>([]);

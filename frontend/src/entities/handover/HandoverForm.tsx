@@ -20,7 +20,10 @@ export interface HandoverDetails {
   person: { id: string; title: string } | null;
 }
 
-/** Records the handover or return of devices and captures the person's signature. */
+/**
+ * Records the handover of devices to a person, with an optional return date, or their return, with an optional location. Submitting creates
+ * a receipt, attaches the signature if one was drawn, and offers the receipt as a PDF.
+ */
 export function HandoverForm({ direction, devices, person, close }: HandoverDetails & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();

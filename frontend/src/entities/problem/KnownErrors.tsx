@@ -25,7 +25,10 @@ interface KnownErrorsProps {
   chosen?: string;
 }
 
-/** Suggests known errors whose description matches the typed text, so that the requester gets a workaround at once. */
+/**
+ * Suggests known errors that match the typed text, each with its workaround and buttons to choose the problem and, given `onUse`, to insert
+ * the workaround into a reply. Workarounds already in `replyText` are omitted. Renders nothing if the text is too short or nothing matches.
+ */
 export function KnownErrors({ text, service, replyText, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
   const t = useText();
   const [q] = useDebouncedValue(text.trim(), debounceMs);

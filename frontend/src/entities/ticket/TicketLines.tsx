@@ -12,7 +12,10 @@ import { PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './TicketLines.module.css';
 
-/** A compact ticket list with priority, number, title, status and due date. */
+/**
+ * A compact list of ticket links with priority, number, title, status and due date. With `keyboard`, j and k move a cursor and Enter opens
+ * the ticket under it.
+ */
 export function TicketLines({
   rows,
   label,
@@ -76,7 +79,10 @@ export function TicketLines({
 
 const riskMs = 4 * 3_600_000;
 
-/** One ticket as a link. Its due time is highlighted once it is less than four hours away or has passed. */
+/**
+ * One ticket as a link with its priority, number, title, status, due time and markers for unsynced edits and conflicts. The due time is
+ * highlighted once it is less than four hours away or has passed.
+ */
 function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen: () => void }) {
   const t = useText();
   const now = useNow();

@@ -29,7 +29,10 @@ export function BookValuesLink() {
   );
 }
 
-/** Reports the book values of all assets in a fiscal year, by class and per asset, with totals. */
+/**
+ * Reports the book values of all assets in a fiscal year, by class and per asset, with totals. The user can step to another year and export
+ * the report.
+ */
 export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

@@ -11,7 +11,10 @@ const separator = '|';
 /** The number of entries shown without a search. Longer lists get a search box. */
 const collapsedCount = 12;
 
-/** Lists the software installed on a device. Inventory imports fill the list, and users can add or remove entries. */
+/**
+ * Lists the software installed on a device; a long list is truncated and gets a search box. Inventory imports fill the list, and users can
+ * add or remove entries unless the field is read-only.
+ */
 export function InstalledSoftware({ record, edits }: SectionProps) {
   const t = useText();
   const [search, setSearch] = useState('');

@@ -9,7 +9,10 @@ import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import classes from './change.module.css';
 
-/** The risk questionnaire of a change and the resulting risk level. It starts expanded while questions are unanswered. */
+/**
+ * The risk questionnaire of a change, with the resulting risk level and score. Each answer is saved at once, and answers below the minimum
+ * that past changes imply are disabled. It starts expanded while questions are unanswered.
+ */
 export function RiskAssessment({ record }: SectionProps) {
   const t = useText();
   const client = useQueryClient();

@@ -29,7 +29,10 @@ import { useReschedule } from './useReschedule';
 const groupings = ['services', 'assets', 'team', 'implementer'] as const;
 const rowsPerPage = 100;
 
-/** Shows changes on a timeline, grouped by service, asset, team or implementer. */
+/**
+ * Shows changes on a timeline, grouped by service, asset, team or implementer, where they can be dragged to a new time. It has controls for
+ * the period shown, a search box and a calendar export.
+ */
 export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
@@ -154,7 +157,10 @@ interface TracksProps {
   to: number;
 }
 
-/** Renders the rows of the schedule. While a change is dragged, a status line shows the conflicts at the new time. */
+/**
+ * Renders the time axis and the schedule rows that match the search. Clicking a change opens it and dragging reschedules it. A status line
+ * describes the hovered change or, during a drag, the conflicts at the new time.
+ */
 function Tracks({ schedule, searchText, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();

@@ -14,7 +14,10 @@ interface ActionFieldsProps {
   change: UpdateValue;
 }
 
-/** Edits the actions of an automation rule or macro: the "then" section of its file. */
+/**
+ * Edits the actions of an automation rule or macro (the "then" section of its file): the status, tags and field values to set, and a reply
+ * and a note to add.
+ */
 export function ActionFields({ detail, title, hint, value, change }: ActionFieldsProps) {
   const t = useText();
   const then = getMapping(value, 'then');

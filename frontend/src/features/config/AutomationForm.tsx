@@ -25,7 +25,10 @@ const events = ['created', 'changed', 'answered', 'replied', 'quiet'] as const;
 const noValue = 'none';
 const defaultKinds = ['incident', 'request'];
 
-/** Edits an automation rule: its triggers, conditions and actions. */
+/**
+ * Edits an automation rule: its name, record kinds, triggers, `if` and `unless` conditions, and actions. The inactivity trigger also asks
+ * for a duration and a calendar.
+ */
 export function AutomationForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const german = useLanguage() === 'de';

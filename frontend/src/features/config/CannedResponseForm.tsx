@@ -17,7 +17,10 @@ export function fieldsForStatus(kind: KindDetail | undefined, status: string, fi
   return [...new Set([...steps.flatMap((step) => step.required), ...Object.keys(filled)])];
 }
 
-/** Edits a canned response and the status, tags and fields that are set when it is sent. */
+/**
+ * Edits a canned response: its name, record kind and text, whether it is an internal note, and the status, tags and fields that are set
+ * when it is sent.
+ */
 export function CannedResponseForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const language = useLanguage();

@@ -18,7 +18,10 @@ interface CodeFieldProps {
   onLeave: () => void;
 }
 
-/** A plain text editor with line numbers. Tab indents, so Escape is the way to leave it by keyboard. */
+/**
+ * A plain text editor with line numbers that marks the lines in `errors` and selects the line that `jump` names. Ctrl+S or Ctrl+Enter
+ * saves. Tab indents, so Escape is the way to leave it by keyboard.
+ */
 export function CodeField({ label, describedBy, text, onChange, errors, jump, onSave, onLeave }: CodeFieldProps) {
   const numbers = useRef<HTMLDivElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);

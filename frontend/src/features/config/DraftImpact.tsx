@@ -17,7 +17,10 @@ interface DraftImpactProps {
   settled?: boolean;
 }
 
-/** Previews how the draft would change the due dates of open tickets. If a path is given, `text` replaces that file. */
+/**
+ * Previews how the draft would change the due dates of open tickets, with examples, and the SLA compliance of past tickets. If only some
+ * tickets were checked, a button checks them all; an invalid draft gets no preview. If a path is given, `text` replaces that file.
+ */
 export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', settled = true }: DraftImpactProps) {
   const t = useText();
   const state = useQuery(queries.config());

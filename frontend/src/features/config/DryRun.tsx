@@ -8,7 +8,10 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { useRecordPath } from '@/records/kinds';
 import classes from './sla.module.css';
 
-/** Shows what an automation rule would have done to the local records. It runs only on request, because it reads their histories. */
+/**
+ * Shows how many local records an automation rule would have matched, with examples, and changes nothing. It runs only on request, because
+ * it reads their histories. If the run skipped some records, a second button checks them all.
+ */
 export function DryRun({ path, text, invalid }: { path: string; text: string; invalid: boolean }) {
   const t = useText();
   const pathOf = useRecordPath();

@@ -115,7 +115,11 @@ interface FileFormProps {
   open: (path: string) => void;
 }
 
-/** Edits a file through a form. The text remains the source of truth: every edit is written into it, preserving its comments. */
+/**
+ * Edits a file through a form, followed by its validation problems or, for files that affect due dates, a preview of that effect. The text
+ * remains the source of truth: every edit is written into it, preserving its comments. Text that cannot be parsed gets a notice instead of
+ * the form.
+ */
 export function FileForm({ path, text, write, open }: FileFormProps) {
   const t = useText();
   const client = useQueryClient();

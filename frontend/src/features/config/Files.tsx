@@ -21,7 +21,10 @@ interface FilesProps {
   jump: Jump | null;
 }
 
-/** The Files tab: the file tree, the editor for the open file, and the validation problems and notices. */
+/**
+ * The Files tab: the file tree, the editor for the open file, and the validation problems and notices. While no file is open, it shows
+ * starter configuration updates and an overview of topics instead of the editor.
+ */
 export function Files({ state, file, open, jump }: FilesProps) {
   const t = useText();
   const [unsaved, setUnsaved] = useState<ReadonlySet<string>>(

@@ -17,7 +17,10 @@ interface ParsedHolidays {
   lastYear: number | undefined;
 }
 
-/** Imports holidays from an iCalendar file, which may cover several countries. */
+/**
+ * A button that reads holidays from an iCalendar file and opens a dialog for choosing which groups, such as countries, to add to the
+ * business calendar. It warns if all chosen days are in the past.
+ */
 export function HolidayFile({ change }: { change: UpdateValue }) {
   const t = useText();
   const today = dayOf(useNow());

@@ -11,7 +11,7 @@ import classes from './sla.module.css';
 const defaultKinds = ['incident', 'request'];
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
-/** Edits a macro: field edits and a reply that an agent applies with one key. */
+/** Edits a macro: its name, shortcut digit and record kinds, and the status, tags, field values, reply and note that it applies. */
 export function MacroForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const kinds = useQuery(queries.kinds()).data ?? [];

@@ -34,7 +34,10 @@ const once = 'once';
 const withoutKeys = (group: Mapping, names: readonly string[]) =>
   names.reduce((rest, name) => withValue(rest, name, ''), group);
 
-/** Edits a maintenance window or blackout: when it applies and to which assets and services. */
+/**
+ * Edits a maintenance window or blackout: its name, its recurrence or one-off times, and the asset classes, assets and services that it
+ * covers. It also previews the next occurrences.
+ */
 export function PeriodForm({ value, next, change }: PeriodFormProps) {
   const t = useText();
   const assetClasses = useKind('asset').detail?.fields.find((field) => field.name === 'class')?.choices ?? [];

@@ -30,7 +30,10 @@ interface PolicyFormProps {
   open: (path: string) => void;
 }
 
-/** Edits an SLA: the kind of ticket that it applies to and its targets for each priority. */
+/**
+ * Edits an SLA: its name, ticket kind, calendar and recalculation rule, whether it is the default, and the targets and calendar for each
+ * priority. A button opens the file with its other options.
+ */
 export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps) {
   const t = useText();
   const meta = useMeta();

@@ -21,7 +21,10 @@ interface RecurringFormProps {
   change: UpdateValue;
 }
 
-/** Edits a recurring record: its schedule and its field values. */
+/**
+ * Edits a recurring record: its name, kind, schedule, handling of closed days, field values and tags. It also previews the next
+ * occurrences.
+ */
 export function RecurringForm({ value, next, zone, change }: RecurringFormProps) {
   const t = useText();
   const state = useQuery(queries.config());

@@ -17,7 +17,10 @@ interface RunbooksProps {
   edit: (path: string) => void;
 }
 
-/** Shows the published runbooks for reading. */
+/**
+ * Lists the published runbooks and shows the chosen one, or else the first, with buttons to save it as a PDF and to edit it. If there are
+ * none, it offers to create one.
+ */
 export function Runbooks({ shown, choose, edit }: RunbooksProps) {
   const t = useText();
   const language = useLanguage();

@@ -79,7 +79,10 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
   );
 }
 
-/** Shows what the last directory sync changed in the people records, or would change if it was a dry run. */
+/**
+ * Shows the new people, changed people, leavers and conflicts that the last directory sync or dry run found. While the connection only does
+ * dry runs, a button switches it to applying its results.
+ */
 export function DirectorySyncResult({ record, edits }: SectionProps) {
   const t = useText();
   const messages = t.connections;

@@ -16,7 +16,10 @@ import { Empty, Loaded } from '@/ui/states';
 
 const maxIndent = 6;
 
-/** Shows the call tree: each emergency role with its holder, deputy, phone numbers and the role that calls it. */
+/**
+ * Shows the call tree: each emergency role with its holder, deputy, phone numbers and the role that calls it, flagging unconfirmed
+ * contacts. Users can also confirm their own contact details and, if permitted, add a role.
+ */
 export function ContactsScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.contacts());

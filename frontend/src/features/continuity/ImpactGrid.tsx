@@ -14,7 +14,10 @@ const impactTypes = ['money', 'safety', 'law', 'reputation'] as const;
 const onsetNames = ['serious', 'unbearable'] as const;
 export const impactFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
 
-/** Edits how severe each type of impact is after each duration of an outage. */
+/**
+ * Edits how severe each type of impact is after each duration of an outage, saving each choice at once. It also shows the financial loss
+ * for each duration and any sync conflicts in these fields.
+ */
 export function ImpactGrid({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -9,7 +9,10 @@ import { useCreateAndOpen } from '@/entities/continuity/useCreateAndOpen';
 
 const maxFileBytes = 500_000;
 
-/** Creates a plan from a published runbook or an uploaded file. */
+/**
+ * A menu that creates a plan from a published runbook or an uploaded text file, then opens it. A file that is too large or is not text is
+ * refused.
+ */
 export function RunbookImport() {
   const t = useText();
   const runbooks = useQuery(continuityQueries.runbooks()).data?.runbooks ?? [];

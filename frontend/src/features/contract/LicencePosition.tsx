@@ -10,7 +10,10 @@ import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
-/** Compares the licences owned for a product with its installations, and lists who uses it. */
+/**
+ * Compares the licences owned for a product with those in use, and lists the devices and people that use it, flagging any without a seat.
+ * If several licences contribute, it also lists each with its seats and validity.
+ */
 export function LicencePosition({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -22,7 +22,10 @@ import { ContractNav } from './ContractNav';
 const dayRanges = ['30', '90', '180', '365'];
 const defaultDays = '90';
 
-/** Lists the contracts, licences and warranties that expire soon, with their notice deadlines and costs. */
+/**
+ * Lists the contracts, licences and warranties that expire within a chosen number of days, with their notice deadlines and costs, and
+ * exports the list.
+ */
 export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const requestedDays = search['days'];

@@ -80,7 +80,10 @@ interface ImportStageProps {
   run: (what: () => Promise<Import>) => void;
 }
 
-/** Renders the view for the current state of an import job. */
+/**
+ * Renders an import job according to its state: progress with a cancel button, the dry run's preview, or the result. A cancelled job shows
+ * what was imported so far, and a failed one shows its error with editors for correcting the mapping.
+ */
 export function ImportStage({ job, startOver, run }: ImportStageProps) {
   const t = useText();
   const cancel = () => {

@@ -8,7 +8,10 @@ import { PlanWarnings } from './PlanWarnings';
 
 const maxErrorsShown = 200;
 
-/** Summarises what an import would do or has done: counts by kind, skipped records with reasons, and unreadable lines. */
+/**
+ * Summarises what an import would do or has done: how many records are created, changed and skipped, and why they are skipped. It also
+ * lists any unreadable lines, warnings, missing or unmapped fields, kept manual edits, changed values, name matches and samples.
+ */
 export function PlanView({ title, plan, done }: { title: string; plan: ImportPlan; done: boolean }) {
   const t = useText();
   const language = useLanguage();

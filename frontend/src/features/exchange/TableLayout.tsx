@@ -25,7 +25,11 @@ interface Props {
   onTouched?: (touched: boolean) => void;
 }
 
-/** Shows how an imported table is interpreted and lets the user answer questions and correct the column and value mappings. */
+/**
+ * Shows how an imported table is interpreted and lets the user answer questions and correct the record kind and the column and value
+ * mappings. A new kind is passed to `correct` at once, the other corrections when the user asks for a new check. While the kind is in
+ * question, it asks only for that.
+ */
 export function TableLayout({ table, correct, onTouched }: Props) {
   const t = useText();
   const language = useLanguage();

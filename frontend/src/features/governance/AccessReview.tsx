@@ -16,7 +16,10 @@ import classes from './governance.module.css';
 type Answer = ReviewAnswer;
 const answers = ['keep', 'change', 'take_away'] as const;
 
-/** Lets reviewers keep, change or revoke each access in an access review. The keys 1 to 3 answer the next open line. */
+/**
+ * Lists the accesses in an access review and lets their reviewers keep, revoke or change each, with a note for a change. Answers are saved
+ * at once. The keys 1 to 3 answer the next open line.
+ */
 export function AccessReview({ record }: SectionProps) {
   const t = useText();
   const savedLines = useQuery(governanceQueries.review(record.id)).data?.lines ?? [];

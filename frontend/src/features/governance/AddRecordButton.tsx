@@ -19,7 +19,10 @@ interface AddRecordButtonProps {
   openAfterCreate?: boolean;
 }
 
-/** A button that opens a form for creating a record related to the one on screen. */
+/**
+ * A button that opens a form for creating a record related to the one on screen, and with `openAfterCreate` then opens the new record.
+ * Renders nothing if the user may not create that kind.
+ */
 export function AddRecordButton({
   kind: kindName,
   to,

@@ -9,7 +9,7 @@ import { AddRecordButton } from './AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 
-/** Shows an audit's findings and samples, and exports the audit pack. */
+/** Shows an audit's findings and samples, with buttons to add a finding and to export the audit pack as HTML. */
 export function AuditDetails({ record }: SectionProps) {
   const t = useText();
   const audit = useQuery(governanceQueries.audit(record.id)).data;

@@ -64,7 +64,10 @@ function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string
   );
 }
 
-/** Shows how each requirement of a framework, such as COBIT, is covered by controls and evidence. */
+/**
+ * Shows how each requirement of a chosen framework (COBIT by default) is covered by controls and evidence, with a count for each coverage
+ * tier and a text filter.
+ */
 export function CoverageScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

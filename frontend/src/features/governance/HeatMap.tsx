@@ -21,7 +21,10 @@ import { GovernanceNav } from './GovernanceNav';
 
 const cellKey = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${String(impact)}`;
 
-/** Shows the risks in a likelihood and impact matrix, as inherent or residual risk. Choosing a cell filters the list. */
+/**
+ * Shows inherent or residual risks in a likelihood and impact matrix, with a list of the risks that choosing a cell filters. It also offers
+ * suggested risks and a button to create one.
+ */
 export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

@@ -37,7 +37,10 @@ function OccurrenceText({ occurrence: { record, field, item, text } }: { occurre
   );
 }
 
-/** Lists the occurrences of a person's data and erases the selected ones. */
+/**
+ * Lists the occurrences of a person's data and permanently erases the selected ones after confirmation. Some occurrences cannot be erased,
+ * and "Select all" skips files that could not be read.
+ */
 function OccurrenceList({
   personalData,
   onRemoved,
@@ -123,7 +126,10 @@ function OccurrenceList({
   );
 }
 
-/** Finds a person's data for a subject access export or for erasure. */
+/**
+ * Searches for personal data by person or by additional terms and lists where it occurs. The user can then save a subject access export, or
+ * erase selected occurrences and see a receipt.
+ */
 export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

@@ -12,7 +12,10 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { AddRecordButton } from './AddRecordButton';
 import { RiskBand } from './RiskBand';
 
-/** Compares the treatment options of a risk by cost and residual risk, and lets the user choose one. */
+/**
+ * Shows a risk's inherent and residual level, and compares its treatment options with doing nothing by cost and residual risk. The user can
+ * add an option, and choose one or clear the choice.
+ */
 export function RiskAlternatives({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -5,7 +5,10 @@ import type { GraphLayout } from './layout';
 const edgeColour = (isCycle: boolean) => (isCycle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)');
 const arrowheadId = (isCycle: boolean) => (isCycle ? 'impact-circle' : 'impact-arrow');
 
-/** Draws the edges of the dependency map. Each label reads in the direction of its arrow: "server hosts machine". */
+/**
+ * Draws the edges of the dependency map as labelled arrows, dashed for loose links and highlighted if they form a cycle. Each label reads
+ * in the direction of its arrow: "server hosts machine".
+ */
 export function Edges({ lines, plan }: { lines: CondensedGraph['lines']; plan: GraphLayout }) {
   const t = useText();
   const meanings: Record<string, string> = t.links.meanings;

@@ -33,7 +33,10 @@ interface ImpactGraphProps {
   svgRef: Ref<SVGSVGElement>;
 }
 
-/** Draws the dependency map as SVG. Colours are CSS variables, so that the export can replace them with print colours. */
+/**
+ * Lays out and draws the dependency map as SVG, condensing a large graph into group boxes that the user can expand. Colours are CSS
+ * variables, so that the export can replace them with print colours.
+ */
 export function ImpactGraph({ graph, label, opened, open, svgRef }: ImpactGraphProps) {
   const { boxes, lines, plan } = useMemo(() => {
     const { boxes, lines } = condenseGraph(graph, maxBoxes, opened);

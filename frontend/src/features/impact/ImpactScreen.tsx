@@ -20,7 +20,10 @@ import { toStandaloneSvg } from './svgExport';
 const depths = ['1', '2', '3', '5', '20'] as const;
 const defaultDepth = '5';
 
-/** Shows what depends on a record, or what it depends on, as a graph or a list. */
+/**
+ * Shows what depends on a record, or what it depends on, to a chosen depth, as a summary with a graph or a list. The page can be printed
+ * and the graph saved as SVG.
+ */
 export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
   const t = useText();
   const id = params['id'] ?? '';

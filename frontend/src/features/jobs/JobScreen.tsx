@@ -38,7 +38,10 @@ export function JobScreen({ id }: { id: string }) {
   );
 }
 
-/** Lays out a loaded job and records visit steps. Asking for a signature first ends a visit that is still on site. */
+/**
+ * Shows a job's contact, description, devices, visits, photos and signatures, with controls to record visit steps, collect a signature,
+ * save the PDF report and finish the job. Asking for a signature first ends a visit that is still on site.
+ */
 function JobPage({ visits }: { visits: JobVisits }) {
   const t = useText();
   const language = useLanguage();

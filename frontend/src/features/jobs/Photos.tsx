@@ -10,7 +10,10 @@ import { attachFile, uploads } from '@/state/uploads';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
-/** Takes or uploads photos. They are attached to the job rather than the visit, so that everybody finds them. */
+/**
+ * Shows a job's photos, excluding signatures, with a button to take or upload more. They are attached to the job rather than the visit, so
+ * that everybody finds them.
+ */
 export function Photos({ id }: { id: string }) {
   const t = useText();
   const client = useQueryClient();

@@ -31,7 +31,10 @@ export function ArticleScreen({ id }: { id: string }) {
 
 const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'in_portal', 'helpful', 'not_helpful'];
 
-/** Lays out an article: its editable body, review notice, open approval, version comparison, attachments and feedback. */
+/**
+ * Lays out an article: its editable body, review notice, open approval, version comparison, attachments and feedback. The sidebar holds its
+ * properties and the buttons that change its status.
+ */
 function ArticlePage({ article }: { article: ArticleView }) {
   const t = useText();
   const edits = useRecordEdits(article.id);

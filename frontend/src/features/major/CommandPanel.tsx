@@ -21,7 +21,10 @@ import { UpdateLog, UpdateForm } from './Updates';
 const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
   statusPhase === 'open' || statusPhase === 'paused';
 
-/** The panel for leading a major incident: its transitions, status updates, related incidents and continuity plans. */
+/**
+ * The panel for leading a major incident: its status transitions, a form for publishing updates, the log of past updates, and the related
+ * incidents, with a picker that links more. While the incident is active, it also lists the site's continuity plans.
+ */
 export function CommandPanel({ record, edits }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.major(record.id));

@@ -11,7 +11,10 @@ import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
 import { Section } from '@/ui/page';
 
-/** Publishes one status update to the requesters and the status page, and records who else was informed. */
+/**
+ * Publishes a major incident's status update to the requesters, the status page or both, as the user chooses, and records who else was
+ * informed. It also asks for a heading if the incident is not yet on the status page. Unsent text is kept as a draft.
+ */
 export function UpdateForm({ id, tickets, announced }: { id: string; tickets: number; announced: boolean }) {
   const t = useText();
   const text = useDraftText(`${id}/update`, '');

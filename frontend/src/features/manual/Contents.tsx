@@ -11,7 +11,7 @@ import classes from './manual.module.css';
 
 const parts = ['tasks', 'emergencies', 'reference'] as const;
 
-/** The manual's table of contents, with a search box. */
+/** The manual's table of contents, grouped by part, with a search box and a button that starts the tour. */
 export function Contents() {
   const t = useText();
   const language = useLanguage();

@@ -14,7 +14,10 @@ import { joinNames, AgendaEntry } from './AgendaItem';
 const parts = ['decide', 'review', 'discussed', 'preapproved'] as const;
 const itemsPerPage = 30;
 
-/** Shows the attendance of a CAB meeting and the changes on its agenda. */
+/**
+ * Shows the attendance of a CAB meeting and the changes on its agenda, grouped into sections. While the meeting is in session, everyone but
+ * the chair gets a button to attend or leave, and the agenda items take minutes and votes.
+ */
 export function Agenda({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(queries.agenda(record.id));

@@ -15,7 +15,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { Empty, Loaded } from '@/ui/states';
 import { MonitoringNav } from './MonitoringNav';
 
-/** Shows each rota's escalation chain and shifts, and any gaps or overlaps. */
+/** Shows each rota's escalation chain and shifts, and any gaps or overlaps, with buttons to create a rota or a shift cover. */
 export function OnCallScreen() {
   const messages = useText().notifications;
   const query = useQuery(connectionQueries.onCall());

@@ -10,7 +10,10 @@ import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
 
-/** The order in which a rota's members take turns. Moves are saved together, so that members are notified once. */
+/**
+ * Lists a rota's members in the order in which they take turns, and when a pending change takes effect. Editors can move members up or
+ * down; a button saves the moves together, so that members are notified once.
+ */
 export function RotationOrder({ record }: SectionProps) {
   const t = useText();
   const messages = t.notifications;

@@ -26,7 +26,10 @@ import { Availability, PastOutages } from './History';
 
 const dayRanges = ['30', '90', '365'];
 
-/** Shows the status of all services, and exports it as a web page, a printable notice or text to read on the phone. */
+/**
+ * Shows current, upcoming and past outages and each service's availability over a chosen period. The status can be exported as a web page
+ * or a PDF notice, or copied as text to read on the phone. Permitted users can report an outage or end one.
+ */
 export function StatusScreen() {
   const t = useText();
   const messages = t.serviceStatus;

@@ -14,7 +14,10 @@ import classes from './plan.module.css';
 export const afterStart = ({ start }: EventView, minutes: number): Date =>
   new Date(Date.parse(start) + minutes * 60_000);
 
-/** A large status display for an event: the elapsed and forecast recovery time, and who is late or free. */
+/**
+ * A large status display for an exercise or real emergency: the recovery time against the RTO and any data loss, and while it runs, the
+ * elapsed time and who is late or free. A cancelled event shows only a badge.
+ */
 export function EventClock({ event }: { event: EventView }) {
   const t = useText();
   const language = useLanguage();

@@ -23,7 +23,10 @@ import { Timeline } from './Timeline';
 /** A briefing of this many characters or more starts collapsed, so that it does not push the first step off the screen. */
 const maxOpenBriefingLength = 400;
 
-/** Shows an exercise or a real emergency: the clock, the user's own steps, all steps and the timeline. */
+/**
+ * Shows an exercise or a real emergency: the clock, briefing, Gantt chart of all steps, service recovery table and timeline. Choosing a
+ * step opens its card for recording progress. The user's own steps appear while the event runs, and the review once it has ended.
+ */
 export function EventProgress({ record }: SectionProps) {
   const t = useText();
   const now = useNow();

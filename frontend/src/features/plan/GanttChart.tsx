@@ -16,7 +16,10 @@ interface GanttChartProps {
 /** The axis extends to the RTO only if that is within this multiple of the plan's duration. Otherwise the bars would be squeezed. */
 const maxRtoRatio = 2;
 
-/** Draws the steps as bars on a time axis. Everything that the bars show is also given as text. */
+/**
+ * Draws the steps as bars on a time axis, marking the critical path, the RTO and the current time. Each row also gives the step's people,
+ * duration, dependencies and slack as text, and clicking it calls `onChoose`.
+ */
 export function GanttChart({ schedule: { steps, rto }, now, renderBadges, renderDetails, onChoose }: GanttChartProps) {
   const t = useText();
   const end = Math.max(1, ...steps.map((step) => step.end));

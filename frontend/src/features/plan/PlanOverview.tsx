@@ -18,7 +18,10 @@ import { GanttChart } from './GanttChart';
 import { rtoMetric, ServiceRecoveryTable } from './Objectives';
 import { StepDialog } from './StepDialog';
 
-/** Shows a plan's projected schedule and its validation findings, with buttons to edit its steps and start it. */
+/**
+ * Shows a plan's projected recovery time against its RTO, its validation findings, its steps as a Gantt chart and the recovery of each
+ * service. The user can add or edit steps and activate the plan.
+ */
 export function PlanOverview({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.plan(record.id));

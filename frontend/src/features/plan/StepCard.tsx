@@ -34,7 +34,10 @@ interface StepCardProps {
   keyboard?: boolean;
 }
 
-/** One step of a running event: its instructions, its contacts and the buttons that record progress. */
+/**
+ * One step of an event with its instructions and contacts, and buttons to start, finish, skip or reopen it; a decision is finished by
+ * choosing an answer. The user can also add a note, or backdate an entry and name who did the work.
+ */
 export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const t = useText();
   const client = useQueryClient();

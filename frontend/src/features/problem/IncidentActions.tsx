@@ -50,7 +50,10 @@ export function IncidentActions({ record }: SectionProps) {
   return <SendWorkaround problem={record.id} text={workaroundText} />;
 }
 
-/** Sends the workaround to the requesters of the open incidents, after a preview of the text and the recipients. */
+/**
+ * A button that sends a problem's workaround to the requesters of its open incidents, after a dialog in which the user can edit the text
+ * and deselect recipients. If nobody is left to inform, it shows only how many were informed.
+ */
 function SendWorkaround({ problem, text }: { problem: string; text: string }) {
   const t = useText();
   const client = useQueryClient();

@@ -12,7 +12,10 @@ import { MetricSelector } from './Selectors';
 import classes from './reports.module.css';
 import { Tile } from './Tile';
 
-/** Edits a dashboard's tiles, name and roles. */
+/**
+ * Edits a dashboard's name and roles, and adds, reorders or removes its tiles. It saves over the dashboard or as a new one, and reports
+ * whether the result was published or only added to the configuration draft.
+ */
 export function DashboardEditor({ dashboard, onDone }: { dashboard: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
   const messages = t.figures;

@@ -46,7 +46,10 @@ export function FinanceScreen() {
   );
 }
 
-/** Compares budgets with actual spending: all of them, or only the given record. */
+/**
+ * Compares budgets with actual and forecast spending, flagging those whose forecast exceeds the budget. It shows all budgets, or only the
+ * given record; each actual amount links to its costs by category.
+ */
 export function Budgets({ record }: Partial<SectionProps>) {
   const t = useText();
   const language = useLanguage();

@@ -26,7 +26,10 @@ import classes from './reports.module.css';
 
 const pageSize = 50;
 
-/** Shows one metric with its definition and the records from which it is computed. */
+/**
+ * Shows a chosen metric as a chart or table, with its definition and a paged list of the records from which it is computed. The user can
+ * change the grouping and period, drill down into a row, and export the result or save it as a report.
+ */
 export function MetricExplorer({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

@@ -96,7 +96,11 @@ export function TargetsScreen() {
   );
 }
 
-/** Shows the metric that a target, an improvement or a saved report refers to. */
+/**
+ * Shows the metric that a target, an improvement or a saved report refers to, with any target value and whether it is met. A saved report
+ * can be exported. An improvement gets a button that stores the current value as its baseline while proposed, or as its result while under
+ * way.
+ */
 export function RecordMetric({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -216,7 +216,7 @@ function HealthCheck() {
   );
 }
 
-/** Shows the version, data folder, user, site, device and cluster. */
+/** Shows the version, data folder, user, site, device and cluster, with a button that copies the data folder's path. */
 function About() {
   const t = useText();
   const { data: setup } = useQuery(queries.setup());

@@ -324,7 +324,8 @@ function isJoinDraft(value: unknown): value is JoinDraft {
 }
 
 /**
- * Joins an existing site with an invite. If the user's name is already known there, it lets them state that they are a different person.
+ * Joins an existing site with an invite, optional user and device names, and optional encryption of the local data. If the user's name is
+ * already known there, it lets them state that they are a different person.
  */
 function JoinForm({ onReady, back }: FormProps) {
   const t = useText();

@@ -13,7 +13,10 @@ import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
 import classes from './stock.module.css';
 
-/** Creates an asset for an unknown label, at the location where it was scanned. */
+/**
+ * A dialog that asks for a name and class and creates an asset for an unknown label, with the scanned code as its asset tag and the
+ * location where it was scanned.
+ */
 export function NewDevice({ code, location, close }: { code: string; location: string; close: () => void }) {
   const t = useText();
   const meta = useMeta();

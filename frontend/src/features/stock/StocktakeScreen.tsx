@@ -39,8 +39,9 @@ const groups: readonly (Outcome | 'unknown')[] = ['elsewhere', 'retired', 'unkno
 const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 
 /**
- * Records scans from the input or camera, lists the discrepancies by outcome and saves their fixes. Finishing closes all open rounds of the
- * stock-take.
+ * Records scans from the input or camera, and lists the discrepancies and the loaned and confirmed assets. Fixing a discrepancy updates an
+ * asset, retires it as lost, or creates one for an unknown code. The stock-take can be exported, finished (which closes all its open
+ * rounds) or resumed.
  */
 function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) {
   const t = useText();

@@ -22,7 +22,10 @@ interface ClusterHealthProps {
   children?: ReactNode;
 }
 
-/** Shows the failed health checks of this device and its site, and the state of disaster recovery: nodes, recovery key and backup. */
+/**
+ * Shows the failed health checks of this device and its site, the state of disaster recovery (nodes, past recoveries, recovery key and last
+ * backup), and any renumbered records. Users who may manage the cluster can start a backup and create or replace the recovery key.
+ */
 export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   const t = useText();
   const health = useQuery(queries.clusterHealth());

@@ -21,7 +21,10 @@ import classes from './sync.module.css';
 /** The page size is small because each card may hold long texts to merge. */
 const cardsPerPage = 20;
 
-/** Lists the sync conflicts with their values side by side, and the parked edits that could not be applied. */
+/**
+ * Lists the sync conflicts, with their values side by side, and the parked edits that could not be applied, each as a card on which the
+ * user resolves it. A switch limits the list to the user's own.
+ */
 export function Conflicts() {
   const t = useText();
   const [mine, setMine] = useState(false);

@@ -23,7 +23,10 @@ import classes from './sync.module.css';
 const pageSize = 50;
 const minDevicesForSearch = 10;
 
-/** Lists all enrolled devices, with actions to rename, revoke or reinstate them. */
+/**
+ * Lists the enrolled devices with their user, sites, version, last contact and warnings, with a search box if there are many. Permitted
+ * users can change a device's name and sites, revoke another device, or get the command with which a node that was left behind rejoins.
+ */
 export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   const t = useText();
   const query = useQuery(queries.devices());

@@ -18,7 +18,10 @@ const pageSize = 100;
 const maxListed = 1000;
 const maxFieldNames = 3;
 
-/** Lists the tentative edits: saved on this device but not yet committed. */
+/**
+ * Lists the tentative edits (saved on this device but not yet committed) and explains why they are waiting. Edits whose record will never
+ * arrive are grouped first and can be discarded.
+ */
 export function PendingEdits({ status }: { status: SyncStatus }) {
   const t = useText();
   const [limit, setLimit] = useState(pageSize);

@@ -9,8 +9,8 @@ import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
 
 /**
- * Creates the site's recovery key and shows it until the user confirms having written it down. After a reload, `RecoverySecrets` shows it
- * instead.
+ * A dialog that creates the site's recovery key, or replaces it after a warning, and cannot be closed until the user confirms having
+ * written the key down. After a reload, `RecoverySecrets` shows it instead.
  */
 export function RecoveryKey({ opened, replacing, close }: { opened: boolean; replacing: boolean; close: () => void }) {
   const t = useText();

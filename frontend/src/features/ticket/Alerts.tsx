@@ -10,7 +10,10 @@ import { RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
-/** Lists the monitoring alerts that belong to an incident. */
+/**
+ * Lists an incident's monitoring alerts with their severity, times and status, the counts of firing and cleared alerts, and a link to the
+ * full list. Renders nothing if there are none.
+ */
 export function Alerts({ id }: { id: string }) {
   const t = useText();
   const language = useLanguage();

@@ -70,7 +70,10 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
   );
 }
 
-/** Shows the ticket that this one was merged into, or the tickets merged into it. */
+/**
+ * Shows the ticket that this one was merged into, and the tickets merged into it with their requesters and watchers. Each merge has a
+ * control to undo it.
+ */
 export function MergedTickets({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { mergedInto: into, merged } = ticket;

@@ -73,7 +73,10 @@ interface PropertiesProps {
   assignSignal: number;
 }
 
-/** The ticket's sidebar: status, priority, SLA timers, people and the remaining fields. */
+/**
+ * The ticket's sidebar for viewing and editing its status, priority, SLA timers, people and remaining fields, with empty extra fields
+ * hidden until requested. It also shows the requester's devices, the affected services and the ticket's links.
+ */
 export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSignal }: PropertiesProps) {
   const t = useText();
   const [showEmptyFields, setShowEmptyFields] = useState(false);
@@ -235,7 +238,10 @@ function TicketProperty({
   );
 }
 
-/** Assigns the ticket to the current user. If two people do so while disconnected, the edit that is committed first wins. */
+/**
+ * A button (shortcut t) that assigns the ticket to the current user, hidden if it is already theirs or is closed, moved or merged. If two
+ * people take it while disconnected, the edit that is committed first wins.
+ */
 function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView }) {
   const t = useText();
   const me = useMyself();

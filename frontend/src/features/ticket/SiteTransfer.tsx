@@ -14,7 +14,10 @@ import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
-/** A button that transfers the ticket to another site. It is hidden if there is no other site. */
+/**
+ * A button that opens the dialog for transferring the ticket to another site. It is hidden if there is no other site, the ticket is
+ * archived or already transferred, or the user may not both edit and create tickets.
+ */
 export function TransferButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);

@@ -16,7 +16,10 @@ const outcomeStyles = {
   refused: ['bad', IconX],
 } as const;
 
-/** Shows a record's approvers, their votes and the deadline, with voting buttons if the user may vote. */
+/**
+ * Shows an approval's outcome, deadline, approvers and votes, and warns if there is no approver. Permitted users can vote, and can assign
+ * or replace an approver.
+ */
 export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalView }) {
   const t = useText();
   const [tone, icon] = outcomeStyles[approval.outcome];

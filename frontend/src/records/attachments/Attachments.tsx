@@ -21,7 +21,10 @@ import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 import { saveAttachment } from './saveAttachment';
 import classes from './attachments.module.css';
 
-/** Lists a record's attachments and running uploads. Files are added by button, shortcut, drop or paste. */
+/**
+ * Lists a record's attachments and running uploads, and opens pictures in a preview dialog. Files are added by button, shortcut, drop or
+ * paste.
+ */
 export function Attachments({ id }: { id: string }) {
   const t = useText();
   const client = useQueryClient();

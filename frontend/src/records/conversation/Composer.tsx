@@ -70,7 +70,10 @@ function keepInView(offers: HTMLDivElement): () => void {
   };
 }
 
-/** The editor for replies and internal notes. Each of the two has its own draft. */
+/**
+ * Writes and sends a reply or an internal note, each with its own draft, and offers attachments, canned responses and mentions. A canned
+ * response's field edits are saved with the text unless the user drops them. Ctrl+Enter sends, and a sent entry cannot be undone.
+ */
 export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal, renderSuggestions }: ComposerProps) {
   const t = useText();
   const client = useQueryClient();

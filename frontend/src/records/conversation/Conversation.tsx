@@ -70,7 +70,10 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
   );
 }
 
-/** One reply or note with its author, text, quoted mail and files. Erased and withdrawn entries show a placeholder instead of the text. */
+/**
+ * One reply or note with its author, time, text, quoted mail and files, and a button to erase it permanently once it is committed. Erased
+ * and withdrawn entries show a placeholder instead of the text.
+ */
 function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const reply = entry.kind === 'reply';

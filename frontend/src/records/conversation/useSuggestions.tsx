@@ -15,7 +15,10 @@ export interface TextSuggestion {
   choose: () => void;
 }
 
-/** Builds an autocomplete list that is controlled by a text field's keys. Escape hides it until the text changes. */
+/**
+ * Returns an autocomplete list and a key handler for its text field, which reports whether it handled the key. The arrow keys move, Enter
+ * or Tab chooses, and Escape hides the list until the text changes. The list is null without suggestions.
+ */
 export function useSuggestions(text: string, label: string, suggestions: readonly TextSuggestion[]): SuggestionList {
   const [index, setIndex] = useState(0);
   const [dismissedText, setDismissedText] = useState('');

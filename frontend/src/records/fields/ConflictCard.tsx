@@ -32,7 +32,10 @@ interface ConflictCardProps {
 
 const shortMax = 28;
 
-/** Shows the conflicting values of a field with their authors and times, and a button to choose each. */
+/**
+ * Shows the conflicting values of a field with their authors and times, a button to choose each and, given `edit`, one to combine them by
+ * hand. With `text`, it shows the versions as diffs with an editable merge instead.
+ */
 export function ConflictCard({ label, current, others, resolve, edit, text = false }: ConflictCardProps) {
   const t = useText();
   if (text) {

@@ -27,7 +27,10 @@ interface LongTextProps {
   openSignal?: number;
 }
 
-/** Displays a record's Markdown field, with inline editing and conflict resolution. */
+/**
+ * Displays a record's Markdown field, with inline editing, conflict resolution and a button that erases the text permanently. Ctrl+Enter
+ * saves, and changing `openSignal` opens the editor.
+ */
 export function LongText({
   recordId,
   field,

@@ -37,7 +37,10 @@ interface PropertyProps {
 /** Fields with these rules are derived from other actions and cannot be edited directly. */
 const derivedRules: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
 
-/** Shows one field of a record with its label, value and inline editor. */
+/**
+ * Shows one field of a record with its label and value, and a card for resolving any sync conflict. Clicking the value opens an inline
+ * editor unless the field is read-only or derived; changing `openSignal` also opens it.
+ */
 export function Property({ recordId, kind, edits, show, extra, link, addNew, openSignal = 0, ...of }: PropertyProps) {
   const t = useText();
   const language = useLanguage();

@@ -16,7 +16,10 @@ interface TextMergeProps {
 
 const textOf = (side: ConflictSide): string => (typeof side.value === 'string' ? side.value : '');
 
-/** Shows conflicting versions of a long text as diffs against their base, with an editable merge. */
+/**
+ * Shows conflicting versions of a long text as diffs against their base, or against the current text if there is no base. The user resolves
+ * the conflict by choosing one version or by accepting an editable automatic merge.
+ */
 export function TextMerge({ label, current, others, resolve }: TextMergeProps) {
   const t = useText();
   const base = others.find((side) => side.base !== undefined)?.base ?? current.base;

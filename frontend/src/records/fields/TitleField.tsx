@@ -9,7 +9,10 @@ import { FieldConflict } from './ConflictCard';
 import classes from './longText.module.css';
 import { useFieldEdit } from './useFieldEdit';
 
-/** A record's title as its heading, edited in place. */
+/**
+ * A record's title as its heading, edited in place unless it is read-only: Enter or leaving the input saves, and Escape closes it. A sync
+ * conflict in the title appears below for the user to resolve.
+ */
 export function TitleField({
   recordId,
   field,

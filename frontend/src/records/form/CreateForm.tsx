@@ -64,7 +64,11 @@ interface CreateFormProps {
 const isBlank = (value: FieldValue | undefined): boolean =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
-/** The form for creating a record. The draft survives navigation, and a retry after an error does not create a duplicate. */
+/**
+ * The form for creating a record of any kind, with its templates and with optional fields behind a "more" button. Submitting checks the
+ * required fields, creates the record and calls `onCreated`. The draft survives navigation, and a retry after an error does not create a
+ * duplicate.
+ */
 export function CreateForm({
   kind,
   fields,

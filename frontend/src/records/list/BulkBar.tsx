@@ -43,7 +43,10 @@ interface BulkProps {
   labels: ListLabels;
 }
 
-/** The toolbar and dialogs for bulk actions on the selected rows or the whole list. */
+/**
+ * The toolbar and dialogs that assign, tag, edit, reply to or run a macro on the selected rows or the whole list, and offer to undo it.
+ * Selected tickets can also be merged or linked to a problem. These actions are disabled above `bulkEditMax` records.
+ */
 export function BulkBar(props: BulkProps) {
   const { ids, all, selectAll, wholeList, total, kind, setDialog, clear, bar, assigneeField, hasTags, labels } = props;
   const t = useText();

@@ -44,7 +44,7 @@ interface DateFilterProps {
   open?: boolean;
 }
 
-/** Filters a list by a date range. */
+/** A list filter whose popover sets a date range from two date inputs or a preset, or clears it. Either end may be left open. */
 export function DateFilter({ label, span, onChange, open = false }: DateFilterProps) {
   const t = useText();
   const language = useLanguage();

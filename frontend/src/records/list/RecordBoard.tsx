@@ -33,7 +33,10 @@ interface DraggedCard {
   record: RecordDetail | null;
 }
 
-/** A Kanban board with one column for each value of a field. Cards are moved by mouse or keyboard. */
+/**
+ * A Kanban board with one column for each value of a field, below the list's header and filters. Moving a card by mouse or keyboard saves
+ * the new column's value to the record if the move is allowed, and may first open a form for required input.
+ */
 export function RecordBoard(props: ListLayoutProps) {
   const { listing, kind, labels, query, title } = props;
   const t = useText();
@@ -180,7 +183,10 @@ interface ColumnProps {
   drop: () => void;
 }
 
-/** One board column. It loads more cards as it is scrolled. */
+/**
+ * One board column with its count and cards, which open their record when clicked and can be dragged. It accepts cards dropped from other
+ * columns, or shows why the move is not allowed, and loads more cards as it is scrolled.
+ */
 function BoardColumn({
   column,
   by,

@@ -20,7 +20,10 @@ import { useColumns } from './useColumns';
 /** The distance in pixels from the end at which more cards are loaded. */
 const loadAheadPx = 600;
 
-/** Shows records, such as catalogue items, as a grid of cards with arrow key navigation. */
+/**
+ * Shows records, such as catalogue items, as a grid of cards below the list's header, filters and export button. Each card opens its
+ * record, the arrow keys move between cards, and scrolling loads more.
+ */
 export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: ComponentType<RowProps> }) {
   const { title, listing, query } = props;
   const navigate = useNavigate();

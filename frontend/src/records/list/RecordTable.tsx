@@ -37,7 +37,10 @@ function loadedNeighbours(rowAt: (index: number) => Row | undefined, index: numb
   return { ids, first };
 }
 
-/** A virtualised table of records with sorting, selection and keyboard navigation. */
+/**
+ * A virtualised table of records with filters, sorting, grouping, a column chooser, export and bulk actions on the selected rows. Shortcuts
+ * move through, select, open and assign rows, and each list's scroll position is remembered.
+ */
 export function RecordTable(props: ListLayoutProps) {
   const { title, listing, kind, labels, start, query, onQuery } = props;
   const t = useText();

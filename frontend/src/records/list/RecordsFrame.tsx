@@ -44,7 +44,10 @@ interface FrameProps extends ListLayoutProps {
   children: ReactNode;
 }
 
-/** The header and filter bar that all list layouts share. */
+/**
+ * The page that all list layouts share: title and count, view menu, layout switch, create button and filter bar. It also names any filters
+ * that were ignored, and makes "/" focus the search box.
+ */
 export function RecordsFrame(props: FrameProps) {
   const { title, listing, kind, labels, query, onQuery, create, total, facets, searchBox } = props;
   const t = useText();

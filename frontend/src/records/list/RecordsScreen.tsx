@@ -65,7 +65,10 @@ export function dropUnknownFields(
   return { query: known, unknownFields: gone };
 }
 
-/** Lists the records of a kind on this device, in the layout that the saved view or the user selects. */
+/**
+ * Lists this device's records of the given kinds as a table, board, calendar or cards, according to the query in the URL. An unmodified
+ * query is replaced by the saved view that it names, or by the default view. Unknown fields are dropped from the query.
+ */
 export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...others }: RecordsScreenProps) {
   const t = useText();
   const kind = useQuery(queries.kinds()).data?.find((one) => one.name === listing.kinds[0]);

@@ -30,7 +30,10 @@ interface RowsProps {
 
 export const rowId = (index: number): string => `row-${String(index)}`;
 
-/** Renders the table's header and visible rows. */
+/**
+ * Renders the table's header, with sortable columns and a checkbox that selects the loaded rows, and the visible rows. Rows that are still
+ * loading appear as placeholders.
+ */
 export function Rows(props: RowsProps) {
   const {
     virtualRows: { items, height },

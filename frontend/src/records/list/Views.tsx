@@ -60,7 +60,10 @@ interface ViewsProps {
   columns: readonly string[];
 }
 
-/** The menu of built-in and saved views, with controls to save modifications. */
+/**
+ * The menu for switching between built-in views and saved personal, team and site views. It also saves the current query as a new view and,
+ * if the user is permitted, updates, renames, shares or deletes the current saved view.
+ */
 export function Views({ kinds, kind, start, query, onQuery, onView, views, currentView, columns }: ViewsProps) {
   const t = useText();
   const edits = useViewEdits();

@@ -50,7 +50,10 @@ interface TasksProps {
   checklist?: boolean;
 }
 
-/** Lists a record's tasks in order, with inline creation and completion. */
+/**
+ * Lists a record's tasks, including those of merged tickets, with a count of the finished ones. Editors can add, complete and reorder
+ * tasks. Renders nothing if there are none and none may be added.
+ */
 export function Tasks({ record, mayEdit, merged = [], checklist = false }: TasksProps) {
   const t = useText();
   const client = useQueryClient();
@@ -103,7 +106,10 @@ interface TaskRowProps {
   down: (() => void) | undefined;
 }
 
-/** One task with its completion checkbox, assignee and due date. Editors also get buttons to reorder it and expand its details. */
+/**
+ * One task with its assignee, due date and a checkbox that completes or reopens it, which is disabled while the task is waiting. Editors
+ * also get buttons to reorder it, expand its details and, in a checklist, mark it as failed.
+ */
 function TaskRow({ task: item, mayEdit, checklist, up, down }: TaskRowProps) {
   const t = useText();
   const now = useNow();
@@ -211,7 +217,10 @@ const emptyTaskDraft = { id: '', title: '' };
 const isTaskDraft = (value: unknown): value is { id: string; title: string } =>
   typeof value === 'object' && value !== null && 'id' in value && 'title' in value && typeof value.title === 'string';
 
-/** The input for a new task. The ID is generated on the first keystroke, so that a retry does not create a duplicate. */
+/**
+ * An input (shortcut w) that creates a task for the record on Enter and keeps unsent text as a draft. The ID is generated on the first
+ * keystroke, so that a retry does not create a duplicate.
+ */
 function NewTask({ record }: { record: RecordView }) {
   const t = useText();
   const client = useQueryClient();

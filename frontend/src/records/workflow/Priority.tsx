@@ -13,7 +13,10 @@ interface PriorityProps {
   edits: RecordEdits;
 }
 
-/** Shows the priority derived from impact and urgency, with a button to override it with a reason. */
+/**
+ * Shows a record's priority and the reason for it, whether derived from impact and urgency or overridden. With `mayOverride`, the user can
+ * override it with a reason or remove the override.
+ */
 export function Priority({
   record,
   priority,

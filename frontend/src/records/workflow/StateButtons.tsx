@@ -25,7 +25,10 @@ interface StateButtonsProps {
   label: (to: string, name: string) => string;
 }
 
-/** Shows the state of a service or article, with a button for each transition. */
+/**
+ * Shows a record's state and any sync conflict in it, with a button that performs each transition, disabled if it is not allowed. A
+ * transition that needs input opens a form, and retiring asks for confirmation.
+ */
 export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Transition | null>(null);

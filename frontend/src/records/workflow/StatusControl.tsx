@@ -20,7 +20,10 @@ interface StatusControlProps {
   setOpen: (open: boolean) => void;
 }
 
-/** A status button with a menu of the workflow's transitions. A transition that needs input opens a form. */
+/**
+ * A status button whose menu performs the workflow's transitions; those that are not allowed are disabled and show the reason. A transition
+ * that needs input opens a form. The shortcut d runs the transition that resolves the record.
+ */
 export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Transition | null>(null);

@@ -41,7 +41,10 @@ interface TransitionFormProps {
   close: () => void;
 }
 
-/** Asks for the fields that a transition requires, then performs it. The draft survives closing the dialog. */
+/**
+ * Asks for a transition's required and optional fields, then performs it. It warns about open tasks and explains any effect on linked
+ * incidents. The draft survives closing the dialog.
+ */
 export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
   const t = useText();
   const meta = useMeta();

@@ -86,7 +86,10 @@ function paintStrokes(canvas: HTMLCanvasElement | null, strokes: readonly Point[
   for (const stroke of strokes) draw(pen, stroke);
 }
 
-/** A canvas for signing with a finger, pen or mouse. Strokes are stored as points, so the exported image is sharp on any screen. */
+/**
+ * A canvas for signing with a finger, pen or mouse. Its ref clears it or exports the signature as an image, which is undefined if nothing
+ * was drawn. Strokes are stored as points, so the image is sharp on any screen.
+ */
 export function SignaturePad({ label, ref }: { label: string; ref: Ref<SignaturePadHandle> }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const strokes = useRef<Point[][]>([]);
