@@ -21,6 +21,7 @@ type Audit interface {
 	Signer() audit.Signer
 }
 
+// registerHistoryExport adds the route to export the committed history with its hashes and signatures.
 func (s *Server) registerHistoryExport(router huma.API) {
 	HandleExport(
 		router, "/audits", "export-history", "Export the committed history with all hashes and signatures, for independent verification",

@@ -30,6 +30,7 @@ type RecentRecords struct {
 	Records []Ref `json:"records"`
 }
 
+// registerDrafts adds the routes that keep this device's unsaved drafts and its list of recently opened records.
 func (s deviceRoutes) registerDrafts(router huma.API) {
 	Handle(router, http.MethodGet, "/drafts", "drafts", "List the unsaved drafts on this device", s.listDrafts)
 	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Save or delete a draft", s.saveDraft)

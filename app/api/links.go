@@ -56,6 +56,7 @@ type linkInput struct {
 	}
 }
 
+// registerLinks adds the routes that list, add and remove the links between records.
 func (s *Server) registerLinks(router huma.API) {
 	Handle(router, http.MethodGet, "/records/{id}/links", "list-links", "List a record's links", s.listLinks)
 	Handle(router, http.MethodPost, "/records/{id}/links", "add-link", "Link a record to another one", s.addLink)

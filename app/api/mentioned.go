@@ -27,6 +27,7 @@ type MentionList struct {
 	Mentions []MentionView `json:"mentions"`
 }
 
+// registerMentions adds the route to list the records in which the user was mentioned and that they have not opened since.
 func (s *Server) registerMentions(router huma.API) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"List the current user's unread mentions; removing the user from a record's field mentioned marks one as read",

@@ -138,6 +138,7 @@ func describeWarning(warning api.ImportWarning) i18n.Text {
 	return withSubject(warning.Column, i18n.Verbatim(warning.Cause))
 }
 
+// printWarnings prints each warning of an import with the first line and value that caused it.
 func printWarnings(w printer, warnings []api.ImportWarning) {
 	for _, warning := range warnings {
 		w.println(i18n.T(

@@ -279,7 +279,8 @@ func (l *Loader) loadWorkflowOverrides() {
 	}
 }
 
-// LoadWorkflow loads the workflow of a kind from a file, and checks the fields and roles that it names.
+// LoadWorkflow loads the workflow of a kind from a file, and checks its structure and the fields and roles that it names. Unknown required
+// fields are dropped. If the file has problems, they are reported and the workflow is not added to the configuration.
 func (l *Loader) LoadWorkflow(kind, file string) {
 	content := workflow.Definition{}
 	d := l.Read(file, &content)
@@ -329,7 +330,7 @@ func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 	}
 }
 
-// checkRole is checkRoles for one role.
+// checkRole reports a problem at path if the role is not defined.
 func (l *Loader) checkRole(d *Document, path, role string) {
 	if len(l.roleKeys) > 0 {
 		d.CheckAllowed(path, role, l.roleKeys, UnknownRole)

@@ -366,7 +366,8 @@ func (b *recordBuilder) addLinks(links map[string][]string) error {
 	return nil
 }
 
-// addStep adds the mutations of a later edit.
+// addStep adds the mutations for a later event in a sample record's history: its field values, rating, note and reply, attributed to the
+// step's author and time.
 func (b *recordBuilder) addStep(step *sampleStep) error {
 	if err := b.setOrigin(step.Ago, step.By); err != nil {
 		return err
@@ -421,6 +422,7 @@ func (b *recordBuilder) appendText(list, text string) error {
 	return b.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
 }
 
+// appendEntry adds a mutation that appends an entry with a new id to a list field.
 func (b *recordBuilder) appendEntry(list string, entry record.Value) error {
 	item, err := b.desk.NewID()
 	b.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})

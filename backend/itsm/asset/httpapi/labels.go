@@ -28,6 +28,7 @@ type labelsInput struct {
 	api.LocaleParams
 }
 
+// registerLabels adds the route to print asset labels with a QR code and a barcode.
 func (s routes) registerLabels(router huma.API) {
 	api.HandleDownload(
 		router, "/assets/labels", "asset-labels", "Print asset labels with a QR code and a barcode on label sheets", api.MediaPDF,

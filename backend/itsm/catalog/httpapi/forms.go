@@ -85,6 +85,7 @@ type requestInput struct {
 	}
 }
 
+// registerForms adds the routes that list request forms, validate their answers, and submit a request.
 func (s routes) registerForms(router huma.API) {
 	api.Handle(router, http.MethodGet, "/forms", "list-forms", "List a service's request forms", s.listForms)
 	api.Handle(

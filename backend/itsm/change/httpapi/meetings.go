@@ -54,6 +54,7 @@ type attendInput struct {
 	}
 }
 
+// registerMeetings adds the routes that return a CAB meeting's agenda, and record its minutes and attendance.
 func (s routes) registerMeetings(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "Get the agenda of a CAB meeting", s.getAgenda,

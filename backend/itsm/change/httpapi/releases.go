@@ -24,6 +24,7 @@ type notesInput struct {
 	Language string `query:"language" default:"en" doc:"the language of the headings, such as de"`
 }
 
+// registerReleases adds the route to draft release notes from a release's contents.
 func (s routes) registerReleases(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes",

@@ -42,6 +42,7 @@ type retentionInput struct {
 
 const maxRecordsPerRun = 100
 
+// registerRetention adds the routes that preview and run a retention rule, which erases data permanently.
 func (s routes) registerRetention(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "Preview what a retention rule would erase",

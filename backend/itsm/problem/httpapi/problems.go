@@ -85,6 +85,8 @@ type createProblemInput struct {
 	}
 }
 
+// registerProblems adds the routes that list problem candidates and known errors, create a problem from incidents, and preview or send its
+// workaround.
 func (s routes) registerProblems(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/problems/candidates", "problem-candidates",
@@ -135,7 +137,8 @@ func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[Proble
 	return api.Respond(list, nil)
 }
 
-// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause.
+// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause, newest first. It leaves out those whose
+// title was erased, and stops after the page on which it reaches maxCandidateIncidents.
 func recentUnexplainedIncidents(v *api.Services, since time.Time) ([]problem.Report, error) {
 	table := v.Tables.For(ticket.Incident)
 	var reports []problem.Report

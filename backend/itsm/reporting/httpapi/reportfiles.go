@@ -38,6 +38,7 @@ type reportFileInput struct {
 	ReportParams
 }
 
+// registerReportFiles adds the route to download a metric or the service report as a file.
 func (s routes) registerReportFiles(router huma.API) {
 	api.HandleDownload(
 		router, "/reports/{name}/file", "report-file", "Download a metric or the service report as a file", api.MediaPDF,
@@ -54,8 +55,8 @@ func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput
 	return api.DownloadBytes(file.Media, file.Name, file.Content), err
 }
 
-// RenderScheduledReport renders a saved report as of now. It covers only the sites of the device that scheduled it, so that a node
-// reveals nothing that device could not see.
+// RenderScheduledReport renders a saved report as of now. If a desktop scheduled it, it covers only that desktop's sites and its own,
+// so that the node reveals nothing that the desktop could not see. If a node scheduled it, it covers all sites.
 func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
 	r := v.NewReadContext()
 	if device := r.Cache.Get(
@@ -105,8 +106,9 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	return file, err
 }
 
-// reportsFor computes the requested metric, or all metrics of the service report. Those that the filters do not fit are left out, with
-// a note on the first report.
+// reportsFor computes the requested metric, or all metrics of the service report, which shows charges instead of costs when it is filtered
+// by customer. An error in the first metric is returned. Later metrics that the filters do not fit are left out, with a note on the first
+// report.
 func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {

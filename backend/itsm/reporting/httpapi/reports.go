@@ -103,6 +103,7 @@ type MetricView struct {
 	Periodic   bool         `json:"periodic" doc:"the metric accepts a period"`
 }
 
+// registerReports adds the routes that list the metrics with their definitions, and compute one.
 func (s routes) registerReports(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/reports", "list-figures", "List the metrics and their definitions",
@@ -130,6 +131,7 @@ func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, loc
 	return list, nil
 }
 
+// getReport validates the request's options and computes the named metric.
 func getReport(ctx context.Context, r *api.ReadContext, in *reportInput, localizer api.Localizer) (Report, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
 		return Report{}, err
