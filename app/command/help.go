@@ -41,7 +41,8 @@ func printUsage(w printer, c *cobra.Command) error {
 	w.printIndented(i18n.T("command.helpSyntax", "{{.command}} [flags]", "command", commandSyntax(c)))
 	if c.HasAvailableSubCommands() {
 		w.printIndented(i18n.T("command.helpSubcommandSyntax", "{{.command}} [command]", "command", c.CommandPath()))
-		heading(i18n.T("command.helpCommands", "Commands:"))
+		// Scripts find the list of commands by this heading, which is cobra's.
+		heading(i18n.T("command.helpCommands", "Available Commands:"))
 		for _, sub := range c.Commands() {
 			if !sub.Hidden {
 				fmt.Fprintf(table, "  %s\t%s\n", sub.Name(), sub.Short)
@@ -89,7 +90,7 @@ func describeFlagError(err error) i18n.Text {
 		if unknown.GetSpecifiedShortnames() != "" {
 			dashes = "-"
 		}
-		return i18n.T("command.unknownFlag", "There is no flag {{.flag}}.", "flag", dashes+unknown.GetSpecifiedName())
+		return i18n.T("command.unknownFlag", "Unknown flag {{.flag}}.", "flag", dashes+unknown.GetSpecifiedName())
 	}
 	if missing, is := errors.AsType[*pflag.ValueRequiredError](err); is {
 		return i18n.T("command.flagNeedsValue", "--{{.flag}} needs a value.", "flag", missing.GetFlag().Name)

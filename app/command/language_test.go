@@ -15,7 +15,7 @@ func TestHelpAndErrorsAreTranslatedExceptForScripts(t *testing.T) {
 	for line, want := range map[string]string{
 		"--help":               "Befehle:",
 		"help list":            "(Standard: -changedAt)",
-		"list --colour":        "Es gibt keine Option --colour.",
+		"list --colour":        "Unbekannte Option --colour.",
 		"list --limit":         "--limit benötigt einen Wert.",
 		"list --limit x":       "„x“ ist kein gültiger Wert für --limit",
 		"bundle export":        "Aufruf: holdfast bundle export FILE",
