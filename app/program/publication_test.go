@@ -39,9 +39,10 @@ func publish(t *testing.T, p *Program) api.Publication {
 	return publication
 }
 
-// makeAdministrator makes the person of other an administrator, and waits until other knows.
+// makeAdministrator makes the person of other an administrator, and waits until other knows and has p's configuration.
 func makeAdministrator(t *testing.T, p, other *Program) {
 	t.Helper()
+	waitForDraftToFollow(t, other, p)
 	person := other.site.actor().Person
 	waittest.True(t, "the person to reach the first device", func() bool { return known(p, person) })
 	_, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
@@ -185,6 +186,7 @@ func TestTechniciansKeepADraftButDoNotPublish(t *testing.T) {
 	defer closeProgram(t, p)
 	other := joinDesktop(t, p, t.TempDir())
 	defer closeProgram(t, other)
+	waitForDraftToFollow(t, other, p)
 	appendToDraftFile(t, other, "categories.yaml", category)
 	_, err := other.Services().Config.Publish(t.Context(), "Mine")
 	if !fault.Is(err, fault.Forbidden) {

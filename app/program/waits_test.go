@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/storewatch"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 )
 
@@ -24,6 +25,16 @@ func waitForRecord(t *testing.T, p *Program, id record.ID) {
 func waitForConfiguration(t *testing.T, p *Program, commit string) {
 	t.Helper()
 	waittest.Equal(t, "the configuration in force", commit, func() string { return string(p.site.config.InForce().Commit) })
+}
+
+// waitForDraftToFollow waits until the draft of a device that has just joined starts from the version that the founder published. Until
+// then it starts from the first commit, whose files differ.
+func waitForDraftToFollow(t *testing.T, joined, founder *Program) {
+	t.Helper()
+	waittest.For(t, "the draft to follow the published configuration", func() (any, bool) {
+		draft, err := joined.site.config.Repository().Head(config.Draft)
+		return draft, err == nil && draft == founder.site.config.InForce().Commit
+	})
 }
 
 // awaitStore checks done after every write to the store, so that a benchmark of latency does not measure a polling interval.
