@@ -49,7 +49,7 @@ func TestAnUnknownZoneIsRefused(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	begin := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ana", "--zone"}
-	expectText(t, "init", expectFailure(t, "invalid", append(begin, "Lyon")...), `no time zone called "Lyon"`)
+	expectText(t, "init", expectFailure(t, "invalid", append(begin, "Lyon")...), "no time zone “Lyon”")
 	if setup := mustRunJSON[api.Setup](t, append(begin, "Europe/Paris")...); setup.Zone != "Europe/Paris" ||
 		setup.Site.Zone != "Europe/Paris" {
 		t.Errorf("the site is in %q", setup.Zone)
