@@ -52,7 +52,7 @@ journey(
     await asking.getByLabel('Test plan').fill('Call the cellar');
     await asking.getByLabel('Backout plan').fill('Load the old one');
     await asking.getByRole('button', { name: 'Request approval' }).click();
-    await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not answered', soon);
+    await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not responded yet', soon);
 
     const waiting = a.page.getByRole('list', { name: 'Awaiting your approval' });
     await a.page.goto(new URL('/my-work', a.page.url()).href);
@@ -124,7 +124,7 @@ journey(
     });
     await open(b.page, `/changes/${id}`);
     await step(b.page, 'New', 'Request approval');
-    await expect(part(b.page, 'Approval')).toContainText('Ada Lovelace has not answered');
+    await expect(part(b.page, 'Approval')).toContainText('Ada Lovelace has not responded yet');
     await open(a.page, '/my-work');
     await a.page.getByRole('button', { name: 'Approve: Patch the exchange' }).click({ timeout: 60_000 });
 

@@ -27,14 +27,14 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await form.getByRole('combobox', { name: 'Impact: Low, Urgency: High' }).click();
   await a.page.getByRole('option', { name: 'High', exact: true }).click();
   const priorities = configuration.text('priorities.yaml');
-  await expect(priorities).toHaveValue(/# A row for each impact[^\n]*\nmatrix:\n.*\n.*\n +- \["2", "4", "5"\]/);
+  await expect(priorities).toHaveValue(/# One row per impact[^\n]*\nmatrix:\n.*\n.*\n +- \["2", "4", "5"\]/);
   await configuration.save();
 
   await a.page.getByRole('button', { name: 'New file in replies' }).click();
   await a.page.getByRole('textbox', { name: 'Path of the new file' }).press('End');
   await a.page.keyboard.type('Thank you');
   await a.page.keyboard.press('Enter');
-  await enter('Macro name', 'Thank you');
+  await enter('Response name', 'Thank you');
   const text = form.getByRole('textbox', { name: 'Text' });
   await text.fill('Hello ');
   await form.getByRole('button', { name: 'Requester’s name' }).click();
@@ -42,7 +42,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   const reply = configuration.text('replies/thank-you.yaml');
   await expect(reply).toHaveValue(/^label: Thank you\ntext: "?Hello \{caller\}"?\n$/);
   await reply.fill((await reply.inputValue()).replace('label: Thank you', 'label: Thanks # short'));
-  await expect(form.getByRole('textbox', { name: 'Macro name' })).toHaveValue('Thanks');
+  await expect(form.getByRole('textbox', { name: 'Response name' })).toHaveValue('Thanks');
   await configuration.save();
 
   await configuration.openFile('workflows/incident.yaml');
@@ -54,7 +54,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await form.getByRole('button', { name: 'Waits for parts', exact: true }).click();
   await form.getByRole('combobox', { name: 'Add transition to…' }).click();
   await a.page.getByRole('option', { name: 'In progress' }).click();
-  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/^# The life cycle of incidents/);
+  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/^# The incident workflow/);
   await configuration.save();
 
   await configuration.review();
