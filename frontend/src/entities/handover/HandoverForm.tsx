@@ -50,13 +50,13 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
       });
       const signature = await pad.current?.picture();
       if (signature !== undefined) {
-        const file = new File([signature], `${t.stock.signedAs} ${signer.title}.png`, { type: 'image/png' });
+        const file = new File([signature], `${t.stock.signedAs({ name: signer.title })}.png`, { type: 'image/png' });
         await attachFile(client, id, file, file.name, { signer: signer.title, signed: receipt.title });
       }
       await client.invalidateQueries();
       toast({
         tone: 'good',
-        message: `${out ? t.stock.checkedOut : t.stock.checkedIn}: ${receipt.title}`,
+        message: (out ? t.stock.checkedOut : t.stock.checkedIn)({ receipt: receipt.title }),
         action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
       });
       close();
@@ -110,7 +110,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
           {t.stock.clear}
         </Button>
         <Button type="submit" loading={busy} disabled={signer === null}>
-          {out ? t.stock.checkOut.replace(/\s?…$/, '') : t.stock.checkIn.replace(/\s?…$/, '')}
+          {out ? t.stock.submitCheckOut : t.stock.submitCheckIn}
         </Button>
       </Group>
     </form>

@@ -61,18 +61,16 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
         report !== undefined && (
           <div className={classes.year}>
             <ActionIcon
-              aria-label={`${c.year} ${String(report.begins - 1)}`}
+              aria-label={c.namedYear({ year: String(report.begins - 1) })}
               onClick={() => {
                 shiftYear(-1);
               }}
             >
               <IconChevronLeft size={16} stroke={1.5} />
             </ActionIcon>
-            <span className="num">
-              {c.year} {report.year}
-            </span>
+            <span className="num">{c.namedYear({ year: report.year })}</span>
             <ActionIcon
-              aria-label={`${c.year} ${String(report.begins + 1)}`}
+              aria-label={c.namedYear({ year: String(report.begins + 1) })}
               onClick={() => {
                 shiftYear(1);
               }}
@@ -85,7 +83,7 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
       actions={
         report !== undefined && (
           <ExportReport
-            title={`${c.values} ${report.year}`}
+            title={c.valuesOfYear({ year: report.year })}
             address={(format) =>
               api.assetValuesExportUrl({
                 year: report.begins,

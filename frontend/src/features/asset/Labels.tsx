@@ -52,7 +52,7 @@ function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; 
         : { view: target.list.view, q: target.list.q, filter: [...(target.list.filter ?? [])] };
     await savePdf(
       t,
-      t.stock.labels.replace(/\s?…$/, ''),
+      t.stock.labelsFile,
       api.labelsUrl({ language, zone: siteZone(), ...selection, sheet, first }),
     );
     close();

@@ -101,7 +101,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
   return (
     <>
       <p className={`muted ${classes.hint ?? ''}`}>
-        {c.expiringHint({ days: list.days })}. {c.costHint}
+        {c.expiringHint({ days: list.days })} {c.costHint}
       </p>
       <MetricSummary
         metrics={list.sums.map((sum) => ({

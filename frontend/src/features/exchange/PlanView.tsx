@@ -38,7 +38,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
     name === 'file' ? t.importExport.files : (kinds.find((kind) => kind.kind === name)?.texts(t).plural ?? name);
   const rows: [string, number][] = [
     ...created.map(([kind, n]): [string, number] => [
-      `${kindName(kind)} ${done ? t.importExport.created : t.importExport.willCreate}`,
+      (done ? t.importExport.created : t.importExport.willCreate)({ records: kindName(kind) }),
       n,
     ]),
     ...(plan.steps === undefined || plan.steps === 0

@@ -14,7 +14,8 @@ export function AuditDetails({ record }: SectionProps) {
   const t = useText();
   const audit = useQuery(governanceQueries.audit(record.id)).data;
   const saving = useMutation({
-    mutationFn: () => savePdf(t, `${t.governance.pack} ${record.title}`, governanceFiles.pack(record.id), 'html'),
+    mutationFn: () =>
+      savePdf(t, t.governance.packFile({ title: record.title }), governanceFiles.pack(record.id), 'html'),
   });
   if (audit === undefined) return null;
   return (

@@ -48,7 +48,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
     setBusy(true);
     const name = signer.trim();
     const picture = (await pad.current?.picture()) ?? (await renderTypedSignature(name));
-    const file = new File([picture], `${t.visits.signature} ${name}.png`, { type: 'image/png' });
+    const file = new File([picture], `${t.visits.signature({ name })}.png`, { type: 'image/png' });
     const { id } = visits.job;
     if (await attachFile(client, id, file, file.name, { signer: name, signed: visits.statement })) {
       await client.invalidateQueries({ queryKey: keys.jobs });

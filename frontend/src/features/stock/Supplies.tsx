@@ -159,7 +159,7 @@ function BookingDialog({ supply, sign, close }: Booking & { close: () => void })
           />
         )}
         <Button type="submit" disabled={amount === null}>
-          {tooFew ? t.stock.issueAnyway : (sign < 0 ? t.stock.issue : t.stock.receive).replace(/\s?…$/, '')}
+          {tooFew ? t.stock.issueAnyway : sign < 0 ? t.stock.submitIssue : t.stock.submitReceive}
         </Button>
       </form>
     </Dialog>

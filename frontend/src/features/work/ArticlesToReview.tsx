@@ -29,11 +29,8 @@ export function ArticlesToReview() {
                 t.knowledgeReview.said({ text: remarks[0].text, others: remarks.length - 1 })}
             </span>
             <span className={classes.risk}>
-              {reviewOn !== undefined && (
-                <>
-                  {t.knowledgeReview.due} {relativeDay(storedDateToInstant(new Date(reviewOn)), now, language)}
-                </>
-              )}
+              {reviewOn !== undefined &&
+                t.knowledgeReview.due({ day: relativeDay(storedDateToInstant(new Date(reviewOn)), now, language) })}
             </span>
           </li>
         ))}

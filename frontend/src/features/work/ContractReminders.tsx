@@ -36,7 +36,7 @@ export function ContractReminders() {
               className={classes.risk}
               title={t.contracts.sendBy({ date: formatIsoDay(reminder.sendBy, language) })}
             >
-              {t.contracts.noticeDeadline} {formatIsoDay(reminder.noticeUntil, language)},{' '}
+              {t.contracts.noticeDeadlineOn({ date: formatIsoDay(reminder.noticeUntil, language) })},{' '}
               {reminder.daysLeft < 0 ? t.contracts.deadlinePassed : t.contracts.daysLeft({ days: reminder.daysLeft })}
             </span>
             <Button

@@ -377,6 +377,7 @@ export interface Messages {
     loading: string;
     empty: string;
     search: string;
+    searchIn: (values: { label: string }) => string;
     details: string;
     archive: string;
     restore: string;
@@ -696,6 +697,7 @@ export interface Messages {
   contracts: {
     terms: string;
     noticeDeadline: string;
+    noticeDeadlineOn: (values: { date: string }) => string;
     sendBy: (values: { date: string }) => string;
     daysLeft: (values: { days: number }) => string;
     deadlinePassed: string;
@@ -776,11 +778,13 @@ export interface Messages {
     loss: string;
     depreciatedOver: (values: { months: number }) => string;
     year: string;
+    namedYear: (values: { year: string }) => string;
     openingValue: string;
     depreciation: string;
     closingValue: string;
     price: string;
     values: string;
+    valuesOfYear: (values: { year: string }) => string;
     total: string;
     noValues: string;
     noValuesHint: string;
@@ -1273,6 +1277,7 @@ export interface Messages {
     drawn: (values: { count: number; total: number }) => string;
     findings: string;
     pack: string;
+    packFile: (values: { title: string }) => string;
     savePack: string;
     packHint: string;
     publishedVersion: string;
@@ -1483,8 +1488,8 @@ export interface Messages {
     resultSoFar: string;
     item: string;
     count: string;
-    willCreate: string;
-    created: string;
+    willCreate: (values: { records: string }) => string;
+    created: (values: { records: string }) => string;
     willChange: string;
     changed: string;
     willSkip: string;
@@ -2039,7 +2044,7 @@ export interface Messages {
   knowledgeReview: {
     yourArticles: string;
     yourArticlesHint: string;
-    due: string;
+    due: (values: { day: string }) => string;
     said: (values: { others: number; text: string }) => string;
     reviewDue: string;
     confirmAccurate: string;
@@ -3334,6 +3339,8 @@ export interface Messages {
     minimumIs: (values: { count: number }) => string;
     issue: string;
     receive: string;
+    submitIssue: string;
+    submitReceive: string;
     issueTitle: (values: { name: string }) => string;
     receiveTitle: (values: { name: string }) => string;
     quantity: string;
@@ -3346,6 +3353,8 @@ export interface Messages {
     loansDueHint: string;
     checkOut: string;
     checkIn: string;
+    submitCheckOut: string;
+    submitCheckIn: string;
     checkOutTitle: (values: { name: string }) => string;
     checkInTitle: (values: { name: string }) => string;
     devices: (values: { count: number }) => string;
@@ -3356,10 +3365,10 @@ export interface Messages {
     newLocation: string;
     signHere: string;
     signHint: string;
-    signedAs: string;
+    signedAs: (values: { name: string }) => string;
     clear: string;
-    checkedOut: string;
-    checkedIn: string;
+    checkedOut: (values: { receipt: string }) => string;
+    checkedIn: (values: { receipt: string }) => string;
     receiptPdf: string;
     receipts: string;
     assignedDevices: string;
@@ -3379,6 +3388,7 @@ export interface Messages {
     mergeInto: (values: { name: string }) => string;
     merged: (values: { archived: string; kept: string }) => string;
     labels: string;
+    labelsFile: string;
     labelsTitle: (values: { count: number }) => string;
     sheetOf: string;
     sheets: {
@@ -3610,7 +3620,6 @@ export interface Messages {
     wroteReply: string;
     wroteNote: string;
     noConversation: string;
-    noConversationHint: string;
     noNotes: string;
     title: string;
     editTitle: string;
@@ -3875,7 +3884,7 @@ export interface Messages {
     signHint: string;
     signer: string;
     clear: string;
-    signature: string;
+    signature: (values: { name: string }) => string;
     signed: string;
     signedBy: (values: { name: string }) => string;
     signedOld: string;

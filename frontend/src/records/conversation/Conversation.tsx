@@ -63,7 +63,7 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
       {entries.length === 0 && (
         <Empty
           compact
-          title={hasRequester ? `${t.ticket.noConversation}. ${t.ticket.noConversationHint}` : t.ticket.noNotes}
+          title={hasRequester ? t.ticket.noConversation : t.ticket.noNotes}
         />
       )}
     </>

@@ -62,7 +62,7 @@ export function FacetFilter({
       <Popover.Dropdown p={8} w={260}>
         {all.length >= minFacetsForSearch && (
           <TextInput
-            aria-label={`${t.common.search} ${label}`}
+            aria-label={t.common.searchIn({ label })}
             placeholder={t.common.search}
             value={typed}
             onChange={(e) => {
