@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
 import journeys from './playwright.config';
 
-/** Takes the pictures of the manual, and others to look at, with the same browser as the journeys. */
+/** Takes the screenshots for the manual and for review, with the same browser as the journeys. */
 export default defineConfig({ ...journeys, testDir: '.', testMatch: 'screens.ts', workers: 1, timeout: 600_000 });

@@ -14,7 +14,7 @@ import {
 } from './support/tour';
 import { expect, journey } from './support/world';
 
-journey('pictures of the first run and of empty screens', async ({ world }) => {
+journey('screenshots of the first run and of empty screens', async ({ world }) => {
   const { page, device, frame } = await world.fresh('First', { HOLDFAST_PASSPHRASE: 'only for pictures of screens' });
   await new Gallery(page, world.folder).take(firstRunScreenshots);
   await page.emulateMedia({ colorScheme: 'light' });
@@ -35,7 +35,7 @@ journey('pictures of the first run and of empty screens', async ({ world }) => {
   await new Gallery(page, world.folder).take(emptySiteScreenshots);
 });
 
-journey('pictures of every screen', async ({ world }) => {
+journey('screenshots of every screen', async ({ world }) => {
   const a = await world.site('A', { starter: true, sample: true }, (device) => device.importLog(incidentLog.path));
   const b = await world.fresh('B');
   await new FirstRun(b.page).join(await a.device.invite(), 'Blaise Pascal', 'Laptop of Blaise');
@@ -56,7 +56,7 @@ journey('pictures of every screen', async ({ world }) => {
   await new Gallery(a.page, world.folder).take(mainScreenshots(ids));
 });
 
-journey('pictures of being cut off', async ({ world }) => {
+journey('screenshots of working offline', async ({ world }) => {
   const a = await world.site('A', { starter: true, sample: true });
   const b = await world.fresh('B');
   await new FirstRun(b.page).join(await a.device.invite(), 'Blaise Pascal', 'Laptop of Blaise');
@@ -71,7 +71,7 @@ journey('pictures of being cut off', async ({ world }) => {
 });
 
 for (const language of ['en', 'de'] as const) {
-  journey(`pictures of the manual: ${language}`, async ({ world }) => {
+  journey(`screenshots of the manual: ${language}`, async ({ world }) => {
     const { device } = await world.site('A', { tickets: 3000, language });
     const { page } = await world.open(device, { locale: language === 'de' ? 'de-DE' : 'en-GB' });
     const newest = async (query: string) => {

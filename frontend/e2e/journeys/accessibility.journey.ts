@@ -91,7 +91,7 @@ async function troubled(a: Desktop, b: Desktop): Promise<Screenshot[]> {
   return [...places.filter((place) => !alike.has(place.name)), ...above(ticket)];
 }
 
-journey('everybody can use every place: nothing violates WCAG 2 A and AA, in light and dark', async ({ world }) => {
+journey('no screen violates WCAG 2 A or AA in the light or dark theme', async ({ world }) => {
   journey.setTimeout(300_000);
   const a = await world.site('A', { starter: true, sample: true });
   const b = await world.fresh('B');

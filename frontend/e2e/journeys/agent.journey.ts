@@ -33,14 +33,14 @@ class Keys {
   }
 }
 
-journey('A call is written down in 30 keys, and done in 60 more', async ({ world }) => {
+journey('a call is logged in 30 keystrokes and resolved in 60 more', async ({ world }) => {
   const { device, page } = await world.site('A', { starter: true });
   await device.call('POST', '/records/person', { fields: { title: 'Nora Okafor' } });
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();
   const keys = new Keys(page);
   const ticket = new TicketPage(page);
 
-  await journey.step('A known caller rings', async () => {
+  await journey.step('A known requester calls', async () => {
     await keys.press('c');
     await keys.type('VPN drops');
     await keys.to('Requester');
@@ -51,7 +51,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     expect(keys.pressed).toBeLessThanOrEqual(30);
   });
 
-  await journey.step('One key resolves it from New, and asks once for what is missing', async () => {
+  await journey.step('One key resolves a new ticket and asks once for the missing fields', async () => {
     keys.pressed = 0;
     await expect(ticket.status).toHaveAccessibleName('Change status: New');
     await keys.press('d');
@@ -71,7 +71,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     expect(keys.pressed).toBeLessThanOrEqual(60);
   });
 
-  await journey.step('Ctrl K knows what can be done with the ticket', async () => {
+  await journey.step('The palette offers the actions of the ticket', async () => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type('Reop');
     await expect(page.getByRole('option').first()).toContainText('Reopen');
@@ -80,7 +80,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
   });
 
   await journey.step(
-    'A question that is asked often is four keys, and holds the ticket until it is answered',
+    'A canned response asks for more information and puts the ticket on hold',
     async () => {
       await page.keyboard.press('r');
       await page.keyboard.type('/ask');
@@ -94,7 +94,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     },
   );
 
-  await journey.step('Two keys make several changes with a text, and undoing takes all of it back', async () => {
+  await journey.step('A macro makes several edits with a text, and one undo reverts them', async () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('m');
     await page.getByRole('dialog').getByText('Assign to me and start work').waitFor();
@@ -105,7 +105,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
     await expect(ticket.status).toHaveAccessibleName('Change status: On hold');
   });
 
-  await journey.step('A number in a text leads to its ticket, and says what it is', async () => {
+  await journey.step('A ticket number in a text links to the ticket and describes it', async () => {
     const { id } = await device.incident({
       title: 'The other one',
       description: `Like ${(await ticket.number.textContent()) ?? ''}.`,
@@ -118,7 +118,7 @@ journey('A call is written down in 30 keys, and done in 60 more', async ({ world
   });
 });
 
-journey('A ticket is made with its files, and answered with an article', async ({ world }) => {
+journey('a ticket is created with attachments and answered with an article', async ({ world }) => {
   const { device, page } = await world.site('A', { starter: true });
   const article = await device.call<{ id: string }>('POST', '/records/article', {
     fields: { title: 'VPN: when it drops', body: 'Turn the Wi-Fi off and on.' },
@@ -142,7 +142,7 @@ journey('A ticket is made with its files, and answered with an article', async (
   await page.reload();
   await expect(help).toContainText('helped 1 time');
 
-  await journey.step('What is typed while the page loads is kept, and suggestions move no field', async () => {
+  await journey.step('Text typed while the page loads is kept, and suggestions move no field', async () => {
     let load = (): void => undefined;
     const typed = new Promise<void>((resolve) => {
       load = resolve;
@@ -161,7 +161,7 @@ journey('A ticket is made with its files, and answered with an article', async (
     await expect(create).toBeInViewport();
   });
 
-  await journey.step('A draft goes on at its end, and articles are offered for what it says', async () => {
+  await journey.step('A draft resumes at its end, and matching articles are suggested', async () => {
     const { id } = await device.incident({ title: 'Call back' });
     await page.goto(new URL(`/tickets/${id}`, page.url()).href);
     await box.fill('It may be');
@@ -177,7 +177,7 @@ journey('A ticket is made with its files, and answered with an article', async (
     await expect(box).toHaveValue('It may be the VPN.\n\nTurn the Wi-Fi off and on.');
   });
 
-  await journey.step('Ctrl K leads to the editors by their topic', async () => {
+  await journey.step('The palette finds the editors by their topic', async () => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type('automation');
     await page.getByRole('option', { name: 'Automation rules' }).click();
@@ -187,7 +187,7 @@ journey('A ticket is made with its files, and answered with an article', async (
   });
 });
 
-journey('Many tickets are changed at once, with a preview and one undo', async ({ world }) => {
+journey('tickets are edited in bulk, with a preview and a single undo', async ({ world }) => {
   const { device, page } = await world.site('A', { starter: true });
   for (let i = 1; i <= 12; i++) await device.incident({ title: `Lamp ${String(i)}` });
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();

@@ -15,7 +15,7 @@ const table = [
   'L-2;Tripod;Ada Lovelace;24.12.2026;On loan',
 ].join('\n');
 
-journey('a kind that is only defined is listed, written, found, linked, imported and remembered', async ({ world }) => {
+journey('a kind without its own screens is listed, created, found, linked and imported', async ({ world }) => {
   const { device, page, frame } = await world.site('A', { starter: true });
   await device.incident({ title: 'Nothing on the wall' });
 
@@ -89,7 +89,7 @@ journey('a kind that is only defined is listed, written, found, linked, imported
   await expect(out).toBeVisible();
 });
 
-journey('rights in a kind that is only defined are those in tickets until a role names it', async ({ world }) => {
+journey('a kind without its own permissions uses those of tickets until a role names it', async ({ world }) => {
   const { a, b } = await world.office();
   const me = await a.device.call<{ person: { id: string } }>('GET', '/me');
   await a.device.call('POST', '/records/loan', { fields: { title: 'Tripod', borrower: me.person.id } });

@@ -4,7 +4,7 @@ import { expect, journey } from '../support/world';
 const rule = 'automation/printers.yaml';
 const plan = 'recurring/tapes.yaml';
 
-journey('a rule is written in a form, tried on past tickets, and sorts the next one by itself', async ({ world }) => {
+journey('a rule is created in a form, tested on past tickets and applied to the next one', async ({ world }) => {
   const { device, page, frame } = await world.site('A');
   const me = await device.call<{ person: { id: string } }>('GET', '/me');
   const report = (title: string) =>

@@ -26,7 +26,7 @@ async function step(page: Page, from: string, label: string): Promise<void> {
 }
 
 journey(
-  'a change is approved on a cut-off laptop, gets in the way of one that was planned there, is moved, and comes before the board',
+  'a change is approved offline, causes a schedule conflict, is rescheduled and goes to the CAB',
   async ({ world }) => {
     const { a, b } = await world.office();
     const { person } = await b.device.call<{ person: Created }>('GET', '/me');
@@ -108,7 +108,7 @@ journey(
 );
 
 journey(
-  'an emergency change is approved, tried and backed out at a site without its node, and reviewed later',
+  'an emergency change is approved, implemented and backed out offline, and reviewed later',
   async ({ world }) => {
     const { node, a, b } = await world.office();
     const service = await a.device.call<Created>('POST', '/records/service', {
@@ -159,7 +159,7 @@ journey(
 );
 
 journey(
-  'a release is rolled out once its compulsory checks are done, with notes on what it solves',
+  'a release is deployed once its mandatory checks are done, and its notes list what it fixes',
   async ({ world }) => {
     const { a, b } = await world.office();
     const problem = await b.device.call<Created>('POST', '/records/problem', { fields: { title: 'Calls drop' } });

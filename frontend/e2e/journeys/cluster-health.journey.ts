@@ -25,7 +25,7 @@ async function apart(a: Desktop, b: Desktop, change: () => Promise<void>): Promi
   for (const { frame } of [a, b]) await frame.workOffline(false);
 }
 
-journey('a site asks for a backup until there is one, and gives a new recovery key once', async ({ world }) => {
+journey('a site warns until it has a backup, and shows a new recovery key once', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Sync');
   const needs = page.getByRole('region', { name: 'Needs attention' });
@@ -53,7 +53,7 @@ journey('a site asks for a backup until there is one, and gives a new recovery k
   await expect(facts).toContainText(file);
 });
 
-journey('a desktop sees the nodes and whether they answer', async ({ world }) => {
+journey('a desktop lists the nodes and whether they respond', async ({ world }) => {
   const node = await world.node();
   const { page, frame } = await world.joined('A', node, 'Ada Lovelace');
   await frame.goTo('Sync');
@@ -65,7 +65,7 @@ journey('a desktop sees the nodes and whether they answer', async ({ world }) =>
 });
 
 journey(
-  'a description that two people changed apart is read side by side, merged by hand, and the same for both',
+  'concurrent edits of a description are compared side by side, merged manually and synced to both',
   async ({ world }) => {
     const { a, b } = await world.office();
     const [here, there] = await shared(a, b, 'It prints blank pages since this morning. Toner is full.');
@@ -88,7 +88,7 @@ journey(
   },
 );
 
-journey('a step that came too late is tried again, and put aside with its text on the ticket', async ({ world }) => {
+journey('a transition that was not applied is retried, then kept as a note on the ticket', async ({ world }) => {
   const { a, b } = await world.office();
   const [here, there] = await shared(a, b, 'Since Monday');
   await apart(a, b, async () => {

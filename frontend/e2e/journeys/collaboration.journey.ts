@@ -8,7 +8,7 @@ import { expect, journey } from '../support/world';
 const soon = { timeout: 5_000 };
 
 journey(
-  'a second desktop joins with an invite in the browser and sees at once what the first one saves',
+  'a second desktop joins with an invitation in the browser and immediately sees the edits of the first',
   async ({ world }) => {
     const node = await world.node();
     const a = await world.joined('A', node, 'Ada Lovelace');

@@ -6,7 +6,7 @@ const file = 'categories.yaml';
 const drones = '  - key: drones\n    label: Drones and robots\n';
 
 journey(
-  'wrong configuration is refused with its line; right configuration is in force on the other desktop',
+  'invalid configuration is rejected with its line, and valid configuration reaches the other desktop',
   async ({ world }) => {
     const { a, b } = await world.office();
     const configuration = new Configuration(a.page);

@@ -18,7 +18,7 @@ async function finish({ page }: Desktop, step: string, note = ''): Promise<void>
   await expect(row.getByRole('button', { name: 'Reopen step' })).toBeVisible();
 }
 
-journey('an exercise on three desktops, two cut off and one killed, ends in one timeline', async ({ world }) => {
+journey('an exercise on three desktops, two offline and one killed, ends in one timeline', async ({ world }) => {
   const { node, a, b } = await world.office();
   let c = await world.joined('C', node, 'Carl Gauss');
   for (const [{ device }, title] of [
@@ -104,7 +104,7 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
 });
 
 journey(
-  'a major incident reaches the status page, and the pack opens from a file without Holdfast',
+  'a major incident reaches the status page, and the emergency pack opens without Holdfast',
   async ({ world }) => {
     const { page, device, frame } = await world.site('A', { starter: true, sample: true });
     await device.incident({ title: 'The whole floor is dark', impact: '1', urgency: '1' });

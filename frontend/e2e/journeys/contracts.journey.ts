@@ -14,7 +14,7 @@ async function step(page: Page, name: string, becomes: string): Promise<void> {
 }
 
 journey(
-  'a manager decides on a contract in time, renews it, finds the licence that is missing and what all of it is worth',
+  'a manager renews a contract before its deadline, finds a licence shortfall and checks book values',
   async ({ world }) => {
     const { page } = await world.site('A', { sample: true });
 

@@ -2,7 +2,7 @@ import { NewTicket } from '../pages/newTicket';
 import { TicketPage } from '../pages/ticket';
 import { expect, journey } from '../support/world';
 
-journey('what was typed survives a reload, in a new ticket and on a ticket', async ({ world }) => {
+journey('drafts survive a reload, in a new ticket and on a ticket', async ({ world }) => {
   const { device, page } = await world.site('A');
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();
   const form = new NewTicket(page);
@@ -27,7 +27,7 @@ journey('what was typed survives a reload, in a new ticket and on a ticket', asy
   await expect(note).toHaveValue('Half a thought');
 });
 
-journey('what was typed survives a program that is killed, and is there in another browser', async ({ world }) => {
+journey('drafts survive a killed process and appear in another browser', async ({ world }) => {
   const { device, page } = await world.site('A');
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();
   const form = new NewTicket(page);

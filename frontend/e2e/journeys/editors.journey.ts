@@ -5,7 +5,7 @@ interface Kinds {
   kinds: { name: string; states: { key: string; steps: { to: string }[] }[] }[];
 }
 
-journey('whoever runs the desk changes what it offers without YAML, and comments stay', async ({ world }) => {
+journey('an administrator configures the service desk without YAML, and comments are kept', async ({ world }) => {
   const a = await world.site('A', { starter: true });
   const configuration = new Configuration(a.page);
   const form = a.page.getByRole('group', { name: 'Form' });

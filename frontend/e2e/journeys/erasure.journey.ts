@@ -3,7 +3,7 @@ import { expect, journey } from '../support/world';
 
 const pasted = 'Xk7qPastedPasswordVw';
 
-journey('an administrator removes a pasted password for good, and nobody else is offered to', async ({ world }) => {
+journey('only an administrator can permanently erase a pasted password', async ({ world }) => {
   const { a, b } = await world.office();
   const { id } = await a.device.incident({
     title: 'Router does not answer',

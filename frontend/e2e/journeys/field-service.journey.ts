@@ -18,7 +18,7 @@ async function usePart(page: Page, amount: string, part: string): Promise<void> 
 }
 
 journey(
-  'two technicians do one job, one of them on a phone without a network: times, parts, a photo and a signature come together in one report',
+  'the times, parts, photo and signature of two technicians, one offline on a phone, make one report',
   async ({ world }) => {
     const { a, b } = await world.office();
     const call = a.device.call.bind(a.device);

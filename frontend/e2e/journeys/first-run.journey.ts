@@ -3,7 +3,7 @@ import { NewTicket } from '../pages/newTicket';
 import { TicketPage } from '../pages/ticket';
 import { expect, journey } from '../support/world';
 
-journey('a new site is started in the browser and gets its first ticket by keyboard alone', async ({ world }) => {
+journey('a new site is created in the browser and gets its first ticket by keyboard alone', async ({ world }) => {
   const { page, frame } = await world.fresh('First');
   const firstRun = new FirstRun(page);
   await firstRun.startSite({ name: 'Lyon office', code: 'lyo', person: 'Ada Lovelace' });

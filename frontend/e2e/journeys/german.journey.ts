@@ -1,7 +1,7 @@
 import { expect, journey } from '../support/world';
 
 journey(
-  'whoever reads German reads the states, steps and choices of the starter pack in German too',
+  'the states, transitions and choices of the starter pack are shown in German',
   async ({ world }) => {
     const { device } = await world.site('A', { starter: true });
     const { id } = await device.incident({ title: 'Monitor', impact: '2', urgency: '2', category: 'hardware' });

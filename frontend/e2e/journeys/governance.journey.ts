@@ -16,7 +16,7 @@ const changed = ({ device }: Desktop, id: string, ...changes: object[]) =>
 const personOf = async ({ device }: Desktop) => (await device.call<{ person: { id: string } }>('GET', '/me')).person.id;
 
 journey(
-  'a risk goes from its proposal to acceptance, and into an audit pack that is verified without a data folder',
+  'a risk is proposed, accepted and included in an audit pack that verifies without a data folder',
   async ({ world, program }) => {
     const a = await world.site('A');
     const { page, frame } = a;
@@ -70,7 +70,7 @@ journey(
     await a.device.kill();
     await expect(page.getByRole('row', { name: 'Reason for the decision' })).toContainText('The line costs more');
     const verify = () => runCommand(program, 'audit', 'verify', pack, '--data', join(world.folder, 'nothing'));
-    expect(await verify()).toContain('No byte of the pack was changed');
+    expect(await verify()).toContain('The audit pack has not been modified since');
     const bytes = await readFile(pack);
     const at = bytes.indexOf('costs more');
     await writeFile(pack, bytes.fill('h', at, at + 1));
@@ -79,7 +79,7 @@ journey(
 );
 
 journey(
-  'a reviewer who is cut off answers by one key each, and that counts after the review has ended',
+  'an offline reviewer answers with one key each, which counts even after the review has ended',
   async ({ world }) => {
     const { a, b } = await world.office();
     const right = await made(a, 'access_right', { title: 'Payroll', owner: await personOf(b) });
@@ -112,7 +112,7 @@ journey(
 );
 
 journey(
-  'a stranger is found and removed, and a retention rule takes all that its dry run counted',
+  'personal data is found and erased, and a retention rule erases all that its dry run counted',
   async ({ world, program }) => {
     const a = await world.site('A');
     const { page, frame } = a;
@@ -155,7 +155,7 @@ journey(
   },
 );
 
-journey('a breach that is reported late says why, in the form of that step', async ({ world }) => {
+journey('reporting a data breach late requires a reason in the transition form', async ({ world }) => {
   const a = await world.site('A');
   const { page, frame } = a;
   const breach = await made(a, 'data_breach', { title: 'Lost stick', aware_at: day(-9) });

@@ -21,7 +21,7 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await expect(tour).toBeHidden();
   });
 
-  await journey.step('Ctrl+K finds a task, which has its picture and leads on', async () => {
+  await journey.step('The palette finds a manual page, which has a screenshot and links', async () => {
     await frame.openPalette();
     await page.keyboard.type('second laptop');
     await page.getByRole('option', { name: /Add a colleague/ }).click();
@@ -31,7 +31,7 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await expect(heading).toHaveText('A laptop is lost or stolen');
   });
 
-  await journey.step('The whole name of a screen leads there, whatever records have the word', async () => {
+  await journey.step('The exact name of a screen ranks above records that contain the word', async () => {
     await frame.openPalette();
     await page.keyboard.type('Sync');
     await page.keyboard.press('Enter');
@@ -49,7 +49,7 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     expect((await saved).suggestedFilename()).toBe('holdfast-diagnostics.txt');
   });
 
-  await journey.step('A link leads to its record, or says that it is not here', async () => {
+  await journey.step('A link opens its record, or reports that it is not on this device', async () => {
     await loadPath(page, '/open/INC-LYO-00042');
     await expect(page.getByRole('main')).toContainText('INC-LYO-00042');
     await expect(page).toHaveURL(/\/tickets\//);

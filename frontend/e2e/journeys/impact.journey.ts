@@ -9,7 +9,7 @@ interface Created {
 const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
 
 journey(
-  'a rack fails: what breaks with it is seen, drawn and as a list, and its ticket gets the services that are hit',
+  'the impact of a failed rack is shown as a graph and a list, and its ticket gets the affected services',
   async ({ world }) => {
     const { page, device } = await world.site('A', { starter: true, sample: true });
     const found = await device.call<{ records: Created[] }>('GET', '/records?kind=asset&q=lyo-rack-01');

@@ -2,14 +2,14 @@ import { NewTicket } from '../pages/newTicket';
 import { TicketPage } from '../pages/ticket';
 import { expect, journey } from '../support/world';
 
-journey('What is typed goes where its author means it', async ({ world }) => {
+journey('typed text reaches the intended field', async ({ world }) => {
   const { device, page, frame } = await world.site('A', { starter: true });
   const { id } = await device.incident({ title: 'VPN drops' });
   await page.goto(`${new URL(page.url()).origin}/tickets/${id}`);
   const ticket = new TicketPage(page);
   await expect(ticket.title).toHaveText('VPN drops');
 
-  await journey.step('Words behind Ctrl K are for the palette, although it is not drawn yet', async () => {
+  await journey.step('Text typed after Ctrl+K reaches the palette before it has rendered', async () => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type('renamed');
     await expect(frame.palette.getByRole('combobox')).toHaveValue('renamed');
@@ -18,7 +18,7 @@ journey('What is typed goes where its author means it', async ({ world }) => {
     await expect(ticket.title).toHaveText('VPN drops');
   });
 
-  await journey.step('A call is written down without looking up, with a caller whom nobody knows', async () => {
+  await journey.step('A call from an unknown requester is logged by keyboard alone', async () => {
     await page.keyboard.press('c');
     await page.keyboard.type('Printer jams');
     await expect(new NewTicket(page).titled()).toHaveValue('Printer jams');

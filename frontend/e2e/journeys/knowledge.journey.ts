@@ -3,7 +3,7 @@ import { expect, journey } from '../support/world';
 const soon = { timeout: 10_000 };
 
 journey(
-  'An article is written from a template, found wanting by a reader, changed by two people offline, and reviewed',
+  'an article is created from a template, flagged by a reader, edited offline by two people and reviewed',
   async ({ world }) => {
     const { a, b } = await world.office();
 

@@ -11,7 +11,7 @@ const sizes = [
 
 // German has the longer words.
 journey(
-  'every screen of the sample organisation fits every window, and violates nothing of WCAG',
+  'every screen of the sample organisation fits every window size and has no WCAG violations',
   async ({ world }) => {
     journey.setTimeout(600_000);
     const site = await world.site('A', { tickets: 200 });

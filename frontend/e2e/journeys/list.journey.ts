@@ -14,7 +14,7 @@ async function listed(world: World): Promise<[Desktop, TicketList]> {
   return [desktop, list];
 }
 
-journey('the list of 890 incidents is filtered, sorted, scrolled and walked through by keyboard', async ({ world }) => {
+journey('the list of 890 incidents is filtered, sorted, scrolled and navigated by keyboard', async ({ world }) => {
   const [{ page, frame }, list] = await listed(world);
 
   const choices = await list.filter('Status');
@@ -71,7 +71,7 @@ journey('the list of 890 incidents is filtered, sorted, scrolled and walked thro
   });
 });
 
-journey('the sheet of keys says what can be pressed on the screen below it', async ({ world }) => {
+journey('the shortcut sheet lists the shortcuts of the current screen', async ({ world }) => {
   const { device, page } = await world.site('A');
   const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await page.getByRole('heading', { level: 1, name: 'My work' }).waitFor();

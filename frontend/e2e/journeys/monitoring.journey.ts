@@ -1,7 +1,7 @@
 import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
-journey('a check that fails leads to its incident, and a source gets its token', async ({ world }) => {
+journey('a failed check links to its incident, and an alert source gets a token', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Monitoring');
   await page.getByRole('link', { name: 'Checks' }).click();

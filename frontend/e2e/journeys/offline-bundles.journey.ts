@@ -6,7 +6,7 @@ import { TicketList } from '../pages/ticketList';
 import { expect, journey } from '../support/world';
 
 journey(
-  'work goes to another desktop on a stick and comes back agreed; again it changes nothing, and a damaged stick is refused',
+  'edits travel by offline bundle and return committed; a repeat changes nothing, and a damaged bundle is rejected',
   async ({ world }) => {
     const { a, b } = await world.office();
     await a.frame.workOffline(true);

@@ -29,7 +29,7 @@ async function open(page: Page, id: string): Promise<void> {
 }
 
 journey(
-  'both change one ticket offline; back online nothing is lost and one click settles each conflict',
+  'two people edit one ticket offline; nothing is lost, and one click resolves each sync conflict',
   async ({ world }) => {
     const { a, b } = await world.office();
     const [here, there] = await sharedTicket(a, b, 'Blank pages', 'The printer prints blank pages since this morning');
@@ -97,7 +97,7 @@ journey(
 );
 
 journey(
-  'a desktop that is cut off says since when, goes on working, and shares when the node is back',
+  'an offline desktop shows since when, keeps working and syncs when the node is back',
   async ({ world }) => {
     const node = await world.node();
     const a = await world.joined('A', node, 'Ada Lovelace');

@@ -11,7 +11,7 @@ async function saved(page: Page, click: Locator): Promise<{ name: string; conten
 }
 
 journey(
-  'tickets, lists, articles and runbooks are saved as they are shown, in German for a German reader',
+  'tickets, lists, articles and runbooks are exported to PDF as shown, in the user’s language',
   async ({ world }) => {
     const { device } = await world.site('A', { starter: true, sample: true });
     await device.incident({ title: '=HYPERLINK("x") in a title' });

@@ -28,7 +28,7 @@ async function fits(page: Page, heading: string | RegExp): Promise<void> {
   expect(await accessibilityViolations(page, true)).toEqual([]);
 }
 
-journey('on a phone, somebody reports and orders, and another approves', async ({ world, browser }) => {
+journey('on a phone, one user reports and orders, and another approves', async ({ world, browser }) => {
   const { page, frame, device } = await world.site('A', {}, (one) => one.openGateway());
   const provider = await startProvider(device.portal, 'shared with the provider');
   try {

@@ -10,7 +10,7 @@ const change = (desktop: Desktop, id: string, changes: unknown[]) =>
 const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
 
 journey(
-  'similar incidents become a problem; its fix, made offline, resolves what waits for it at the other desktop',
+  'similar incidents become a problem, whose offline fix resolves linked incidents on the other desktop',
   async ({ world }) => {
     const { a, b } = await world.office();
     const service = await a.device.call<Created>('POST', '/records/service', { fields: { title: 'Remote access' } });

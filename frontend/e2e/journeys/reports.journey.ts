@@ -1,7 +1,7 @@
 import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
-journey('a dashboard is arranged, and leads by keyboard to the tickets behind a bar', async ({ world }) => {
+journey('a dashboard is arranged, and a bar drills down to its tickets by keyboard', async ({ world }) => {
   const { page, frame, device } = await world.site('A');
   await device.incident({ title: 'Scanner jams' });
   await frame.goTo('Reports');

@@ -42,7 +42,7 @@ async function ask(a: Desktop, service: string, model: string): Promise<string> 
 }
 
 journey(
-  'a laptop is asked for with a form, approved offline by one key and carried out task by task, and another one refused',
+  'a laptop is requested with a form, approved offline with one key and fulfilled, and another is rejected',
   async ({ world }) => {
     const { a, b } = await world.office();
     const service = await computers(a, b);

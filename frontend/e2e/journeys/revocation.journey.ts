@@ -1,7 +1,7 @@
 import { Frame } from '../pages/frame';
 import { expect, journey } from '../support/world';
 
-journey('an administrator shuts a stolen laptop out, and its data is gone at the next contact', async ({ world }) => {
+journey('an administrator revokes a stolen laptop, and its data is wiped at the next contact', async ({ world }) => {
   const node = await world.node();
   const a = await world.joined('A', node, 'Ada Lovelace');
   const b = await world.joined('B', node, 'Blaise Pascal');

@@ -17,7 +17,7 @@ const places = [
 /** The last stop of a page is followed by the browser's own controls. */
 const left = 'nothing has the focus';
 
-journey('every screen opens with its name, and the keyboard always shows where it is', async ({ world }) => {
+journey('every screen opens with its heading, and the keyboard focus is always visible', async ({ world }) => {
   const { page, frame } = await world.site('A', { starter: true, sample: true });
   for (const place of places) {
     await frame.goTo(place);
@@ -78,7 +78,7 @@ journey('an article is written with its preview beside it, and read', async ({ w
   await expect(page.getByRole('heading', { name: 'Symptom' })).toBeVisible();
 });
 
-journey('a service of the catalogue is opened and changed in place', async ({ world }) => {
+journey('a service in the catalogue is opened and edited in place', async ({ world }) => {
   const { page, frame } = await world.site('A', { starter: true });
   await frame.goTo('Service catalogue');
   await page.getByRole('main').getByRole('link').first().click();
@@ -91,7 +91,7 @@ journey('a service of the catalogue is opened and changed in place', async ({ wo
   await expect(page.getByRole('link', { name: /Everything with a screen/ })).toBeVisible();
 });
 
-journey('the sync screen shows who is there and with whom this device shares', async ({ world }) => {
+journey('the sync screen shows the devices and the peers of this device', async ({ world }) => {
   const { a } = await world.office();
   await a.frame.goTo('Sync');
   await expect(
@@ -102,7 +102,7 @@ journey('the sync screen shows who is there and with whom this device shares', a
   await expect(a.page.getByRole('tabpanel', { name: 'Devices' })).toContainText('Desktop B');
 });
 
-journey('an invite is made as text and as a picture, and the text lets another desktop in', async ({ world }) => {
+journey('an invitation is shown as text and as a QR code, and another desktop joins with it', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Sync');
   await page.getByRole('tab', { name: 'Invitations' }).click();
@@ -114,7 +114,7 @@ journey('an invite is made as text and as a picture, and the text lets another d
   await expect(b.page.getByRole('heading', { level: 1, name: 'My work' })).toBeVisible();
 });
 
-journey('settings turn the interface dark and German, and it stays so', async ({ world }) => {
+journey('the dark theme and German are selected in the settings, and persist', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Settings');
   await page.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark', { exact: true }).click();

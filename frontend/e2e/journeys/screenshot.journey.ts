@@ -15,7 +15,7 @@ async function copyPicture(): Promise<void> {
 }
 
 journey(
-  'a pasted screenshot reaches the other desktop whole, and is gone from both when it is removed',
+  'a pasted screenshot reaches the other desktop intact, and is gone from both once it is erased',
   async ({ world }) => {
     const { a, b } = await world.office();
     const { id } = await a.device.incident({ title: 'The login page shows an error' });
@@ -52,7 +52,7 @@ journey(
   },
 );
 
-journey('a screenshot pasted into a reply is sent with it, and a file of a note is not', async ({ world }) => {
+journey('a screenshot pasted into a reply is sent with it, but the attachment of a note is not', async ({ world }) => {
   const { a } = await world.office();
   const { page } = a;
   const ticket = new TicketPage(page);

@@ -2,7 +2,7 @@ import { Frame } from '../pages/frame';
 import { TicketPage } from '../pages/ticket';
 import { expect, journey } from '../support/world';
 
-journey('a ticket is moved to another site, where it is whole, and a pointer stays', async ({ world }) => {
+journey('a ticket is moved to another site in full, and leaves a reference behind', async ({ world }) => {
   const { node, a, b } = await world.office();
   const berlin = await a.device.call<{ id: string }>('POST', '/records/site', {
     fields: { title: 'Berlin', code: 'BER' },

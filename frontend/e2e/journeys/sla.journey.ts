@@ -33,7 +33,7 @@ END:VEVENT
 END:VCALENDAR
 `;
 
-journey('whoever sets service levels needs no YAML, and sees what changes before others get it', async ({ world }) => {
+journey('SLA policies are edited without YAML, with a preview of their effect before publishing', async ({ world }) => {
   const a = await world.site('A', { starter: true, sample: true });
   const configuration = new Configuration(a.page);
   await a.frame.goTo('Configuration');

@@ -20,7 +20,7 @@ async function takeStock(page: Page): Promise<void> {
 }
 
 journey(
-  'two cut-off laptops take stock of one building; then a device is lent with a signature, and its holder leaves',
+  'two offline laptops take stock of a building; an asset is checked out with a signature, and its user leaves',
   async ({ world }) => {
     const { a, b } = await world.office();
     const make = (kind: string, fields: Record<string, unknown>) =>

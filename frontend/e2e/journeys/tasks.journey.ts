@@ -3,7 +3,7 @@ import { TicketPage } from '../pages/ticket';
 import { expect, journey } from '../support/world';
 
 journey(
-  'tasks are typed, ordered and ticked off on two desktops, one of them cut off, and the end of the ticket asks about what is left',
+  'tasks are added, ordered and completed on two desktops, one offline; ending the ticket asks about open ones',
   async ({ world }) => {
     const { node, a, b } = await world.office();
     await new NewTicket(a.page).write({ title: 'New desk for the reception', caller: 'Blaise' });
@@ -31,7 +31,7 @@ journey(
     await expect(mine).toContainText('Carry it up', { timeout: 10_000 });
     await expect(mine).toContainText('New desk for the reception');
 
-    await node.kill(); // both go on by themselves
+    await node.kill(); // both continue offline
     await mine.getByRole('checkbox', { name: 'Done: Carry it up' }).click();
     await expect(mine).toHaveCount(0);
     await a.page.getByRole('checkbox', { name: 'Done: Order the desk' }).click();

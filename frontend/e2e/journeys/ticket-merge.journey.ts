@@ -4,7 +4,7 @@ import { TicketList } from '../pages/ticketList';
 import { expect, journey } from '../support/world';
 
 journey(
-  'two tickets are merged while a colleague who is cut off goes on with one of them, and are two again later',
+  'two tickets are merged while an offline colleague works on one of them, and are unmerged later',
   async ({ world }) => {
     const { a, b } = await world.office();
     const [here, there] = [new TicketPage(a.page), new TicketPage(b.page)];

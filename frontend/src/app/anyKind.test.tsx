@@ -200,7 +200,7 @@ it('preselects the usual link type for the two kinds', async () => {
   });
 });
 
-it('has a form that asks for what it requires', async () => {
+it('has a form with its required fields', async () => {
   const user = open('/records/hazard/new');
   await user.type(await screen.findByRole('textbox', { name: /^Title/ }), 'Flooded cellar');
   await user.click(screen.getByRole('button', { name: 'Create' }));

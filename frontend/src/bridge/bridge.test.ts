@@ -17,7 +17,7 @@ const change = (part: Partial<ChangeEvent>): ChangeEvent => ({
 });
 
 describe('urlOf', () => {
-  it('repeats lists, leaves out what is empty, and keeps false', () => {
+  it('repeats lists, omits empty values and keeps false', () => {
     expect(
       urlOf('/records', {
         query: { view: 'open', kind: ['incident', 'request'], q: '', limit: 50, loose: false, cursor: undefined },
@@ -41,13 +41,13 @@ describe('requests', () => {
     vi.unstubAllGlobals();
   });
 
-  it('gives the JSON', async () => {
+  it('returns the JSON body', async () => {
     const fetched = answer(200, '{"a":1}');
     await expect(post('/opened', { body: { id: 'b' } })).resolves.toEqual({ a: 1 });
     expect(fetched.mock.calls[0]?.[1].body).toBe('{"id":"b"}');
   });
 
-  it('gives up as many changes at once as the program takes', async () => {
+  it('discards edits in batches of the largest size that the server accepts', async () => {
     const fetched = answer(200, '{}');
     fetched.mockImplementation(() => Promise.resolve(new Response('{}')));
     const edits = Array.from({ length: 450 }, (_, i) => `edit ${String(i)}`);
@@ -57,7 +57,7 @@ describe('requests', () => {
     expect(asked.flat()).toEqual(edits);
   });
 
-  it('gives the sentence and the code of a problem', async () => {
+  it('returns the message and code of an error', async () => {
     answer(
       507,
       '{"title":"Insufficient","detail":"The disk is full.","code":"disk_full","errors":[{"location":"body","message":"m"}]}',
@@ -72,17 +72,17 @@ describe('requests', () => {
     });
   });
 
-  it('names a status when the answer is no problem document', async () => {
+  it('reports the status if the response is not a problem document', async () => {
     answer(502, '<html>');
     await expect(get('/me')).rejects.toMatchObject({ code: 'http_502', sentence: '' });
   });
 
-  it('tells that nothing answered', async () => {
+  it('reports an unreachable server', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed to fetch')));
     await expect(get('/me')).rejects.toMatchObject({ code: 'unreachable', status: 0 });
   });
 
-  it('passes on that a call was given up', async () => {
+  it('propagates an aborted request', async () => {
     const stop = new AbortController();
     stop.abort();
     vi.stubGlobal('fetch', () => Promise.reject(new DOMException('aborted', 'AbortError')));
@@ -91,7 +91,7 @@ describe('requests', () => {
 });
 
 describe('keysToInvalidate', () => {
-  it('maps a ticket to its page, the lists and what counts them', () => {
+  it('maps a ticket to its page, the lists and the counts', () => {
     const found = keysToInvalidate([change({ ids: ['a'], kinds: ['incident'] })]);
     expect(found).toEqual(
       expect.arrayContaining([
@@ -119,24 +119,24 @@ describe('keysToInvalidate', () => {
     );
   });
 
-  it('leaves data alone when only sharing moved on', () => {
+  it('keeps cached data if only the sync status changed', () => {
     expect(keysToInvalidate([change({ sync: true })])).toEqual([keys.syncAll]);
   });
 
-  it('takes up choices and rights after a publication', () => {
+  it('refetches choices and permissions after configuration is published', () => {
     expect(keysToInvalidate([change({ present: ['a'] })])).toEqual([keys.presence('a')]);
     expect(keysToInvalidate([change({ config: true })])).toEqual(
       expect.arrayContaining([keys.configAll, keys.meta, keys.me]),
     );
   });
 
-  it('takes up what somebody may do after a change of their roles', () => {
+  it('refetches permissions after a change of roles', () => {
     expect(keysToInvalidate([change({ ids: ['a'], kinds: ['person'] })])).toEqual(
       expect.arrayContaining([keys.me, keys.kinds]),
     );
   });
 
-  it('fetches everything when nothing is said', () => {
+  it('fetches everything for an event without details', () => {
     expect(keysToInvalidate([change({})])).toEqual([[]]);
   });
 
@@ -178,7 +178,7 @@ describe('refetchOnChange', () => {
     expect(invalidated).toHaveBeenCalledTimes(1);
   });
 
-  it('asks again for a list whose first answer was on its way when the change came', async () => {
+  it('refetches a list whose first request was in flight when the event arrived', async () => {
     const client = new QueryClient();
     const answers: ((title: string) => void)[] = [];
     const list = new QueryObserver(client, {
@@ -216,7 +216,7 @@ describe('parseChangeEvent', () => {
     expect(parseChangeEvent(event)).toEqual(event);
   });
 
-  it('takes what it does not understand for "everything"', () => {
+  it('treats an unrecognised event as a change to everything', () => {
     const everything = change({ revision: '' });
     expect(parseChangeEvent('no json')).toEqual(everything);
     expect(parseChangeEvent(null)).toEqual(everything);
@@ -235,7 +235,7 @@ class Stream extends EventTarget {
 }
 
 describe('browserFeed', () => {
-  it('shares one stream, fetches everything each time that it opens, and closes it at last', () => {
+  it('shares one stream, refetches on every connection and finally closes it', () => {
     const streams: Stream[] = [];
     const feed = browserFeed(() => {
       const stream = new Stream();

@@ -78,7 +78,7 @@ describe('a stream for all tabs', () => {
     vi.useRealTimers();
   });
 
-  it('is opened once, and every tab hears of each change once', async () => {
+  it('is opened once, and delivers each event to every tab once', async () => {
     const { sources, openTab } = browser();
     const first = openTab();
     await settled();
@@ -90,7 +90,7 @@ describe('a stream for all tabs', () => {
     for (const tab of [first, ...others]) expect(tab.heard).toEqual(['opened', 'change']);
   });
 
-  it('is taken over when its tab closes, and all look again for what they missed', async () => {
+  it('is taken over when its tab closes, and all tabs refetch', async () => {
     const { sources, openTab } = browser();
     const [first, second, third] = [openTab(), openTab(), openTab()];
     await settled();
@@ -116,7 +116,7 @@ describe('a stream for all tabs', () => {
     expect(second.heard).toEqual(['opened']);
   });
 
-  it('passes to another tab when the program refuses it', async () => {
+  it('passes to another tab when the server rejects it', async () => {
     const { sources, openTab } = browser();
     const [first, second] = [openTab(), openTab()];
     await settled();

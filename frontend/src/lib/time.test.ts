@@ -58,7 +58,7 @@ describe('formatClockTime', () => {
 });
 
 describe('instants', () => {
-  it('reads what the API writes and nothing else', () => {
+  it('parses only the format of the API', () => {
     expect(parseInstant('2026-03-10T12:00:00Z')).toEqual(now);
     expect(parseInstant('')).toBeNull();
     expect(parseInstant(null)).toBeNull();

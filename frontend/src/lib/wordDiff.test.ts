@@ -57,7 +57,7 @@ describe('diffWords', () => {
 describe('mergeWords', () => {
   it.each([
     [
-      'apart',
+      'separate edits',
       'The fan is loud today',
       'The new fan is loud today',
       'The fan is loud since Monday',
@@ -65,18 +65,18 @@ describe('mergeWords', () => {
       0,
     ],
     [
-      'in the same words',
+      'edits of the same words',
       'It blinks since today',
       'It blinks since Monday',
       'It blinks since Tuesday',
       'It blinks since Monday Tuesday',
       1,
     ],
-    ['one of them only', 'a b c', 'a b c', 'a c', 'a c', 0],
-    ['alike', 'a b', 'a x', 'a x', 'a x', 0],
+    ['an edit on one side only', 'a b c', 'a b c', 'a c', 'a c', 0],
+    ['identical edits', 'a b', 'a x', 'a x', 'a x', 0],
     ['at both ends', 'middle', 'start middle', 'middle end', 'start middle end', 0],
-    ['all of it', 'old', 'mine', 'theirs', 'mine theirs', 1],
-    ['one takes away what the other changes', 'a b c', 'a c', 'a x c', 'a x c', 1],
+    ['two complete rewrites', 'old', 'mine', 'theirs', 'mine theirs', 1],
+    ['one side deletes what the other edits', 'a b c', 'a c', 'a x c', 'a x c', 1],
   ])('%s', (_name, base, ours, theirs, text, conflicts) => {
     expect(mergeWords(base, ours, theirs)).toEqual({ text, conflicts });
   });

@@ -69,7 +69,7 @@ describe('drafts in the data folder', () => {
     toasts.set([]);
   });
 
-  it('are there within a second of typing, each with its last text', async () => {
+  it('are saved within a second of typing, each with its latest text', async () => {
     const asked = keeper();
     for (const text of ['h', 'ha', 'half']) writeDraft('t1/note', text);
     expect(readDraft('t1/note')).toBe('half');
@@ -80,7 +80,7 @@ describe('drafts in the data folder', () => {
     expect(kept(asked).at(-1)).toEqual(['t1/note', null]);
   });
 
-  it('are handed over by a page that is closed right away', () => {
+  it('are saved by a page that is closed immediately', () => {
     const asked = keeper();
     const stop = flushDraftsOnExit();
     writeDraft('t1/note', 'x');
@@ -89,7 +89,7 @@ describe('drafts in the data folder', () => {
     expect(kept(asked)).toEqual([['t1/note', 'x']]);
   });
 
-  it('are there before the native window closes', async () => {
+  it('are saved before the native window closes', async () => {
     const asked = keeper();
     const native = nativeWindow();
     const stop = flushDraftsOnExit();
@@ -101,7 +101,7 @@ describe('drafts in the data folder', () => {
     native.remove();
   });
 
-  it('hold the native window open until a slow program has the last letters too', async () => {
+  it('keep the native window open until a slow server has the latest text', async () => {
     const texts: unknown[] = [];
     vi.stubGlobal('fetch', async (_address: string, options: RequestInit) => {
       await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -127,7 +127,7 @@ describe('drafts in the data folder', () => {
     native.remove();
   });
 
-  it('keep a page open that holds more than a closing one can hand over', () => {
+  it('keep a page open if they are too large to send while it closes', () => {
     keeper();
     const stop = flushDraftsOnExit();
     const closing = () => {
@@ -142,7 +142,7 @@ describe('drafts in the data folder', () => {
     stop();
   });
 
-  it('are sent again until the program has them', async () => {
+  it('are resent until the server has them', async () => {
     mockApi({ 'PUT /drafts': () => errorResponse(503, 'unavailable', 'Later.') });
     writeDraft('t1/note', 'x');
     await vi.advanceTimersByTimeAsync(1000);
@@ -151,7 +151,7 @@ describe('drafts in the data folder', () => {
     expect(kept(asked)).toEqual([['t1/note', 'x']]);
   });
 
-  it('come back in another browser, and what is being typed here is newer', async () => {
+  it('are restored in another browser without overwriting newer text', async () => {
     keeper([
       { key: 't1/note', at: '2026-03-10T11:00:00Z', value: 'from elsewhere' },
       { key: 't2/note', at: '2026-03-10T13:00:00Z', value: 'older than it looks' },
@@ -165,7 +165,7 @@ describe('drafts in the data folder', () => {
     expect(readDraft('t1/note')).toBeUndefined();
   });
 
-  it('are taken over from the storage of the browser, once', async () => {
+  it('are migrated from the browser storage once', async () => {
     const asked = keeper([{ key: 'newer', at: '2026-03-10T13:00:00Z', value: 'in the folder' }]);
     localStorage.setItem('holdfast:draft:t1/note', JSON.stringify({ at: typedAt - 5000, value: 'before the update' }));
     localStorage.setItem('holdfast:draft:newer', JSON.stringify({ at: typedAt, value: 'in the browser' }));
@@ -183,7 +183,7 @@ describe('opened records', () => {
     vi.unstubAllGlobals();
   });
 
-  it('are remembered by the program, which says what they are called now', async () => {
+  it('are stored on the server, which returns their current titles', async () => {
     const asked = keeper();
     localStorage.setItem(
       'holdfast:recent',

@@ -24,8 +24,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('a ticket leads back', () => {
-  it('to the list with its filter, however many tickets were looked at meanwhile', () => {
+describe('navigating back from a ticket', () => {
+  it('returns to the filtered list, however many tickets were viewed', () => {
     trackNavigation(at('/tickets?view=all&sort=title'), '/tickets/a');
     trackNavigation(at('/tickets/a'), '/tickets/b');
     expect(ticketReturnAddress()).toBe('/tickets?view=all&sort=title');
@@ -34,15 +34,15 @@ describe('a ticket leads back', () => {
     expect(ticketReturnAddress()).toBe('/people/person/x');
   });
 
-  it('past the form that made it', () => {
+  it('skips the form that created it', () => {
     trackNavigation(at('/my-work'), '/tickets/new');
     trackNavigation(at('/tickets/new'), '/tickets/made');
     expect(ticketReturnAddress()).not.toBe('/tickets/new');
   });
 });
 
-describe('the tickets beside one', () => {
-  it('are those of the list that it was opened from', async () => {
+describe('the previous and next tickets', () => {
+  it('come from the list that the ticket was opened from', async () => {
     const asked = mockApi({});
     rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
     trackNavigation(at('/my-work'), '/tickets/b');
@@ -51,14 +51,14 @@ describe('the tickets beside one', () => {
     expect(asked).toEqual([]);
   });
 
-  it('are asked for where a link has opened it', async () => {
+  it('are fetched if the ticket was opened by a link', async () => {
     mockApi({ 'GET /tickets': rows(['x', 'y', 'z'], 40, 90) });
     trackNavigation(at('/people/person/p'), '/tickets/y');
     await renderWithProviders(<Beside id="y" />);
     expect(await screen.findByText('x < y < z, 42/90')).toBeVisible();
   });
 
-  it('stay as they were while a record of another kind is looked at', async () => {
+  it('are kept while a record of another kind is viewed', async () => {
     mockApi({ 'GET /records': { records: [{ id: 'p' }, { id: 'q' }], offset: 0, total: 2, next: null, counts: {} } });
     rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
     trackNavigation(at('/tickets?view=mine'), '/tickets/b');
@@ -69,7 +69,7 @@ describe('the tickets beside one', () => {
     expect(await screen.findByText('a < b < c, 2/3')).toBeVisible();
   });
 
-  it('go on beyond those that the list had read', async () => {
+  it('continue beyond the loaded pages of the list', async () => {
     mockApi({ 'GET /tickets': rows(['b', 'c', 'd'], 1, 4) });
     rememberNeighbours({ ids: ['a', 'b', 'c'], first: 0, total: 4, request: { view: 'open' } });
     trackNavigation(at('/tickets'), '/tickets/c');

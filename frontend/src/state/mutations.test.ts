@@ -5,13 +5,13 @@ import { mutationsFor, inverseOf, sameValue, seenOfAll, resolveConflict, withMut
 const before = (value: string | string[] | number | null) => ({ value, seen: ['e1'] });
 
 describe('mutationsFor', () => {
-  it('says what the author saw', () => {
+  it('includes the edits that the author saw', () => {
     expect(mutationsFor({ name: 'impact', rule: 'register' }, before('low'), 'high')).toEqual([
       { op: 'set', field: 'impact', value: 'high', seen: ['e1'] },
     ]);
   });
 
-  it('hands on the text that the author began from, so that two edits can be merged', () => {
+  it('includes the base text, so that two edits can be merged', () => {
     expect(mutationsFor({ name: 'description', rule: 'text' }, before('a\nb'), 'a\nc')).toEqual([
       { op: 'text', field: 'description', value: 'a\nc', base: 'a\nb', seen: ['e1'] },
     ]);
@@ -24,31 +24,31 @@ describe('mutationsFor', () => {
     ]);
   });
 
-  it('counts by difference', () => {
+  it('changes a counter by the difference', () => {
     expect(mutationsFor({ name: 'helpful', rule: 'counter' }, before(4), 6)).toEqual([
       { op: 'count', field: 'helpful', delta: 2 },
     ]);
   });
 
-  it('changes nothing when nothing differs, whatever the order or the kind of empty', () => {
+  it('is empty for equal values, regardless of order or the type of empty value', () => {
     expect(mutationsFor({ name: 'tags', rule: 'set' }, before(['a', 'b']), ['b', 'a'])).toEqual([]);
     expect(mutationsFor({ name: 'location', rule: 'register' }, before(null), '')).toEqual([]);
     expect(sameValue([], null)).toBe(true);
   });
 
-  it('never writes what the program allocates', () => {
+  it('never writes a field that the server allocates', () => {
     expect(mutationsFor({ name: 'number', rule: 'number' }, before('1'), '2')).toEqual([]);
   });
 });
 
-describe('settling', () => {
+describe('resolving a conflict', () => {
   const held = { edit: 'e9', value: 'high', display: 'High', by: mia, at: '', device: 'tablet' };
 
-  it('has seen every value that the field holds', () => {
+  it('marks every value of the field as seen', () => {
     expect(seenOfAll({ seen: ['e1', 'e9'], conflicts: [held] })).toEqual(['e1', 'e9']);
   });
 
-  it('is a set, or a text against the one shown', () => {
+  it('sets the value, or edits a text based on the one shown', () => {
     expect(resolveConflict({ name: 'impact', rule: 'register', value: 'low' }, ['e1', 'e9'], 'high')).toEqual({
       op: 'set',
       field: 'impact',
@@ -68,7 +68,7 @@ describe('settling', () => {
 describe('inverseOf', () => {
   const now = makeField('tags', { value: ['a'], seen: ['e5'] });
 
-  it('takes a value back against the field as it is now', () => {
+  it('restores a value based on the current field', () => {
     expect(
       inverseOf(
         { op: 'set', field: 'impact', value: 'high', seen: [] },
@@ -94,13 +94,13 @@ describe('inverseOf', () => {
     });
   });
 
-  it('leaves steps of a life cycle to the workflow', () => {
+  it('leaves transitions to the workflow', () => {
     expect(inverseOf({ op: 'transition', to: 'closed', from: 'new', with: {} }, before('new'), now)).toBeNull();
   });
 });
 
 describe('withMutations', () => {
-  it('paints the new value as waiting, and keeps the rest', () => {
+  it('shows the new value as not synced yet, and keeps the rest', () => {
     const shown = withMutations(
       makeRecord([makeField('title', { value: 'a' }), makeField('impact', { value: 'low', display: 'Low' })]),
       [{ op: 'set', field: 'title', value: 'b', seen: [] }],
@@ -114,7 +114,7 @@ describe('withMutations', () => {
     ]);
   });
 
-  it('takes the conflict off only when all its values were seen', () => {
+  it('clears the conflict only if all its values were seen', () => {
     const held = { edit: 'e9', value: 'x', display: 'x', by: mia, at: '', device: '' };
     const start = makeRecord([makeField('title', { value: 'a', conflicts: [held] })]);
     expect(

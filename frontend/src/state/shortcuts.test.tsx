@@ -12,7 +12,7 @@ function Around({ palette, filter }: { palette: () => void; filter: () => void }
   return <Screen run={filter} />;
 }
 
-it('gives a key to the screen before the frame around it, also when both come at once', () => {
+it('gives the screen priority over the frame, even if both mount together', () => {
   const [palette, filter] = [vi.fn(), vi.fn()];
   window.addEventListener('keydown', handleKey);
   render(<Around palette={palette} filter={filter} />);
@@ -22,7 +22,7 @@ it('gives a key to the screen before the frame around it, also when both come at
   expect(palette).not.toHaveBeenCalled();
 });
 
-it('undoes from an empty field, but leaves a field its own undoing where somebody typed', () => {
+it('undoes from an empty field, but leaves native undo to a field with typed text', () => {
   const undo = vi.fn();
   const Box = () => {
     useShortcuts([{ keys: 'mod+z', label: 'undo', group: 'everywhere', run: undo }]);

@@ -27,7 +27,7 @@ describe('useDraft', () => {
     vi.useRealTimers();
   });
 
-  it('brings back what was typed, for the record that it was typed for', () => {
+  it('restores the draft of the same record', () => {
     const first = renderHook(() => useDraft('t1/note', '', isText));
     act(() => {
       first.result.current[1]('half a sen');
@@ -37,7 +37,7 @@ describe('useDraft', () => {
     expect(renderHook(() => useDraft('t2/note', '', isText)).result.current[0]).toBe('');
   });
 
-  it('writes soon, without waiting for the page to be left', () => {
+  it('saves after a short delay, before the page is left', () => {
     const { result } = renderHook(() => useDraft('t1/note', '', isText));
     act(() => {
       result.current[1]('x');
@@ -55,7 +55,7 @@ describe('useDraft', () => {
     expect(readDraft('t1/note')).toBe('x');
   });
 
-  it('forgets what is dropped, and what was emptied', () => {
+  it('deletes discarded and emptied drafts', () => {
     const { result } = renderHook(() => useDraft('t1/note', '', isText));
     act(() => {
       result.current[1]('x');
@@ -99,7 +99,7 @@ describe('saveEdit', () => {
     return client;
   };
 
-  it('paints before the program answers, then shows the answer', async () => {
+  it('updates optimistically, then shows the response', async () => {
     const client = clientWith();
     const shownThen: unknown[] = [];
     mockApi({
@@ -113,7 +113,7 @@ describe('saveEdit', () => {
     expect(client.getQueryData(keys.ticket('r1'))).toMatchObject({ title: 'new', fields: [{ seen: ['e2'] }] });
   });
 
-  it('takes back what could not be stored, and says why', async () => {
+  it('rolls back a failed save and shows the error', async () => {
     const client = clientWith();
     mockApi({ 'POST /records/r1/changes': () => errorResponse(507, 'disk_full', 'The disk is full.') });
     await expect(saveEdit(client, 'r1', 'edit', [set])).resolves.toBe(false);
@@ -121,7 +121,7 @@ describe('saveEdit', () => {
     expect(toasts.get()).toMatchObject([{ tone: 'bad', message: 'The disk is full.', code: 'disk_full' }]);
   });
 
-  it('can be taken back as a new edit that has seen the field as it is now', async () => {
+  it('is undone by a new edit based on the current field', async () => {
     const client = clientWith();
     const asked = mockApi({ 'POST /records/r1/changes': changed, 'GET /records/r1': changed });
     await saveEdit(client, 'r1', 'edit', [set]);
@@ -134,7 +134,7 @@ describe('saveEdit', () => {
     expect(undoStack.get()).toEqual([]);
   });
 
-  it('asks nothing when nothing changed', async () => {
+  it('sends no request if nothing changed', async () => {
     const asked = mockApi({});
     await expect(saveEdit(new QueryClient(), 'r1', 'edit', [])).resolves.toBe(true);
     expect(asked).toEqual([]);
@@ -176,7 +176,7 @@ describe('shortcuts', () => {
     expect(runs.mock.calls.flat()).toEqual(['c', 'g t', 'mod+k']);
   });
 
-  it('lets people type', () => {
+  it('does not interfere with typing', () => {
     render(<Keys list={[key('c'), key('mod+k', { whileTyping: true }), key('mod+z')]} />);
     const box = screen.getByLabelText('box');
     fireEvent.input(box, { target: { value: 'words' } });
@@ -186,7 +186,7 @@ describe('shortcuts', () => {
     expect(runs.mock.calls.flat()).toEqual(['mod+k']);
   });
 
-  it('asks the screen opened last first, and forgets a screen that is gone', () => {
+  it('prefers the most recently opened screen and ignores unmounted ones', () => {
     const below = render(
       <Keys
         list={[
@@ -231,22 +231,22 @@ describe('toasts', () => {
     vi.useRealTimers();
   });
 
-  it('say what the program said', () => {
+  it('show the message from the server', () => {
     expect(describeError(new ApiError('No.', 'forbidden', 403))).toEqual({ message: 'No.', code: 'forbidden' });
     expect(describeError(new TypeError('x'))).toEqual({ message: '', code: 'TypeError' });
   });
 });
 
 describe('pagesFor', () => {
-  it('names the pages that hold what is visible', () => {
+  it('returns the pages that contain the visible rows', () => {
     expect(pagesFor(0, 40)).toEqual([0]);
     expect(pagesFor(190, 230)).toEqual([0, 1]);
     expect(pagesFor(99_990, 100_030)).toEqual([499, 500]);
   });
 });
 
-describe('errors in the corner', () => {
-  it('stay with the page that they are about', () => {
+describe('error toasts', () => {
+  it('are limited to the page that raised them', () => {
     toasts.set([]);
     toast({ tone: 'bad', message: 'It could not be saved.' });
     toast({ tone: 'good', message: 'Saved.' });

@@ -38,7 +38,7 @@ afterEach(() => {
   window.removeEventListener('keydown', handleKey);
 });
 
-it('keeps what is typed after a shortcut for the field that it opens, and runs no shortcut of the page meanwhile', () => {
+it('buffers keys for the field that a shortcut opens, and runs no page shortcuts meanwhile', () => {
   const [rename, open] = [vi.fn(), vi.fn()];
   window.addEventListener('keydown', handleKey);
   const shown = render(<Page rename={rename} open={open} drawn={false} />);
@@ -53,7 +53,7 @@ it('keeps what is typed after a shortcut for the field that it opens, and runs n
   expect(rename).toHaveBeenCalledOnce();
 });
 
-it('gives the keys back on Escape', () => {
+it('stops buffering on Escape', () => {
   const rename = vi.fn();
   window.addEventListener('keydown', handleKey);
   render(<Page rename={rename} open={vi.fn()} drawn={false} />);

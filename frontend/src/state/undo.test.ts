@@ -6,14 +6,14 @@ const status = (value: string, seen: string) =>
   makeField('status', { type: 'choice', rule: 'state', value, seen: [seen] });
 const reason = (value: string | null, seen: string) => makeField('hold_reason', { value, seen: [seen] });
 
-describe('the way back from an edit', () => {
+describe('undoing an edit', () => {
   const held = describeEdit(
     makeRecord([status('on_hold', 'e2'), reason('Parts', 'e2')]),
     [{ op: 'transition', to: 'on_hold', from: 'new', with: { hold_reason: 'Parts' } }],
     [status('new', 'e1'), reason(null, 'e1')],
   );
 
-  it('goes back the step and empties what came with it; doing it again brings both at once', () => {
+  it('reverses a transition and clears its fields, and redo restores both', () => {
     const now = [status('on_hold', 'e2'), reason('Parts', 'e2')];
     const way = planUndo(held, now);
     expect(way).toEqual({
@@ -32,7 +32,7 @@ describe('the way back from an edit', () => {
     });
   });
 
-  it('brings back the reason of a hold that a resolution ended, and nothing that others emptied', () => {
+  it('restores the hold reason that a resolution cleared, but not fields that others cleared', () => {
     const assignee = (value: string | null, seen: string) =>
       makeField('assignee', { type: 'ref', value, seen: [seen] });
     const resolved = describeEdit(
@@ -46,7 +46,7 @@ describe('the way back from an edit', () => {
     });
   });
 
-  it('gives a ticket that was taken back to whoever had it', () => {
+  it('returns a taken ticket to its previous assignee', () => {
     const assignee = (value: string, seen: string) => makeField('assignee', { type: 'ref', value, seen: [seen] });
     const taken = describeEdit(
       makeRecord([assignee('p-ana', 'e2')]),
@@ -58,7 +58,7 @@ describe('the way back from an edit', () => {
     });
   });
 
-  it('stops at a field that somebody else changed since', () => {
+  it('stops at a field that another user has edited since', () => {
     const theirs = makeField('title', { value: 'VPN down in Lyon', by: mia });
     const renamed = describeEdit(
       makeRecord([makeField('title', { value: 'VPN down' })]),
@@ -69,7 +69,7 @@ describe('the way back from an edit', () => {
   });
 });
 
-it('waits for an edit that is not answered yet, because that is the newest', async () => {
+it('waits for an edit in flight, because it is the newest', async () => {
   const order: string[] = [];
   const edit = trackEdit(Promise.resolve().then(() => order.push('edit')));
   afterEdits(() => order.push('undo'));

@@ -7,7 +7,7 @@ afterEach(() => {
   Reflect.deleteProperty(window, 'go');
 });
 
-it('goes by the steps of browsers and ends at the last', () => {
+it('follows the zoom levels of browsers and stops at the last', () => {
   expect(nextZoom(100, 'in')).toBe(110);
   expect(nextZoom(100, 'out')).toBe(90);
   expect(nextZoom(300, 'in')).toBe(300);
@@ -21,7 +21,7 @@ it('has a narrow layout where a browser would have one', () => {
   expect(scaledMedia('print', 150)).toBe('print');
 });
 
-it('leaves zooming to browsers, and has their keys in the window, where it stays as it was left', () => {
+it('leaves zooming to a browser, and offers the same keys and a saved level in the native window', () => {
   const labels = { in: 'Zoom in', out: 'Zoom out', reset: 'Reset zoom' };
   expect(zoomShortcuts(labels)).toEqual([]);
   Object.assign(window, { runtime: {}, go: { desktop: { Window: {} } } });

@@ -10,11 +10,11 @@ const repoRoot = join(import.meta.dirname, '../../../..');
 
 /** Error codes that never appear in the UI, with the reason. */
 const neverShown: Record<string, string> = {
-  done: 'a session that ended in good order',
-  no_window: 'said on the command line, where there is no window',
-  data_incomplete: 'said by holdfast recover, which wants the window closed',
-  nodes_answer: 'said by holdfast recover and restore, which want the window closed',
-  device_key_sealed: 'becomes wrong_key, which says what to put back',
+  done: 'a session that ended normally',
+  no_window: 'only printed on the command line',
+  data_incomplete: 'printed by holdfast recover, which needs the window closed',
+  nodes_answer: 'printed by holdfast recover and restore, which need the window closed',
+  device_key_sealed: 'becomes wrong_key, which says what to restore',
 };
 
 /** Patterns for the places where the Go source defines codes: constants, and inline reasons and checks. */
