@@ -74,7 +74,7 @@ journey(
     const bytes = await readFile(pack);
     const at = bytes.indexOf('costs more');
     await writeFile(pack, bytes.fill('h', at, at + 1));
-    await expect(verify()).rejects.toThrow(`byte ${String(at + 1)},`);
+    await expect(verify()).rejects.toThrow(`Byte ${String(at + 1)},`);
   },
 );
 
