@@ -7,12 +7,15 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 . "$top/build/quick.sh"
 
-# Each line: name, time limit in minutes, mode, what the stage checks. In a full run the "first" stages come first. The "compute" stages
-# follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.
+# No check uses a debugger, so the compiler need not produce debugging information.
+export GOFLAGS="$GOFLAGS -gcflags=holdfast/...=-dwarf=false"
+
+# Each line: name, time limit in minutes, mode, what the stage checks. A full run begins with the "prepare" stages side by side, then "first".
+# The "compute" stages follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.
 stages() {
   cat <<'TABLE'
-modules        6 first    npm ci
-interface      4 first    the frontend builds
+interface     10 prepare  npm ci, and the frontend builds
+backend       10 prepare  the engine compiles, while npm waits for the network
 compile       20 first    the static program builds, and the Go tests compile
 simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
 cross         15 compute  the program builds for Windows, with and without its window, and type-checks for macOS
@@ -24,6 +27,7 @@ released      15 compute  data of released programs still opens, and scripts wri
 frontend-lint  8 compute  the frontend passes Oxlint and Prettier
 shape          5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
+specimen       8 compute  the program builds with the example area, which the journeys use
 types          6 compute  the frontend passes the type checker
 api            6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
 readme         5 compute  the README's first command serves the frontend where there is no display
@@ -54,9 +58,8 @@ go_files() {
 stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
 # Every set of compiler flags costs a compilation of the whole program. The linters and the window therefore use those of the race tests.
-# Test binaries are linked without debugging information, so the compiler need not produce it.
 # By default a race-enabled program sleeps for a second when it exits.
-with_race() { GORACE=atexit_sleep_ms=0 CGO_ENABLED=1 GOFLAGS="$GOFLAGS -race -gcflags=holdfast/...=-dwarf=false" "$@"; }
+with_race() { GORACE=atexit_sleep_ms=0 CGO_ENABLED=1 GOFLAGS="$GOFLAGS -race" "$@"; }
 
 stage_vet() {
   with_race go vet ./... && with_race go vet -tags specimen ./backend/itsm/loan && with_race go vet -tags "$desktop_tags" ./app/desktop
@@ -98,7 +101,6 @@ run_allowing_offline() {
   echo "the list of published vulnerabilities cannot be reached from here" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"
 }
 
-stage_modules() { install_frontend_modules; }
 npm_script() { install_frontend_modules && (cd frontend && npm run --silent "$@"); }
 stage_types() { npm_script types; }
 stage_frontend_lint() { npm_script lint; }
@@ -122,6 +124,8 @@ race_packages() {
   all=$(go list -f '{{.Dir}}' ./...) && without=$(testplan without-race) || return 1
   sed "s|^$top|.|" <<<"$all" | grep -vxF "$without"
 }
+
+stage_backend() { with_race go build ./backend/desk/... ./backend/engine/... ./sync/...; }
 
 # Compiling in advance keeps the compiler away from the tests that depend on timing.
 stage_compile() {
@@ -173,9 +177,11 @@ stage_window() {
 
 stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
 
+stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" .; }
+
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
 stage_journeys() {
-  build_static && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" . && cd frontend &&
+  build_static && stage_specimen && cd frontend &&
     HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
       HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) npm run --silent e2e
 }
@@ -241,7 +247,7 @@ required_package_groups() {
     window) echo compile window look ;;
     installed) echo compile window look install scripts ;;
     journeys) echo browse ;;
-    compile) echo compile ;;
+    backend | compile) echo compile ;;
     go | slow) echo compile servers scripts ;;
     quick-go) echo servers scripts ;;
     scenarios) echo hosts servers ;;
@@ -354,7 +360,7 @@ run_stage() {
 }
 
 main() {
-  local chosen=("$@") name wanted=() first=() paired=() alone=() failed=0 began=$SECONDS
+  local chosen=("$@") name wanted=() prepared=() first=() paired=() alone=() failed=0 began=$SECONDS
   case ${1:-} in
     --list) stages; return 0 ;;
     --help | -h) sed -n '2,5s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
@@ -370,6 +376,7 @@ main() {
   for name in "${chosen[@]}"; do
     read -ra wanted <<<"${wanted[*]} $(required_package_groups "$name")"
     case $(table_column "$name" 3) in
+      prepare) prepared+=("$name") ;;
       first) first+=("$name") ;;
       compute) paired+=("$name") ;;
       alone) alone+=("$name") ;;
@@ -378,6 +385,8 @@ main() {
   require_toolchains
   require_packages "${wanted[@]}"
   mkdir -p "$out/logs"
+  run_in_pairs "${prepared[@]}"
+  failed=$?
   for name in "${first[@]}"; do run_stage "$name" || failed=$((failed + 1)); done
   run_in_pairs "${paired[@]}"
   failed=$((failed + $?))

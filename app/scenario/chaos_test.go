@@ -29,6 +29,8 @@ const (
 // TestStorm is a chaos test. Three nodes and four desktops work while their processes are killed and suspended and their links are cut
 // and slowed. Afterwards no acknowledged edit may be missing, all devices must converge, and claims, numbers and configuration
 // publications must be linearizable. For a longer run, use: go test ./app/scenario -run TestStorm -storm 10m -timeout 20m.
+//
+// Tests start in the order of their files' names. The storms take longest, so they stand near the beginning.
 func TestStorm(t *testing.T) {
 	t.Parallel()
 	runStorm(t, &loopback{proxies: map[*stormDevice]*faultProxy{}})
