@@ -22,6 +22,7 @@ changed_frontend() {
 
 stage_quick_shape() {
   stage_format && go -C build/tools run ./importmap -root "$top" || return 1
+  changed_files | grep '^build/' >/dev/null || return 0
   go -C build/tools test ./...
 }
 
@@ -38,8 +39,8 @@ stage_quick_go() {
   local packages slow
   packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
   [ -n "$packages" ] || return 0
-  # Recompiling takes longer than these tests run, so it is not optimised. Some tests mostly wait, so three packages run at once.
-  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 3 -skip "$slow" $packages
+  # Recompiling takes longer than these tests run, so it is not optimised. Many tests mostly wait, so four run at once.
+  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 4 -parallel 4 -skip "$slow" $packages
 }
 
 stage_quick_vitest() {
