@@ -39,6 +39,8 @@ stage_quick_go() {
   local packages slow
   packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
   [ -n "$packages" ] || return 0
+  # The tests of sync/ wait longest. If they came last, as in alphabetical order, the processors would be idle at the end.
+  packages=$(grep '^./sync/' <<<"$packages"; grep -v '^./sync/' <<<"$packages")
   # Recompiling takes longer than these tests run, so it is not optimised. Many tests mostly wait, so four run at once.
   CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 4 -parallel 4 -skip "$slow" $packages
 }
