@@ -54,6 +54,7 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
   await form.getByRole('button', { name: 'Waits for parts', exact: true }).click();
   await form.getByRole('combobox', { name: 'Add a step to…' }).click();
   await a.page.getByRole('option', { name: 'In progress' }).click();
+  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/from: waits_for_parts\n +to: in_progress/);
   await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/^# The life cycle of incidents/);
   await configuration.save();
 
@@ -67,4 +68,27 @@ journey('whoever runs the desk changes what it offers without YAML, and comments
       'in_progress',
     ]);
   }).toPass();
+});
+
+journey('text that is typed while a configuration file is being saved is kept', async ({ world }) => {
+  const a = await world.site('A', { starter: true });
+  const configuration = new Configuration(a.page);
+  await a.frame.goTo('Configuration');
+  await configuration.openFile('roles.yaml');
+  const text = configuration.text('roles.yaml');
+  const first = `${await text.inputValue()}# first\n`;
+  const second = `${first}# second\n`;
+  await a.page.route('**/api/v1/config/file*', async (route) => {
+    if (route.request().method() === 'PUT') await text.fill(second);
+    await route.continue();
+  });
+
+  await text.fill(first);
+  await text.press('Control+s');
+  await expect(a.page.getByRole('button', { name: 'Review and publish' })).toBeVisible();
+  await expect(a.page.getByRole('button', { name: 'Save to draft' })).toBeEnabled();
+  await expect(text).toHaveValue(second);
+
+  await configuration.save();
+  expect((await a.device.call<{ text: string }>('GET', '/config/file?path=roles.yaml')).text).toBe(second);
 });

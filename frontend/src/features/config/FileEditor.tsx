@@ -62,7 +62,7 @@ export function FileEditor(props: FileEditorProps) {
 /**
  * Returns a mutation that saves a file to the configuration draft and updates the cached text and problems. Empty text deletes the file.
  */
-function useSaveFile(path: string, onSaved: () => void) {
+function useSaveFile(path: string, onSaved: (text: string, commit: string) => void) {
   const t = useText();
   const client = useQueryClient();
   return useMutation({
@@ -80,7 +80,7 @@ function useSaveFile(path: string, onSaved: () => void) {
         old === undefined ? old : { ...old, problems: problems ?? [], notices: notices ?? [] },
       );
       void client.invalidateQueries({ queryKey: keys.configAll });
-      onSaved();
+      onSaved(text, commit);
       if (text === '') toast({ tone: 'good', message: t.config.removed });
       else if ((problems ?? []).length === 0) toast({ tone: 'good', message: t.config.saved });
     },
@@ -120,7 +120,11 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
   const text = typed?.text ?? (exists ? file.text : initialText);
   const dirty = text !== file.text;
   const changedElsewhere = dirty && typed !== null && typed.from !== file.text;
-  const saving = useSaveFile(file.path, discardUnsaved);
+  const saving = useSaveFile(file.path, (saved, commit) => {
+    // What was entered while the save was under way remains as unsaved text.
+    if (typed === null || typed.text === saved || saved === '') discardUnsaved();
+    else setTyped({ text: typed.text, base: commit, from: saved });
+  });
   useEffect(() => {
     onUnsaved(file.path, dirty);
   }, [onUnsaved, file.path, dirty]);
