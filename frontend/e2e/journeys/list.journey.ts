@@ -89,3 +89,13 @@ journey('the sheet of keys says what can be pressed on the screen below it', asy
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
 });
+
+journey('the list of requests shows no incidents after the list of all tickets', async ({ world }) => {
+  const { device, page, frame } = await world.site('A');
+  await device.incident({ title: 'No connection', impact: '2', urgency: '2' });
+  await frame.goTo('Tickets');
+  await expect(page.getByRole('main').getByText('No connection')).toBeVisible();
+  await frame.goTo('Requests');
+  await expect(page.getByRole('heading', { level: 1, name: 'Requests' })).toBeVisible();
+  await expect(page.getByRole('main').getByText('No connection')).toBeHidden();
+});

@@ -66,7 +66,7 @@ export const keys = {
   recordList: (kind: string, query: object) => ['list', kind, 'any', query] as const,
   /** A view of many records. It is invalidated with the lists of the first kind. */
   recordsOf: (kinds: readonly string[], what: string, query: object, offset = 0) =>
-    [...(kinds.some(isTicketKind) ? keys.tickets : keys.listOf(kinds[0] ?? '')), what, query, offset] as const,
+    [...(kinds.some(isTicketKind) ? keys.tickets : keys.listOf(kinds[0] ?? '')), what, query, offset, kinds] as const,
   search: (q: string, kind: string) => ['search', q, kind] as const,
   searches: ['search'] as const,
   conflicts: (mine: boolean) => ['conflicts', mine] as const,
