@@ -28,6 +28,7 @@ changed_locales() {
 
 stage_quick_shape() {
   stage_format && go -C build/tools run ./importmap -root "$top" && go -C build/tools run ./messages -root "$top" || return 1
+  changed_files | grep '^build/' >/dev/null || return 0
   go -C build/tools test ./...
 }
 
@@ -44,8 +45,10 @@ stage_quick_go() {
   local packages slow
   packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
   [ -n "$packages" ] || return 0
-  # Recompiling takes longer than these tests run, so it is not optimised. Some tests mostly wait, so three packages run at once.
-  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 3 -skip "$slow" $packages
+  # The tests of sync/ wait longest. If they came last, as in alphabetical order, the processors would be idle at the end.
+  packages=$(grep '^./sync/' <<<"$packages"; grep -v '^./sync/' <<<"$packages")
+  # Recompiling takes longer than these tests run, so it is not optimised. Many tests mostly wait, so four run at once.
+  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 4 -parallel 4 -skip "$slow" $packages
 }
 
 stage_quick_vitest() {
