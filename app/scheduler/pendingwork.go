@@ -135,12 +135,9 @@ func (s watchedStore) EachView(ctx context.Context, yield func(*record.State) er
 	})
 }
 
-// proposePendingWork proposes the pending work of every queued record, if this node decides. Handled records leave the queue; a
-// proposal that changes them queues them again.
+// proposePendingWork proposes the pending work of every queued record. Handled records leave the queue; a proposal that changes them
+// queues them again. Only a deciding leader may call it.
 func (s *Scheduler) proposePendingWork(ctx context.Context) error {
-	if !s.isDeciding() {
-		return nil
-	}
 	s.pending.working.Lock()
 	defer s.pending.working.Unlock()
 	var errs []error

@@ -11,6 +11,10 @@ import (
 // roundInterval is how often the leader runs its round, which also retries the pending work that failed.
 const roundInterval = time.Minute
 
+// stoppedRetryInterval is how often a leader that may not decide edits checks whether it may again. A new leader is stopped for a moment
+// whenever a peer has seen a commit before it has, and nothing signals the end of that.
+const stoppedRetryInterval = 250 * time.Millisecond
+
 // Config is what a Scheduler needs.
 type Config struct {
 	Env     *Env
@@ -23,6 +27,8 @@ type Config struct {
 
 // Raft is this device's member of the Raft cluster.
 type Raft interface {
+	// IsLeader reports whether this member leads, even if it may not decide edits yet.
+	IsLeader() bool
 	// IsDeciding reports whether this member leads and is ready to decide edits.
 	IsDeciding() bool
 	LeadershipChanges() (changes <-chan struct{}, done func())
@@ -74,6 +80,9 @@ func (s *Scheduler) StartLocalJobs(ctx context.Context, running *sync.WaitGroup)
 // RunLeaderJobs proposes the pending work and runs each of the leader's jobs now, in the order of registration, without waiting for
 // their timers. It does nothing unless this device decides edits.
 func (s *Scheduler) RunLeaderJobs(ctx context.Context) error {
+	if !s.isDeciding() {
+		return nil
+	}
 	errs := []error{s.proposePendingWork(ctx)}
 	for _, job := range s.jobs {
 		if job.On == OnLeader {
@@ -124,30 +133,42 @@ func (s *Scheduler) logFailure(ctx context.Context, message string, err error) {
 }
 
 // runRounds proposes pending work as soon as it is queued, until ctx ends. At the start, every roundInterval and on each leadership
-// change it also runs the leader's jobs that have no interval of their own.
+// change it also runs the leader's jobs that have no interval of their own. A stopped leader catches up as soon as it decides again.
 func (s *Scheduler) runRounds(ctx context.Context) {
 	leadership, done := s.raft.LeadershipChanges()
 	defer done()
 	ticks := s.timers.Tick(roundInterval)
 	for due := true; ; {
-		errs := []error{s.proposePendingWork(ctx)}
-		for _, job := range s.jobs {
-			if due && job.isInRound() {
-				errs = append(errs, s.run(ctx, &job))
-			}
+		var retry <-chan time.Time
+		if s.isDeciding() {
+			s.runRound(ctx, due)
+			due = false
+		} else if s.raft.IsLeader() {
+			retry = s.timers.After(stoppedRetryInterval)
 		}
-		s.logFailure(ctx, "what follows from a change could not all be done; it is tried again", errors.Join(errs...))
 		select {
 		case <-ctx.Done():
 			return
 		case <-s.pending.added:
-			due = false
+		case <-retry:
 		case <-leadership:
 			due = true
 		case <-ticks:
 			due = true
 		}
 	}
+}
+
+// runRound proposes the pending work and, if withJobs is true, runs the leader's jobs that have no interval of their own. Errors are
+// logged.
+func (s *Scheduler) runRound(ctx context.Context, withJobs bool) {
+	errs := []error{s.proposePendingWork(ctx)}
+	for _, job := range s.jobs {
+		if withJobs && job.isInRound() {
+			errs = append(errs, s.run(ctx, &job))
+		}
+	}
+	s.logFailure(ctx, "Some automatic actions failed and will be retried.", errors.Join(errs...))
 }
 
 // runOnTicks runs a job now and then at a fixed rate.

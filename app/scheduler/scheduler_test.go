@@ -6,17 +6,20 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 )
 
 type fakeRaft struct {
-	deciding bool
-	changes  chan struct{}
+	leads   bool
+	stopped atomic.Bool
+	changes chan struct{}
 }
 
-func (r *fakeRaft) IsDeciding() bool                             { return r.deciding }
+func (r *fakeRaft) IsLeader() bool                               { return r.leads }
+func (r *fakeRaft) IsDeciding() bool                             { return r.leads && !r.stopped.Load() }
 func (r *fakeRaft) LeadershipChanges() (<-chan struct{}, func()) { return r.changes, func() {} }
 
 // runLog records the order in which jobs run.
@@ -61,7 +64,7 @@ func start(t *testing.T, raft Raft, jobs ...Job) *Scheduler {
 func TestTheRoundRunsInOrderAtTheStartOnTicksAndOnNewLeadership(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var log runLog
-		raft := &fakeRaft{deciding: true, changes: make(chan struct{})}
+		raft := &fakeRaft{leads: true, changes: make(chan struct{})}
 		failing := Job{Name: "failing", Run: func(context.Context, *Env) error { return errors.New("failed") }}
 		s := start(t, raft, log.job("first", OnLeader, 0), failing, log.job("second", OnLeader, 0))
 		log.expect(t, "at the start", "first", "second")
@@ -74,6 +77,23 @@ func TestTheRoundRunsInOrderAtTheStartOnTicksAndOnNewLeadership(t *testing.T) {
 	})
 }
 
+func TestAStoppedLeaderRunsItsRoundAsSoonAsItDecidesAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log runLog
+		raft := &fakeRaft{leads: true}
+		raft.stopped.Store(true)
+		s := start(t, raft, log.job("round", OnLeader, 0))
+		s.pending.wake()
+		time.Sleep(time.Second)
+		log.expect(t, "while it is stopped")
+		raft.stopped.Store(false)
+		time.Sleep(stoppedRetryInterval)
+		log.expect(t, "after the stop", "round")
+		time.Sleep(time.Second)
+		log.expect(t, "before the next tick")
+	})
+}
+
 func TestJobsRunOnlyWhereTheyBelong(t *testing.T) {
 	for name, c := range map[string]struct {
 		raft Raft
@@ -81,7 +101,7 @@ func TestJobsRunOnlyWhereTheyBelong(t *testing.T) {
 	}{
 		"desktop":  {nil, []string{"everywhere"}},
 		"follower": {&fakeRaft{}, []string{"everywhere", "node"}},
-		"leader":   {&fakeRaft{deciding: true}, []string{"leader", "everywhere", "node", "leader"}},
+		"leader":   {&fakeRaft{leads: true}, []string{"leader", "everywhere", "node", "leader"}},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var log runLog
@@ -97,7 +117,7 @@ func TestJobsRunOnlyWhereTheyBelong(t *testing.T) {
 func TestJobsCanBeRunOnDemand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var log runLog
-		s := start(t, &fakeRaft{deciding: true}, log.job("leader", OnLeader, time.Hour), log.job("node", OnNodes, time.Hour))
+		s := start(t, &fakeRaft{leads: true}, log.job("leader", OnLeader, time.Hour), log.job("node", OnNodes, time.Hour))
 		log.expect(t, "at the start", "leader")
 		if err := errors.Join(s.RunLeaderJobs(t.Context()), s.RunJob(t.Context(), "node")); err != nil {
 			t.Fatal(err)
