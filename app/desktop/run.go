@@ -8,8 +8,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/signal"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/wailsapp/wails/v2"
@@ -135,7 +137,8 @@ func (h *host) onStartup(wailsCtx context.Context) {
 	h.once.started.Do(func() {
 		h.wails.ctx = wailsCtx
 		close(h.started)
-		h.running.Go(func() { h.quitWithContext() })
+		signals := takeOverSignals()
+		h.running.Go(func() { h.quitWhenAsked(signals) })
 		h.running.Go(func() { h.showAfterTimeout() })
 		h.running.Go(func() { h.raiseOnActivate() })
 		h.running.Go(func() { forwardChanges(h.ctx, h.loaded, h.o.Changes, h.emitChanged) })
@@ -183,10 +186,27 @@ func (h *host) onBeforeClose(ctx context.Context) bool {
 	return true
 }
 
-// quitWithContext waits until the host stops, and closes the window if the program's context has ended.
-func (h *host) quitWithContext() {
-	<-h.ctx.Done()
-	if h.outer.Err() != nil && !h.closing.Load() {
+// takeOverSignals makes the returned channel the only receiver of interrupt and termination signals, for the rest of the process's life.
+// Wails installs a handler of its own before it starts the window. That handler reads the window's state without synchronisation, and its
+// second request to quit would close the window before the page has saved what was typed.
+func takeOverSignals() <-chan os.Signal {
+	signals := make(chan os.Signal, 1)
+	signal.Ignore(os.Interrupt, syscall.SIGTERM) // Unlike Reset, this cannot let a signal kill the process before the next line.
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	return signals
+}
+
+// quitWhenAsked closes the window when a signal arrives or the program's context ends. It returns without closing it if the window is
+// closing already, or if the host stops for another reason.
+func (h *host) quitWhenAsked(signals <-chan os.Signal) {
+	select {
+	case <-signals:
+	case <-h.ctx.Done():
+		if h.outer.Err() == nil {
+			return
+		}
+	}
+	if !h.closing.Load() {
 		runtime.Quit(h.wails.ctx)
 	}
 }
