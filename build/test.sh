@@ -157,7 +157,7 @@ stage_slow() {
 }
 
 # Scenarios spend most of their time waiting for elections and timeouts, so six run at once.
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 6 -count=1 -timeout 24m ./app/scenario/...; }
+stage_scenarios() { CGO_ENABLED=0 go test -vet=off -parallel 6 -count=1 -timeout 24m ./app/scenario/...; }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.
@@ -352,10 +352,14 @@ run_stage() {
     return 0
   fi
   printf 'FAIL  %-14s %4d s\n' "$name" $((SECONDS - began))
-  [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      it took more than $minutes minutes"
+  [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      The stage took more than $minutes minutes."
   # Print the failures first: when a test hangs, the end of the log shows only what it left behind.
-  { grep -aE -A4 '^ *--- FAIL|^panic: |running tests:' "$log" | head -n 60; echo "the end of it:"; tail -n 15 "$log"; } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
-  echo "      all of it: ${log#"$top"/}"
+  {
+    grep -aE -A14 '^ *--- FAIL|^ *FAIL +[^ ]|^panic: |running tests:|WARNING: DATA RACE' "$log" | grep -av '^ok ' | head -n 60
+    echo "The log ends with:"
+    tail -n 8 "$log"
+  } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
+  echo "      The whole log is ${log#"$top"/}."
   return 1
 }
 
