@@ -60,7 +60,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	want := [][]string{
 		{
 			"Title",
-			"Root cause",
+			"Cause", // Exports keep the released column names.,
 			"Workaround",
 			"Known error",
 			"Owner",

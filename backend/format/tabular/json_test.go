@@ -49,7 +49,7 @@ func TestEachCommentGetsItsOwnColumn(t *testing.T) {
 func TestInvalidJSONReportsItsLine(t *testing.T) {
 	for content, place := range map[string]string{
 		"{\"title\":\"A\"}\n{\"title\":\"B\"}\n{\"title\":\"C\n": "line 3",
-		"[{\"title\":\"A\"},\n7]":                                "line 2",
+		"[{\"title\":\"A\"},\n7]":                                "Line 2",
 		"{\"action\":\"none\",\"result\":[]}":                    "no list of records",
 	} {
 		_, err := tabular.Open(strings.NewReader(content), tabular.Options{})

@@ -90,9 +90,9 @@ func TestInvalidClassesAreReported(t *testing.T) {
 		"label: Drone\nparent: plane\n": `There is no class “plane”.`,
 		"label: Drone\nparent: drone\n": `“drone” cannot be the parent class, because it is a subclass of “drone”.`,
 		"label: Drone\nicon: bird\n":    "“icon” must be one of",
-		"label: Drone\nattributes:\n  - {key: memory, label: Memory, type: text}\n":                           `"memory" is defined differently elsewhere.`,
+		"label: Drone\nattributes:\n  - {key: memory, label: Memory, type: text}\n":                           `“memory” is defined differently elsewhere.`,
 		"label: Drone\nattributes:\n  - {key: Range!, label: Range, type: text}\n":                            "is not a valid key",
-		"label: Drone\nattributes:\n  - {key: a, label: A, type: text}\n  - {key: a, label: B, type: text}\n": `"a" is defined differently elsewhere.`,
+		"label: Drone\nattributes:\n  - {key: a, label: A, type: text}\n  - {key: a, label: B, type: text}\n": `“a” is defined differently elsewhere.`,
 	} {
 		tree := starter(t)
 		tree["classes/drone.yaml"] = file

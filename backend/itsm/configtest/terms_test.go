@@ -155,9 +155,18 @@ func TestReleasedStarterLabelsAreStillTranslated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	current := slices.Collect(maps.Values(termsOf(t, "en")))
+	content, err := fs.ReadFile(locales.Files, "en/former-terms.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var formerIDs map[string]string
+	if err := json.Unmarshal(content, &formerIDs); err != nil {
+		t.Fatal(err)
+	}
+	terms := termsOf(t, "en")
+	current := slices.Collect(maps.Values(terms))
 	for _, label := range starterLabels(t, released) {
-		if !slices.Contains(current, label) && i18n.For("de").Term(label) == label {
+		if !slices.Contains(current, label) && terms[formerIDs[label]] == "" {
 			t.Errorf("build/locales/en/former-terms.json lacks %q", label)
 		}
 	}

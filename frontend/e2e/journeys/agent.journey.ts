@@ -79,20 +79,17 @@ journey('a call is logged in 30 keystrokes and resolved in 60 more', async ({ wo
     await expect(ticket.status).toHaveAccessibleName('Change status: In progress');
   });
 
-  await journey.step(
-    'A canned response asks for more information and puts the ticket on hold',
-    async () => {
-      await page.keyboard.press('r');
-      await page.keyboard.type('/ask');
-      await page.getByRole('option', { name: /Ask for more information/ }).waitFor();
-      await page.keyboard.press('Enter');
-      const box = page.getByRole('textbox', { name: 'Write to the requester…' });
-      await expect(box).toHaveValue(/^Hello Nora Okafor,/);
-      await expect(page.getByText('Also applies: Status: On hold')).toBeVisible();
-      await page.keyboard.press('Control+Enter');
-      await expect(ticket.status).toHaveAccessibleName('Change status: On hold');
-    },
-  );
+  await journey.step('A canned response asks for more information and puts the ticket on hold', async () => {
+    await page.keyboard.press('r');
+    await page.keyboard.type('/ask');
+    await page.getByRole('option', { name: /Ask for more information/ }).waitFor();
+    await page.keyboard.press('Enter');
+    const box = page.getByRole('textbox', { name: 'Write to the requester…' });
+    await expect(box).toHaveValue(/^Hello Nora Okafor,/);
+    await expect(page.getByText('Also applies: Status: On hold')).toBeVisible();
+    await page.keyboard.press('Control+Enter');
+    await expect(ticket.status).toHaveAccessibleName('Change status: On hold');
+  });
 
   await journey.step('A macro makes several edits with a text, and one undo reverts them', async () => {
     await page.keyboard.press('Escape');

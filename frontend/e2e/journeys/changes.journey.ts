@@ -52,7 +52,10 @@ journey(
     await asking.getByLabel('Test plan').fill('Call the cellar');
     await asking.getByLabel('Backout plan').fill('Load the old one');
     await asking.getByRole('button', { name: 'Request approval' }).click();
-    await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText('Ada Lovelace has not responded yet', soon);
+    await expect(b.page.getByRole('region', { name: 'Approval' })).toContainText(
+      'Ada Lovelace has not responded yet',
+      soon,
+    );
 
     const waiting = a.page.getByRole('list', { name: 'Awaiting your approval' });
     await a.page.goto(new URL('/my-work', a.page.url()).href);

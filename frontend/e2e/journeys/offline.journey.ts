@@ -96,30 +96,27 @@ journey(
   },
 );
 
-journey(
-  'an offline desktop shows since when, keeps working and syncs when the node is back',
-  async ({ world }) => {
-    const node = await world.node();
-    const a = await world.joined('A', node, 'Ada Lovelace');
-    const { id } = await a.device.incident({ title: 'Wi-Fi is slow' });
-    await open(a.page, id);
-    const ticket = new TicketPage(a.page);
-    await expect(ticket.number).toHaveText('INC-LYO-00001');
-    await expect(a.frame.chip).toHaveText('Up to date');
+journey('an offline desktop shows since when, keeps working and syncs when the node is back', async ({ world }) => {
+  const node = await world.node();
+  const a = await world.joined('A', node, 'Ada Lovelace');
+  const { id } = await a.device.incident({ title: 'Wi-Fi is slow' });
+  await open(a.page, id);
+  const ticket = new TicketPage(a.page);
+  await expect(ticket.number).toHaveText('INC-LYO-00001');
+  await expect(a.frame.chip).toHaveText('Up to date');
 
-    await node.kill();
-    await expect(a.frame.chip).toHaveText(/^Offline since \d\d:\d\d$/);
-    await ticket.rename('Wi-Fi is slow in the canteen');
-    await ticket.say('note', 'Written while nobody could be reached');
-    await expect(ticket.title).toHaveText('Wi-Fi is slow in the canteen');
-    await expect(ticket.pending).not.toHaveCount(0);
-    await a.page.reload();
-    await expect(ticket.title).toHaveText('Wi-Fi is slow in the canteen');
-    await expect(ticket.pending).not.toHaveCount(0);
+  await node.kill();
+  await expect(a.frame.chip).toHaveText(/^Offline since \d\d:\d\d$/);
+  await ticket.rename('Wi-Fi is slow in the canteen');
+  await ticket.say('note', 'Written while nobody could be reached');
+  await expect(ticket.title).toHaveText('Wi-Fi is slow in the canteen');
+  await expect(ticket.pending).not.toHaveCount(0);
+  await a.page.reload();
+  await expect(ticket.title).toHaveText('Wi-Fi is slow in the canteen');
+  await expect(ticket.pending).not.toHaveCount(0);
 
-    await node.start();
-    await expect(ticket.pending).toHaveCount(0);
-    await expect(a.frame.chip).toHaveText('Up to date');
-    await expect(ticket.conversation).toContainText('Written while nobody could be reached');
-  },
-);
+  await node.start();
+  await expect(ticket.pending).toHaveCount(0);
+  await expect(a.frame.chip).toHaveText('Up to date');
+  await expect(ticket.conversation).toContainText('Written while nobody could be reached');
+});

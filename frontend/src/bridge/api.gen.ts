@@ -11,7 +11,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The accesses in a review */
+        /** List the access grants in an access review */
         get: operations["access-review"];
         put?: never;
         post?: never;
@@ -30,7 +30,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Keep, change or take away an access */
+        /** Keep, change or revoke an access grant */
         post: operations["answer-review"];
         delete?: never;
         options?: never;
@@ -47,7 +47,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make a new token for a source of alerts */
+        /** Generate a new token for an alert source */
         post: operations["make-source-token"];
         delete?: never;
         options?: never;
@@ -62,7 +62,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What waits for your decision */
+        /** List the approvals that await your decision */
         get: operations["list-approvals"];
         put?: never;
         post?: never;
@@ -96,7 +96,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Published articles that may help with a text */
+        /** Suggest published articles for a text */
         get: operations["fitting-articles"];
         put?: never;
         post?: never;
@@ -113,7 +113,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Your articles whose review is due or that readers said something of */
+        /** List the user's articles that are due for review or have unanswered feedback */
         get: operations["waiting-articles"];
         put?: never;
         post?: never;
@@ -149,7 +149,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Hand devices out to a person, for good or as a loan, or take them back. Gives the receipt, which a signature can be attached to */
+        /** Check assets out to a person, permanently or on loan, or check them in. Returns the receipt, to which a signature can be attached */
         post: operations["hand-over"];
         delete?: never;
         options?: never;
@@ -164,7 +164,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Labels with a QR code and a barcode for devices, on sheets that stick */
+        /** Print asset labels with a QR code and a barcode on label sheets */
         get: operations["asset-labels"];
         put?: never;
         post?: never;
@@ -181,7 +181,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Devices that are written down twice, were seen though retired, or belong to people who left */
+        /** List assets that are duplicates, were seen after retirement, or belong to people who have left */
         get: operations["untidy-assets"];
         put?: never;
         post?: never;
@@ -198,7 +198,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What all assets are worth by the end of a fiscal year, with sums */
+        /** List the book values of all assets at the end of a fiscal year, with totals */
         get: operations["list-values"];
         put?: never;
         post?: never;
@@ -215,7 +215,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a table, with all assets */
+        /** Export the book values of all assets as a table */
         get: operations["export-values"];
         put?: never;
         post?: never;
@@ -234,7 +234,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make one of two records of the same device: the one that stays gets what it lacks, the other one is archived with a link to it */
+        /** Merge two records of the same asset: fill the empty fields of the one that is kept, and archive the other with a link to it */
         post: operations["merge-asset"];
         delete?: never;
         options?: never;
@@ -249,7 +249,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What an asset is worth, year by year */
+        /** Get an asset's depreciation schedule */
         get: operations["get-value"];
         put?: never;
         post?: never;
@@ -268,7 +268,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** The agreed history with every hash and signature, to be verified anywhere */
+        /** Export the committed history with all hashes and signatures, for independent verification */
         post: operations["export-history"];
         delete?: never;
         options?: never;
@@ -300,7 +300,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One sealed page with records, evidence and the whole agreed history */
+        /** Download a signed HTML file with the records, the evidence and the complete committed history */
         get: operations["audit-pack"];
         put?: never;
         post?: never;
@@ -317,7 +317,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Records in columns by a state or another field, with the first of each column */
+        /** Group records into columns by status or another field, with the first records of each column */
         get: operations["get-board"];
         put?: never;
         post?: never;
@@ -334,7 +334,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Budgets against actual, with forecast, in cents */
+        /** List budgets with actual and forecast amounts, in cents */
         get: operations["list-budgets"];
         put?: never;
         post?: never;
@@ -353,7 +353,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Begin to write a bundle */
+        /** Start writing an offline bundle */
         post: operations["write-bundle"];
         delete?: never;
         options?: never;
@@ -370,7 +370,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Announce a file of a bundle */
+        /** Start the upload of a bundle file */
         post: operations["announce-bundle-file"];
         delete?: never;
         options?: never;
@@ -386,7 +386,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Hand in a piece of the file, in order */
+        /** Upload the next chunk of a bundle file */
         put: operations["bundle-chunk"];
         post?: never;
         delete?: never;
@@ -421,7 +421,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Stop; what was written is forgotten, what was read stays */
+        /** Cancel a bundle job; written parts are discarded, imported data is kept */
         post: operations["cancel-bundle-job"];
         delete?: never;
         options?: never;
@@ -436,7 +436,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A part that was written */
+        /** Download a part of a bundle */
         get: operations["bundle-part"];
         put?: never;
         post?: never;
@@ -455,7 +455,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Begin to read files, or to look into them */
+        /** Start importing or inspecting bundle files */
         post: operations["read-bundle"];
         delete?: never;
         options?: never;
@@ -470,7 +470,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Bundles of which parts are missing */
+        /** List bundles with missing parts */
         get: operations["waiting-bundles"];
         put?: never;
         post?: never;
@@ -489,7 +489,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Drop the parts of a bundle that wait for others */
+        /** Discard the parts of an incomplete bundle */
         post: operations["forget-bundle"];
         delete?: never;
         options?: never;
@@ -504,7 +504,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Records by the day of one of their dates, with the first of each day */
+        /** Group records by the day of a date field, with the first records of each day */
         get: operations["get-calendar"];
         put?: never;
         post?: never;
@@ -521,7 +521,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes, times for maintenance and blackouts as iCalendar */
+        /** Download changes, maintenance windows and change freezes as iCalendar */
         get: operations["change-calendar"];
         put?: never;
         post?: never;
@@ -538,7 +538,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Your planned changes that get in the way of something */
+        /** List your planned changes that have schedule conflicts */
         get: operations["list-clashing-changes"];
         put?: never;
         post?: never;
@@ -555,7 +555,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Your emergency changes that wait for their review */
+        /** List your emergency changes that await their post-implementation review */
         get: operations["list-due-reviews"];
         put?: never;
         post?: never;
@@ -572,7 +572,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes of a span of time, by what they are about, with the times for maintenance and the blackouts */
+        /** List the changes in a period by affected record, with maintenance windows and change freezes */
         get: operations["change-schedule"];
         put?: never;
         post?: never;
@@ -589,7 +589,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How many changes were a success */
+        /** Get the change success rate */
         get: operations["change-success"];
         put?: never;
         post?: never;
@@ -623,7 +623,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a change gets in the way of */
+        /** List a change's schedule conflicts */
         get: operations["list-clashes"];
         put?: never;
         post?: never;
@@ -640,10 +640,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What to tell those whom a change affects. Nothing is saved */
+        /** Draft a notice to the users affected by a change. Nothing is saved */
         get: operations["draft-notice"];
         put?: never;
-        /** Tell those whom a change affects; they find it in My work */
+        /** Send a notice to the users affected by a change. It appears in My work */
         post: operations["send-notice"];
         delete?: never;
         options?: never;
@@ -658,10 +658,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How risky a change is, and why */
+        /** Get a change's risk assessment */
         get: operations["get-risk"];
         put?: never;
-        /** Answer questions about the risk of a change */
+        /** Answer questions of a change's risk assessment */
         post: operations["answer-risk"];
         delete?: never;
         options?: never;
@@ -676,7 +676,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the nodes have found */
+        /** List the checks with their latest results */
         get: operations["check-board"];
         put?: never;
         post?: never;
@@ -693,7 +693,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whose time is running out or over, of your tickets and of those that nobody in your teams has taken */
+        /** List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets */
         get: operations["list-clock-notices"];
         put?: never;
         post?: never;
@@ -727,7 +727,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What differs between two versions; the draft when to is left out */
+        /** Compare two versions; to defaults to the draft */
         get: operations["config-diff"];
         put?: never;
         post?: never;
@@ -746,7 +746,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Drop the draft */
+        /** Discard the draft */
         post: operations["discard-config"];
         delete?: never;
         options?: never;
@@ -763,7 +763,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** What the draft would change for open tickets, with one file as it is typed */
+        /** Preview how the draft configuration, with one unsaved file, would affect open tickets */
         post: operations["config-effects"];
         delete?: never;
         options?: never;
@@ -849,7 +849,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Bring a version that was overtaken into the draft */
+        /** Merge a superseded version into the draft */
         post: operations["merge-config"];
         delete?: never;
         options?: never;
@@ -883,7 +883,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Publish the draft everywhere */
+        /** Publish the draft to all devices */
         post: operations["publish-config"];
         delete?: never;
         options?: never;
@@ -900,7 +900,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** What a rule would have done to past records, from its file as it is typed */
+        /** Dry-run an unsaved automation rule against past records */
         post: operations["config-rehearsal"];
         delete?: never;
         options?: never;
@@ -917,7 +917,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take a version back, in the draft */
+        /** Revert a version in the draft */
         post: operations["revert-config"];
         delete?: never;
         options?: never;
@@ -932,7 +932,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a file may contain, also one that is not there yet */
+        /** Get the schema of a configuration file, which need not exist yet */
         get: operations["config-shape"];
         put?: never;
         post?: never;
@@ -949,10 +949,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the starter pack has by now and the draft lacks */
+        /** List the starter pack's additions that the draft lacks */
         get: operations["starter-news"];
         put?: never;
-        /** Put that into the draft; what is there stays as it is */
+        /** Add the starter pack's additions to the draft, keeping existing content */
         post: operations["take-starter-news"];
         delete?: never;
         options?: never;
@@ -967,7 +967,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Fields with several values and edits that could not be applied */
+        /** List sync conflicts and edits that were not applied */
         get: operations["list-conflicts"];
         put?: never;
         post?: never;
@@ -984,7 +984,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How mailboxes, directories and webhooks stand */
+        /** List the integrations with their status */
         get: operations["list-connections"];
         put?: never;
         post?: never;
@@ -1003,7 +1003,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give a connection or a script token its secret */
+        /** Set or generate the secret of an integration or an API token */
         post: operations["set-secret"];
         delete?: never;
         options?: never;
@@ -1018,7 +1018,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What an impact analysis needs, and what contradicts it */
+        /** Get the dependencies and inconsistencies of a business impact analysis */
         get: operations["get-analysis"];
         put?: never;
         post?: never;
@@ -1035,7 +1035,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who calls whom in an emergency */
+        /** Get the call tree */
         get: operations["call-tree"];
         put?: never;
         post?: never;
@@ -1054,7 +1054,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say how you are reached */
+        /** Confirm your emergency contact details */
         post: operations["confirm-contact"];
         delete?: never;
         options?: never;
@@ -1086,7 +1086,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How an event went */
+        /** Download the report of an exercise or emergency */
         get: operations["event-report"];
         put?: never;
         post?: never;
@@ -1105,7 +1105,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Begin, finish or comment on a step */
+        /** Start, complete or comment on a step */
         post: operations["tick"];
         delete?: never;
         options?: never;
@@ -1120,7 +1120,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Events and major incidents that run, and your part in them */
+        /** List the ongoing continuity events and major incidents, and your part in them */
         get: operations["emergencies"];
         put?: never;
         post?: never;
@@ -1137,7 +1137,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who gives out numbers on paper here */
+        /** Get who issues paper ticket numbers at this site */
         get: operations["number-keeper"];
         put?: never;
         post?: never;
@@ -1154,7 +1154,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A new sheet of numbers for reports on paper */
+        /** Print a new sheet of paper ticket numbers */
         get: operations["paper-numbers"];
         put?: never;
         post?: never;
@@ -1171,9 +1171,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What goes into the emergency pack */
+        /** Get the emergency pack settings */
         get: operations["get-pack-order"];
-        /** Say what goes into it, and where it is kept current */
+        /** Set the emergency pack's contents and the folder in which it is kept up to date */
         put: operations["order-pack"];
         post?: never;
         delete?: never;
@@ -1189,7 +1189,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The emergency pack as one file for any browser */
+        /** Download the emergency pack as a single HTML file */
         get: operations["pack-page"];
         put?: never;
         post?: never;
@@ -1206,7 +1206,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The emergency pack to print, never encrypted */
+        /** Download the emergency pack as a PDF, which is never encrypted */
         get: operations["pack-paper"];
         put?: never;
         post?: never;
@@ -1223,7 +1223,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Plans, exercises that are due, and what was never exercised */
+        /** List the plans, the exercises that are due, and the services that were never exercised */
         get: operations["readiness"];
         put?: never;
         post?: never;
@@ -1240,7 +1240,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What works, what does not, and availability */
+        /** Get the status and availability of services */
         get: operations["service-status"];
         put?: never;
         post?: never;
@@ -1257,7 +1257,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The status as one file for any web server */
+        /** Download the status page as a single HTML file */
         get: operations["status-page"];
         put?: never;
         post?: never;
@@ -1274,7 +1274,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The status in large type, for the door */
+        /** Download the status page as a large-print PDF for posting */
         get: operations["status-paper"];
         put?: never;
         post?: never;
@@ -1291,7 +1291,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Contracts of yours whose last day for notice is near */
+        /** List your contracts whose notice deadline is near */
         get: operations["list-contract-reminders"];
         put?: never;
         post?: never;
@@ -1310,7 +1310,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Have a reminder of a contract rest until its next step */
+        /** Snooze a contract's reminder until its next stage */
         post: operations["note-reminder"];
         delete?: never;
         options?: never;
@@ -1327,7 +1327,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make the contract that takes the place of one; where there is one already, that is given */
+        /** Create the contract that succeeds this one, or return it if it already exists */
         post: operations["renew-contract"];
         delete?: never;
         options?: never;
@@ -1342,7 +1342,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Until when a contract runs, by when notice has to be given, and what renewed it */
+        /** Get a contract's term, notice deadline and renewals */
         get: operations["get-terms"];
         put?: never;
         post?: never;
@@ -1359,7 +1359,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Which controls hold */
+        /** List the controls and their effectiveness */
         get: operations["list-controls"];
         put?: never;
         post?: never;
@@ -1393,7 +1393,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What serves each entry of a framework */
+        /** Get the coverage of each requirement of a framework */
         get: operations["coverage"];
         put?: never;
         post?: never;
@@ -1410,7 +1410,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Dashboards; /reports has the figures of their tiles */
+        /** List the dashboards. /reports computes the metrics of their tiles */
         get: operations["list-dashboards"];
         put?: never;
         post?: never;
@@ -1428,7 +1428,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Write one into the configuration */
+        /** Save a dashboard in the configuration */
         put: operations["save-dashboard"];
         post?: never;
         delete?: never;
@@ -1444,7 +1444,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How this device is doing, without personal data */
+        /** Get this device's diagnostics, without personal data */
         get: operations["diagnostics"];
         put?: never;
         post?: never;
@@ -1463,7 +1463,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Read and check everything on this device */
+        /** Verify all data on this device */
         post: operations["doctor"];
         delete?: never;
         options?: never;
@@ -1478,9 +1478,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What was typed on this device and is not saved yet */
+        /** List the unsaved drafts on this device */
         get: operations["drafts"];
-        /** Keep what is being typed, or forget it */
+        /** Save or delete a draft */
         put: operations["keep-draft"];
         post?: never;
         delete?: never;
@@ -1496,7 +1496,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Your reviews of the coming two weeks, and those that are late */
+        /** List your governance tasks that are overdue or due within two weeks */
         get: operations["list-due"];
         put?: never;
         post?: never;
@@ -1513,7 +1513,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Contracts, licences, certificates, domains and warranties that end soon, with what they cost */
+        /** List the contracts, licences, certificates, domains and warranties that expire soon, with their cost */
         get: operations["list-endings"];
         put?: never;
         post?: never;
@@ -1530,7 +1530,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a table */
+        /** Export the upcoming expiries as a table */
         get: operations["export-endings"];
         put?: never;
         post?: never;
@@ -1548,7 +1548,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What has changed, as server-sent events
+         * Subscribe to updates as server-sent events
          * @description The stream stays open. The data of each event is a ChangeEvent as JSON; a comment comes at least every 20 seconds.
          */
         get: operations["events"];
@@ -1569,7 +1569,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Everything as JSON Lines */
+        /** Export all records as JSON Lines */
         post: operations["export"];
         delete?: never;
         options?: never;
@@ -1584,7 +1584,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What can be asked for with a service */
+        /** List a service's request forms */
         get: operations["list-forms"];
         put?: never;
         post?: never;
@@ -1603,7 +1603,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Which questions are asked, what is wrong, and what it costs */
+        /** Validate a form's answers, and return the visible questions and the price */
         post: operations["check-form"];
         delete?: never;
         options?: never;
@@ -1620,7 +1620,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Ask for it */
+        /** Submit a request form */
         post: operations["request-form"];
         delete?: never;
         options?: never;
@@ -1635,7 +1635,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The notes that the last shift left for the teams of whoever works here */
+        /** List the last shift's handover notes for the user's teams */
         get: operations["list-handovers"];
         put?: never;
         post?: never;
@@ -1652,7 +1652,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What is due, overdue or taken up again in the next shift, to begin a hand-over note with */
+        /** List the tickets that are overdue, or are due or come off hold in the next shift, for a handover note */
         get: operations["list-attention"];
         put?: never;
         post?: never;
@@ -1669,7 +1669,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The newest changes over all records */
+        /** List the latest edits of all records */
         get: operations["history"];
         put?: never;
         post?: never;
@@ -1688,7 +1688,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Announce a file to import */
+        /** Start a file import */
         post: operations["begin-import"];
         delete?: never;
         options?: never;
@@ -1703,7 +1703,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Progress of an import */
+        /** Get the progress of an import */
         get: operations["get-import"];
         put?: never;
         post?: never;
@@ -1722,7 +1722,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Stop; what is imported stays */
+        /** Cancel the import and keep the records imported so far */
         post: operations["cancel-import"];
         delete?: never;
         options?: never;
@@ -1738,7 +1738,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Hand in a piece of the file, in order */
+        /** Upload the next chunk of the file */
         put: operations["import-chunk"];
         post?: never;
         delete?: never;
@@ -1756,7 +1756,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say what the import would do, and change nothing */
+        /** Preview the import without changing anything */
         post: operations["plan-import"];
         delete?: never;
         options?: never;
@@ -1773,7 +1773,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Import */
+        /** Run the import */
         post: operations["run-import"];
         delete?: never;
         options?: never;
@@ -1788,7 +1788,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the trends suggest */
+        /** Suggest improvements based on trends */
         get: operations["propose-improvements"];
         put?: never;
         post?: never;
@@ -1807,7 +1807,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Note the present figure as baseline or result */
+        /** Save the metric's current value as the baseline or the result */
         post: operations["measure"];
         delete?: never;
         options?: never;
@@ -1822,7 +1822,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The open tickets and tasks of whoever works here, as a technician goes to them today */
+        /** List the user's open tickets and tasks in the order of today's route */
         get: operations["list-jobs"];
         put?: never;
         post?: never;
@@ -1839,7 +1839,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All kinds of records: fields, life cycles, and what may be done with them */
+        /** List the record types with their fields, workflows and permitted actions */
         get: operations["list-kinds"];
         put?: never;
         post?: never;
@@ -1856,7 +1856,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** For each licensed program how many seats are owned, used and missing */
+        /** List the seats owned, used and missing for each licensed product */
         get: operations["list-licence-positions"];
         put?: never;
         post?: never;
@@ -1873,7 +1873,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How the licences for a program stand against its installations and named users, with a list of who */
+        /** Compare a product's licences with its installations and named users, and list those */
         get: operations["get-licence-position"];
         put?: never;
         post?: never;
@@ -1890,7 +1890,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What people do to records by one key */
+        /** List the macros */
         get: operations["list-macros"];
         put?: never;
         post?: never;
@@ -1907,7 +1907,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Incidents that the rules propose as major */
+        /** List the incidents that the rules propose as major incidents */
         get: operations["major-candidates"];
         put?: never;
         post?: never;
@@ -1924,7 +1924,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A major incident's clocks and updates */
+        /** Get a major incident's timers and updates */
         get: operations["get-major"];
         put?: never;
         post?: never;
@@ -1943,7 +1943,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Tell people how a major incident stands */
+        /** Send a status update on a major incident */
         post: operations["tell"];
         delete?: never;
         options?: never;
@@ -2026,7 +2026,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who works here and may do what */
+        /** Get the current user and their permissions */
         get: operations["me"];
         put?: never;
         post?: never;
@@ -2043,7 +2043,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The changes that a meeting of the board has before it */
+        /** Get the agenda of a CAB meeting */
         get: operations["get-agenda"];
         put?: never;
         post?: never;
@@ -2062,7 +2062,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Let the chair of a meeting note your answers, or leave it */
+        /** Join a CAB meeting, so that the chair can record your votes, or leave it */
         post: operations["attend"];
         delete?: never;
         options?: never;
@@ -2079,7 +2079,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Note what was said of a change in a meeting */
+        /** Add to the minutes on a change in a CAB meeting */
         post: operations["add-minute"];
         delete?: never;
         options?: never;
@@ -2094,7 +2094,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it */
+        /** List the current user's unread mentions; removing the user from a record's field mentioned marks one as read */
         get: operations["list-mentions"];
         put?: never;
         post?: never;
@@ -2128,7 +2128,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What you are to hear of, and how you want to */
+        /** List the user's notifications and notification preferences */
         get: operations["list-notifications"];
         put?: never;
         post?: never;
@@ -2146,7 +2146,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say how you want to hear of things */
+        /** Set the user's notification preferences */
         put: operations["set-wishes"];
         post?: never;
         delete?: never;
@@ -2179,7 +2179,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who is on call */
+        /** List the on-call schedules and their shifts */
         get: operations["on-call"];
         put?: never;
         post?: never;
@@ -2196,7 +2196,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shifts from a month ago to half a year ahead */
+        /** Download the shifts from one month ago to six months ahead */
         get: operations["on-call-calendar"];
         put?: never;
         post?: never;
@@ -2214,7 +2214,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Set the order in which a rota's members take turns */
+        /** Set the rotation order of an on-call schedule */
         put: operations["set-rota-order"];
         post?: never;
         delete?: never;
@@ -2230,10 +2230,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The records opened last on this device */
+        /** List the records recently opened on this device */
         get: operations["opened"];
         put?: never;
-        /** Remember that a record was opened */
+        /** Add a record to the recently opened ones */
         post: operations["note-opened"];
         delete?: never;
         options?: never;
@@ -2299,7 +2299,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as one page with the files, to be given out */
+        /** Download the subject access export, a single HTML file that includes the attachments */
         get: operations["personal-data-file"];
         put?: never;
         post?: never;
@@ -2335,7 +2335,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make a plan of a runbook */
+        /** Create a plan from a runbook */
         post: operations["plan-from-runbook"];
         delete?: never;
         options?: never;
@@ -2350,7 +2350,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The organisation's runbooks, and Holdfast's own */
+        /** List the organisation's runbooks and the built-in ones */
         get: operations["plan-runbooks"];
         put?: never;
         post?: never;
@@ -2367,7 +2367,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A plan's steps, critical path and faults */
+        /** Get a plan's steps, critical path and validation findings */
         get: operations["plan-course"];
         put?: never;
         post?: never;
@@ -2386,7 +2386,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Start a plan, or get the event that runs already */
+        /** Activate a plan, or get the event that is already in progress */
         post: operations["start-event"];
         delete?: never;
         options?: never;
@@ -2437,7 +2437,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Put the draft in force */
+        /** Publish the draft of a policy */
         post: operations["publish-policy"];
         delete?: never;
         options?: never;
@@ -2452,7 +2452,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Services from demand to retired */
+        /** Get the service portfolio, grouped by stage */
         get: operations["portfolio"];
         put?: never;
         post?: never;
@@ -2469,9 +2469,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This device's own settings */
+        /** Get this device's settings */
         get: operations["get-prefs"];
-        /** Change this device's own settings */
+        /** Update this device's settings */
         put: operations["put-prefs"];
         post?: never;
         delete?: never;
@@ -2487,9 +2487,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Which attached files this device keeps */
+        /** Get the policy for storing attachments on this device */
         get: operations["get-file-policy"];
-        /** Choose which attached files this device keeps */
+        /** Set the policy for storing attachments on this device */
         put: operations["put-file-policy"];
         post?: never;
         delete?: never;
@@ -2507,7 +2507,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make a problem of incidents and link them with it */
+        /** Create a problem from incidents and link them to it */
         post: operations["make-problem"];
         delete?: never;
         options?: never;
@@ -2522,7 +2522,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Similar incidents behind which a problem is likely */
+        /** List groups of similar incidents that may indicate a problem */
         get: operations["problem-candidates"];
         put?: never;
         post?: never;
@@ -2539,7 +2539,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Problems with a workaround, by service and by what is being typed */
+        /** List problems that have a workaround, by service and text */
         get: operations["known-errors"];
         put?: never;
         post?: never;
@@ -2556,10 +2556,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whom a problem's workaround would reach, and how it reads */
+        /** Preview a problem's workaround and its recipients */
         get: operations["see-workaround"];
         put?: never;
-        /** Tell the callers of all open incidents of a problem what helps, each once */
+        /** Send the workaround to the requesters of a problem's open incidents, once each */
         post: operations["send-workaround"];
         delete?: never;
         options?: never;
@@ -2593,7 +2593,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make one change on many records at once, or see what it would do */
+        /** Apply or preview a bulk edit */
         post: operations["change-records"];
         delete?: never;
         options?: never;
@@ -2610,7 +2610,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take changes of many records back, but for what somebody changed since */
+        /** Undo a bulk edit, except where records were edited since */
         post: operations["undo-changes"];
         delete?: never;
         options?: never;
@@ -2625,7 +2625,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A list of records as a table, with all its pages */
+        /** Export all pages of a record list */
         get: operations["export-records"];
         put?: never;
         post?: never;
@@ -2645,7 +2645,7 @@ export interface paths {
         /** One record with all its fields */
         get: operations["get-record"];
         put?: never;
-        /** Make a record */
+        /** Create a record */
         post: operations["create-record"];
         delete?: never;
         options?: never;
@@ -2660,7 +2660,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The files of a record and how far they are here */
+        /** List a record's attachments with their download progress */
         get: operations["list-attachments"];
         put?: never;
         post?: never;
@@ -2679,7 +2679,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Attach the file that was handed in, in one change */
+        /** Attach the uploaded file in one edit */
         post: operations["attach"];
         delete?: never;
         options?: never;
@@ -2695,7 +2695,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Hand in the next piece of a file */
+        /** Upload the next chunk of a file */
         put: operations["upload-bytes"];
         post?: never;
         delete?: never;
@@ -2713,7 +2713,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Drop what was handed in */
+        /** Cancel an upload */
         post: operations["cancel-upload"];
         delete?: never;
         options?: never;
@@ -2728,7 +2728,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A file's content, whole or by range */
+        /** Download an attachment, whole or by range */
         get: operations["attachment-content"];
         put?: never;
         post?: never;
@@ -2747,7 +2747,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Fetch a file from whoever holds it */
+        /** Fetch an attachment from another device */
         post: operations["fetch-attachment"];
         delete?: never;
         options?: never;
@@ -2763,7 +2763,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Announce a file, or ask how much of it is here */
+        /** Start an upload, or get its progress */
         put: operations["begin-upload"];
         post?: never;
         delete?: never;
@@ -2798,7 +2798,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Change a record in one step; the change says what its author saw */
+        /** Edit a record; the request states which version its author saw */
         post: operations["change-record"];
         delete?: never;
         options?: never;
@@ -2813,7 +2813,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The figure that a record asks for */
+        /** Compute a record's metric and compare it with its target */
         get: operations["gauge"];
         put?: never;
         post?: never;
@@ -2847,7 +2847,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What breaks if something fails, or what it needs */
+        /** List the records that are affected if a record fails, or its dependencies */
         get: operations["impact"];
         put?: never;
         post?: never;
@@ -2864,10 +2864,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a record has to do with others */
+        /** List a record's links */
         get: operations["list-links"];
         put?: never;
-        /** Link a record with another one */
+        /** Link a record to another one */
         post: operations["add-link"];
         delete?: never;
         options?: never;
@@ -2884,7 +2884,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take a link back, whichever side said it */
+        /** Remove a link, from either side */
         post: operations["remove-link"];
         delete?: never;
         options?: never;
@@ -2899,7 +2899,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A record as a document to hand over */
+        /** Export a record as a PDF */
         get: operations["record-paper"];
         put?: never;
         post?: never;
@@ -2918,7 +2918,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say that a record is open here, and who else has it open; nothing of it is stored */
+        /** Announce that a record is open on this device, and list who else has it open; nothing is stored */
         post: operations["say-presence"];
         delete?: never;
         options?: never;
@@ -2950,7 +2950,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A receipt as a document: who got which devices, or gave them back, and the signature */
+        /** Download a check-out or check-in receipt with the person, the assets and the signature */
         get: operations["receipt-paper"];
         put?: never;
         post?: never;
@@ -2969,7 +2969,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Remove a text or an entry with its file for good, everywhere and from the history */
+        /** Permanently erase a text or an entry with its attachment, on all devices and from the history */
         post: operations["remove-content"];
         delete?: never;
         options?: never;
@@ -2984,7 +2984,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Texts that people send often, filled in for a record */
+        /** List the canned responses, filled in for a record */
         get: operations["ready-replies"];
         put?: never;
         post?: never;
@@ -3003,7 +3003,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own */
+        /** Record an asset as seen in a stocktake. A scan in someone else's round is saved in your own round */
         post: operations["scan-asset"];
         delete?: never;
         options?: never;
@@ -3018,7 +3018,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a stock-take found, with the rounds of others at the same place */
+        /** Get the results of a stocktake, including other people's rounds at the same location */
         get: operations["see-stocktake"];
         put?: never;
         post?: never;
@@ -3035,7 +3035,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All that a stock-take found, as a table */
+        /** Export the results of a stocktake as a table */
         get: operations["export-stocktake"];
         put?: never;
         post?: never;
@@ -3052,7 +3052,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What has to be done for a record, in its order. A new task is a record of the kind task with the record in task_for */
+        /** List a record's tasks in order. To add one, create a record of the kind task with the parent record in task_for */
         get: operations["list-tasks"];
         put?: never;
         post?: never;
@@ -3069,7 +3069,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The mails and calls of a connection, or the mails about a record */
+        /** List the emails and webhook calls of an integration, or the emails about a record */
         get: operations["traffic"];
         put?: never;
         post?: never;
@@ -3086,7 +3086,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who was where for a record and for how long, with parts and signatures. A new visit is a record of the kind visit with the record in visit_for */
+        /** List a record's visits with times, parts and signatures. To add one, create a record of the kind visit with the record in visit_for */
         get: operations["list-visits"];
         put?: never;
         post?: never;
@@ -3103,7 +3103,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What was done for a record on site, with times, parts, photos and signatures */
+        /** Download the visit report for a record, with times, parts, photos and signatures */
         get: operations["visit-report"];
         put?: never;
         post?: never;
@@ -3122,7 +3122,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Approve or refuse what a record asks for */
+        /** Approve or reject a record */
         post: operations["vote"];
         delete?: never;
         options?: never;
@@ -3137,7 +3137,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Notes written from what a release contains. Nothing is saved */
+        /** Draft release notes from a release's contents. Nothing is saved */
         get: operations["draft-release-notes"];
         put?: never;
         post?: never;
@@ -3156,7 +3156,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Remove texts and files for good, up to the first that is refused */
+        /** Erase texts and files permanently, stopping at the first that is refused */
         post: operations["remove-places"];
         delete?: never;
         options?: never;
@@ -3171,7 +3171,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The figures with their definitions */
+        /** List the metrics and their definitions */
         get: operations["list-figures"];
         put?: never;
         post?: never;
@@ -3188,7 +3188,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A figure. Days are those of the site unless zone says otherwise */
+        /** Compute a metric. Days are in the site's time zone unless zone is set */
         get: operations["report"];
         put?: never;
         post?: never;
@@ -3205,7 +3205,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A figure, or the service report, as a file */
+        /** Download a metric or the service report as a file */
         get: operations["report-file"];
         put?: never;
         post?: never;
@@ -3222,10 +3222,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a retention rule would remove */
+        /** Preview what a retention rule would erase */
         get: operations["retention-dry-run"];
         put?: never;
-        /** Remove that for good */
+        /** Apply a retention rule and erase the data permanently */
         post: operations["retention-run"];
         delete?: never;
         options?: never;
@@ -3240,7 +3240,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The open risks before and under their controls */
+        /** Get the heat map of open risks, by inherent and residual risk */
         get: operations["heat-map"];
         put?: never;
         post?: never;
@@ -3257,7 +3257,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Risks that what has happened suggests */
+        /** Suggest risks based on past data */
         get: operations["propose-risks"];
         put?: never;
         post?: never;
@@ -3274,7 +3274,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A risk with its alternatives compared */
+        /** Get a risk with a comparison of its treatment options */
         get: operations["rated-risk"];
         put?: never;
         post?: never;
@@ -3308,7 +3308,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A runbook as a document to hand over */
+        /** Export a runbook as a PDF */
         get: operations["runbook-paper"];
         put?: never;
         post?: never;
@@ -3325,7 +3325,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Full text over all records, numbers and addresses */
+        /** Search all records by text, number or address */
         get: operations["search"];
         put?: never;
         post?: never;
@@ -3359,7 +3359,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One service with what it needs to go live */
+        /** Get a service with the fields that it needs to go live */
         get: operations["get-service"];
         put?: never;
         post?: never;
@@ -3395,7 +3395,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Join a site with an invite */
+        /** Join a site with an invitation */
         post: operations["join-site"];
         delete?: never;
         options?: never;
@@ -3410,7 +3410,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The secrets that nobody has said to have written down */
+        /** Get the recovery secrets that are not yet confirmed as written down */
         get: operations["unwritten-secrets"];
         put?: never;
         post?: never;
@@ -3429,7 +3429,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say that the secrets are written down: they are forgotten here */
+        /** Confirm that the recovery secrets are written down, which deletes them from this device */
         post: operations["secrets-written"];
         delete?: never;
         options?: never;
@@ -3446,7 +3446,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Start a new site */
+        /** Create a site */
         post: operations["found-site"];
         delete?: never;
         options?: never;
@@ -3463,7 +3463,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Open the encrypted data folder; without a body's fields, ask the keyring again */
+        /** Unlock the encrypted data folder; with an empty body, try the keyring again */
         post: operations["unlock"];
         delete?: never;
         options?: never;
@@ -3512,7 +3512,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How this device is doing */
+        /** Get this device's status and health checks */
         get: operations["status"];
         put?: never;
         post?: never;
@@ -3529,7 +3529,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The stock-takes, each once however many took part */
+        /** List the stocktakes, each once regardless of the number of participants */
         get: operations["list-stocktakes"];
         put?: never;
         post?: never;
@@ -3546,7 +3546,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What was agreed with a supplier, and how it did: from its tickets and deliveries */
+        /** Get a supplier's agreed targets and performance, based on its tickets and deliveries */
         get: operations["get-score"];
         put?: never;
         post?: never;
@@ -3563,7 +3563,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the stores keep by the piece, and how much of it */
+        /** List the consumables and their stock levels */
         get: operations["list-supplies"];
         put?: never;
         post?: never;
@@ -3582,7 +3582,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take pieces out of a store or put some in. What two people book without a network adds up */
+        /** Record a stock receipt or withdrawal. Quantities that several people record offline add up */
         post: operations["book-supply"];
         delete?: never;
         options?: never;
@@ -3597,7 +3597,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How sharing goes */
+        /** Get the sync status */
         get: operations["sync-status"];
         put?: never;
         post?: never;
@@ -3616,7 +3616,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Write everything that this device holds into an encrypted file, and prove it by restoring it */
+        /** Back up this device to an encrypted file, and verify it with a test restore */
         post: operations["make-backup"];
         delete?: never;
         options?: never;
@@ -3631,7 +3631,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What makes the cluster recoverable, and what needs a person */
+        /** Get the cluster's recovery status and health checks */
         get: operations["sync-care"];
         put?: never;
         post?: never;
@@ -3667,7 +3667,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Let a device that was shut out take part again */
+        /** Readmit a revoked device */
         post: operations["let-device-in"];
         delete?: never;
         options?: never;
@@ -3683,7 +3683,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say what a device is called */
+        /** Rename a device */
         put: operations["rename-device"];
         post?: never;
         delete?: never;
@@ -3701,7 +3701,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Shut a device out of the cluster */
+        /** Revoke a device */
         post: operations["shut-out-device"];
         delete?: never;
         options?: never;
@@ -3717,7 +3717,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say for which sites a device is; it joins and leaves them while it runs */
+        /** Set the sites that a device syncs; this takes effect without a restart */
         put: operations["set-device-sites"];
         post?: never;
         delete?: never;
@@ -3752,7 +3752,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give up changes that wait for a record which is gone, or that are parked because of one */
+        /** Discard edits that are blocked or parked because their record no longer exists */
         post: operations["give-up-changes"];
         delete?: never;
         options?: never;
@@ -3767,7 +3767,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Invites and whether they were used */
+        /** List the invitations and whether they were used */
         get: operations["list-invites"];
         put?: never;
         /** Invite a device */
@@ -3787,7 +3787,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take back an invite that nobody has used */
+        /** Withdraw an unused invitation */
         post: operations["withdraw-invite"];
         delete?: never;
         options?: never;
@@ -3802,7 +3802,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Nodes that agree on the order of changes */
+        /** List the nodes of the Raft cluster */
         get: operations["sync-members"];
         put?: never;
         post?: never;
@@ -3820,7 +3820,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say where a node of the group is reached from now on */
+        /** Change the address of a node */
         put: operations["set-member-address"];
         post?: never;
         delete?: never;
@@ -3838,7 +3838,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give a node a vote */
+        /** Promote a node to a voter */
         post: operations["promote-member"];
         delete?: never;
         options?: never;
@@ -3855,7 +3855,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take a node out of the group */
+        /** Remove a node from the Raft cluster */
         post: operations["remove-member"];
         delete?: never;
         options?: never;
@@ -3872,7 +3872,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Work offline: share nothing until resumed */
+        /** Pause syncing and work offline */
         post: operations["sync-pause"];
         delete?: never;
         options?: never;
@@ -3889,7 +3889,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make the key with which the cluster is recovered; the one before is void */
+        /** Create the cluster's recovery key, which invalidates the previous one */
         post: operations["make-recovery-key"];
         delete?: never;
         options?: never;
@@ -3923,7 +3923,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Share again */
+        /** Resume syncing */
         post: operations["sync-resume"];
         delete?: never;
         options?: never;
@@ -3940,7 +3940,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make a change that could not be applied anew, against the record as it is now */
+        /** Retry an edit that was not applied, against the current record */
         post: operations["retry-change"];
         delete?: never;
         options?: never;
@@ -3957,7 +3957,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Wait until what this device has changed is agreed */
+        /** Wait until this device's edits are committed */
         post: operations["settle"];
         delete?: never;
         options?: never;
@@ -3972,7 +3972,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes that are not agreed yet */
+        /** List the edits that are not committed yet */
         get: operations["sync-waiting"];
         put?: never;
         post?: never;
@@ -3989,7 +3989,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether the agreed targets are reached */
+        /** List the agreed targets and whether they are met */
         get: operations["list-targets"];
         put?: never;
         post?: never;
@@ -4008,7 +4008,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Put a task before another one of the same record */
+        /** Move a task before another one of the same record */
         post: operations["move-task"];
         delete?: never;
         options?: never;
@@ -4091,7 +4091,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One ticket with conversation, steps and clocks */
+        /** Get a ticket with its conversation, transitions and SLAs */
         get: operations["get-ticket"];
         put?: never;
         post?: never;
@@ -4108,7 +4108,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The alerts behind an incident */
+        /** List an incident's alerts */
         get: operations["incident-alerts"];
         put?: never;
         post?: never;
@@ -4125,10 +4125,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether an incident is a major one, or may be */
+        /** Get whether an incident is a major incident or a candidate */
         get: operations["ticket-major"];
         put?: never;
-        /** Propose an incident as a major one */
+        /** Propose an incident as a major incident */
         post: operations["propose-major"];
         delete?: never;
         options?: never;
@@ -4145,7 +4145,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Move a ticket to another site; what is said here later goes after it */
+        /** Move a ticket to another site; later replies and notes are forwarded to it */
         post: operations["move-ticket"];
         delete?: never;
         options?: never;
@@ -4177,7 +4177,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The tickets that are part of one */
+        /** List a ticket's child tickets */
         get: operations["list-parts"];
         put?: never;
         post?: never;
@@ -4196,7 +4196,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back */
+        /** Reply to the requesters of all open child tickets, and optionally resolve the tickets; undo-changes reverts it */
         post: operations["answer-parts"];
         delete?: never;
         options?: never;
@@ -4230,7 +4230,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Write to the caller */
+        /** Reply to the requester */
         post: operations["reply-ticket"];
         delete?: never;
         options?: never;
@@ -4245,7 +4245,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the caller said of a ticket */
+        /** Get a ticket's satisfaction rating */
         get: operations["survey"];
         put?: never;
         /** Record the requester's rating */
@@ -4265,7 +4265,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Claim a ticket; the first claim that is agreed wins */
+        /** Assign a ticket to the user; the first assignment to be committed wins */
         post: operations["take-ticket"];
         delete?: never;
         options?: never;
@@ -4703,7 +4703,7 @@ export interface components {
             due: number;
             /**
              * Format: int64
-             * @description the actual, what is agreed for the other months, and work and parts at their monthly mean
+             * @description the actual cost, plus committed costs for the remaining months and the monthly mean of work and parts
              */
             forecast: number;
             from: string;
@@ -4999,7 +4999,7 @@ export interface components {
             sync: boolean;
         };
         ChangeNotice: {
-            /** @description their e-mail addresses */
+            /** @description their email addresses */
             addresses: string[];
             /** @description the users and owners of impacted records, and the change's watchers */
             people: components["schemas"]["Ref"][];
@@ -5310,7 +5310,7 @@ export interface components {
             trouble?: string;
         };
         ConnectionSecret: {
-            /** @description made by Holdfast for webhooks and script tokens */
+            /** @description generated by Holdfast for webhooks and API tokens */
             secret?: string;
         };
         ConnectionView: {
@@ -5439,7 +5439,7 @@ export interface components {
             key: string;
             label: string;
             period: string;
-            /** @description to whom it is offered; none: to everybody */
+            /** @description the roles to which it is offered; empty for everybody */
             roles: string[] | null;
             tiles: components["schemas"]["Tile"][] | null;
         };
@@ -5772,7 +5772,7 @@ export interface components {
             free: components["schemas"]["Ref"][];
             /**
              * Format: int64
-             * @description how many steps are neither done nor left out
+             * @description the number of steps that are neither done nor skipped
              */
             open: number;
             /** @description it is not an exercise */
@@ -6000,7 +6000,7 @@ export interface components {
              * @description the language of the configuration, the starter pack and the sample organisation; defaults to English
              * @enum {string}
              */
-            language?: string;
+            language?: "en" | "de";
             name: string;
             /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
             passphrase?: string;
@@ -6126,7 +6126,7 @@ export interface components {
             location?: string;
             /**
              * Format: uuid
-             * @description who gets the devices or gives them back
+             * @description the person who receives or returns the assets
              */
             person: string;
             /**
@@ -6231,7 +6231,7 @@ export interface components {
              * @description the distance from the roots
              */
             steps: number;
-            /** @description open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest */
+            /** @description its open tickets, problems, changes and similar records, at most five: incidents, problems, then the newest */
             work: components["schemas"]["RecordSummary"][];
             /** Format: int64 */
             workCount: number;
@@ -6482,7 +6482,7 @@ export interface components {
             addresses: string[] | null;
             /** Format: date-time */
             expires: string;
-            /** @description used to withdraw the invite */
+            /** @description used to withdraw the invitation */
             id: string;
             /** @description the invited person */
             person?: components["schemas"]["Ref"];
@@ -6565,7 +6565,7 @@ export interface components {
             /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
             encrypt?: boolean;
             invite: string;
-            /** @description if false, fail without using the invite when a person with a similar name exists */
+            /** @description if false, fail without using the invitation when a person with a similar name exists */
             new?: boolean;
             /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
             passphrase?: string;
@@ -6990,7 +6990,7 @@ export interface components {
         OnCall: {
             /** @description periods in which nobody is on call */
             gaps: components["schemas"]["ShiftView"][];
-            /** @description periods in which several rotas have somebody on call */
+            /** @description periods in which several schedules have somebody on call */
             overlaps: components["schemas"]["ShiftView"][];
             rotas: components["schemas"]["RotaView"][];
         };
@@ -7026,7 +7026,7 @@ export interface components {
             encrypted?: boolean;
             /** @description of this computer, in which it is written anew each week */
             folder?: string;
-            /** @enum {string} */
+            /** @description the language of the pack, such as de */
             language?: string;
             /** @description at least 12 characters; unchanged if omitted. It is not stored */
             passphrase?: string;
@@ -7277,11 +7277,11 @@ export interface components {
             number: number;
         };
         PolicyView: {
-            /** @description you have read the version in force */
+            /** @description you have read the active version */
             read: boolean;
             /** @description those who have not read it yet come first */
             readers: components["schemas"]["PolicyReader"][];
-            /** @description the draft differs from the version in force */
+            /** @description the draft differs from the active version */
             unpublished: boolean;
             /** @description the newest first */
             versions: components["schemas"]["PolicyVersion"][];
@@ -7308,7 +7308,7 @@ export interface components {
             services: components["schemas"]["PortfolioService"][];
         };
         Preferences: {
-            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts */
+            /** @description such as mail:assigned. Channels: mail, system, window. Notification types: assigned, reply, mention, approval, clock, shifts */
             off: string[] | null;
             quietFrom: string;
             quietUntil: string;
@@ -7999,14 +7999,14 @@ export interface components {
             chain: components["schemas"]["Ref"][];
             /**
              * Format: date-time
-             * @description the hand-over from which the last edit applies, while that lies ahead
+             * @description the future handover from which the last edit applies
              */
             changesAt?: string;
             /** @description the active ones in their order, as last edited */
             members: components["schemas"]["Ref"][];
             rota: components["schemas"]["RecordSummary"];
             shifts: components["schemas"]["ShiftView"][];
-            /** @description the effective time zone; UTC if the rota's is unknown */
+            /** @description the effective time zone; UTC if the schedule's is unknown */
             zone: string;
         };
         RotationOrderInputBody: {
@@ -8190,7 +8190,7 @@ export interface components {
             code?: string;
         };
         ScanResult: {
-            /** @description it was already seen in this stock-take */
+            /** @description it was already seen in this stocktake */
             again: boolean;
             /** @description null where it is unknown */
             asset: components["schemas"]["CountedAsset"] | null;
@@ -8203,7 +8203,7 @@ export interface components {
         Schedule: {
             /** @description the holidays of the calendar named office */
             holidays: components["schemas"]["ScheduleHoliday"][];
-            /** @description maintenance windows and blackouts */
+            /** @description maintenance windows and change freezes */
             periods: components["schemas"]["SchedulePeriod"][];
             /** @description sorted by name; a change with several values appears in several rows */
             rows: components["schemas"]["ScheduleRow"][];
@@ -8218,14 +8218,14 @@ export interface components {
              * @enum {string}
              */
             kind: "asset" | "related" | "person" | "window" | "blackout";
-            /** @description the name of the maintenance window or blackout */
+            /** @description the name of the maintenance window or change freeze */
             label?: string;
             /**
              * Format: int64
              * @description the duration, rounded up
              */
             minutes: number;
-            /** @description the other change; null for a maintenance window or a blackout */
+            /** @description the other change; null for a maintenance window or a change freeze */
             other: components["schemas"]["RecordSummary"] | null;
             /** @description a description in one sentence */
             reason: string;
@@ -8383,7 +8383,7 @@ export interface components {
             /** @enum {string} */
             density: "comfortable" | "compact";
             /** @enum {string} */
-            language: string;
+            language: "system" | "en" | "de";
             /** @description look for devices of the site on the local network */
             nearby: boolean;
             /** @enum {string} */
@@ -8546,7 +8546,7 @@ export interface components {
             current: components["schemas"]["OutageView"][];
             /**
              * Format: int64
-             * @description how far availability and the past go back
+             * @description the number of days of availability and past outages
              */
             days: number;
             /** @description the newest first */
@@ -8587,18 +8587,18 @@ export interface components {
             what: "begun" | "done" | "skipped" | "reopened" | "noted";
         };
         Stocktake: {
-            /** @description seen, and belong to another place or to none */
+            /** @description seen, but recorded at another location or none */
             elsewhere: components["schemas"]["CountedAssets"];
             /**
              * Format: int64
              * @description devices that should be there
              */
             expected: number;
-            /** @description seen where they belong */
+            /** @description seen at their recorded location */
             found: components["schemas"]["CountedAssets"];
-            /** @description belong there, were not seen, and are on loan */
+            /** @description expected and not seen, but on loan */
             lent: components["schemas"]["CountedAssets"];
-            /** @description should be there and were not seen */
+            /** @description expected but not seen */
             missing: components["schemas"]["CountedAssets"];
             place: string;
             /** @description seen, although they are retired or disposed of */
@@ -9575,7 +9575,7 @@ export interface operations {
                     "application/json": components["schemas"]["AccessReview"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9610,7 +9610,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9641,7 +9641,7 @@ export interface operations {
                     "application/json": components["schemas"]["SourceToken"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9670,7 +9670,7 @@ export interface operations {
                     "application/json": components["schemas"]["PendingApprovals"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9730,7 +9730,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9763,7 +9763,7 @@ export interface operations {
                     "application/json": components["schemas"]["SuggestedArticles"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9792,7 +9792,7 @@ export interface operations {
                     "application/json": components["schemas"]["ArticlesToReview"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9823,7 +9823,7 @@ export interface operations {
                     "application/json": components["schemas"]["ArticleView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9856,7 +9856,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9880,7 +9880,7 @@ export interface operations {
                 sheet?: "L4731" | "L7159" | "L7160" | "3475";
                 /** @description the position of the first unused label on the sheet */
                 first?: number;
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -9893,7 +9893,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Labels with a QR code and a barcode for devices, on sheets that stick */
+            /** @description Print asset labels with a QR code and a barcode on label sheets */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9902,7 +9902,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9931,7 +9931,7 @@ export interface operations {
                     "application/json": components["schemas"]["DataQualityIssues"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9947,7 +9947,7 @@ export interface operations {
             query?: {
                 /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description the calendar year in which the fiscal year begins; left out: the present one */
+                /** @description the calendar year in which the fiscal year begins; defaults to the current one */
                 year?: number;
                 /** @description only assets of this class */
                 class?: string;
@@ -9967,7 +9967,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookValueReport"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -9983,7 +9983,7 @@ export interface operations {
             query?: {
                 /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description the calendar year in which the fiscal year begins; left out: the present one */
+                /** @description the calendar year in which the fiscal year begins; defaults to the current one */
                 year?: number;
                 /** @description only assets of this class */
                 class?: string;
@@ -9999,7 +9999,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The same as a table, with all assets */
+            /** @description Export the book values of all assets as a table */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10008,7 +10008,7 @@ export interface operations {
                     "text/csv": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10022,7 +10022,7 @@ export interface operations {
     "merge-asset": {
         parameters: {
             query?: {
-                /** @description the language of the merge note */
+                /** @description the language of the merge note, such as de */
                 language?: string;
             };
             header?: never;
@@ -10046,7 +10046,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10080,7 +10080,7 @@ export interface operations {
                     "application/json": components["schemas"]["DepreciationSchedule"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10100,7 +10100,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The agreed history with every hash and signature, to be verified anywhere */
+            /** @description Export the committed history with all hashes and signatures, for independent verification */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10109,7 +10109,7 @@ export interface operations {
                     "application/x-ndjson": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10123,7 +10123,7 @@ export interface operations {
     "get-audit": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10147,7 +10147,7 @@ export interface operations {
                     "application/json": components["schemas"]["AuditView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10161,7 +10161,7 @@ export interface operations {
     "audit-pack": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10176,7 +10176,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description One sealed page with records, evidence and the whole agreed history */
+            /** @description Download a signed HTML file with the records, the evidence and the complete committed history */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10185,7 +10185,7 @@ export interface operations {
                     "text/html": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10232,7 +10232,7 @@ export interface operations {
                     "application/json": components["schemas"]["Board"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10246,7 +10246,7 @@ export interface operations {
     "list-budgets": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10270,7 +10270,7 @@ export interface operations {
                     "application/json": components["schemas"]["BudgetList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10303,7 +10303,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleJob"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10336,7 +10336,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleFile"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10372,7 +10372,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleFile"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10403,7 +10403,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleJob"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10434,7 +10434,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleJob"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10466,7 +10466,7 @@ export interface operations {
                     "application/octet-stream": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10499,7 +10499,7 @@ export interface operations {
                     "application/json": components["schemas"]["BundleJob"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10528,7 +10528,7 @@ export interface operations {
                     "application/json": components["schemas"]["IncompleteBundles"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10559,7 +10559,7 @@ export interface operations {
                     "application/json": components["schemas"]["IncompleteBundles"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10608,7 +10608,7 @@ export interface operations {
                     "application/json": components["schemas"]["Calendar"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10628,7 +10628,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Changes, times for maintenance and blackouts as iCalendar */
+            /** @description Download changes, maintenance windows and change freezes as iCalendar */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10637,7 +10637,7 @@ export interface operations {
                     "text/calendar": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10666,7 +10666,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConflictingChanges"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10695,7 +10695,7 @@ export interface operations {
                     "application/json": components["schemas"]["DueReviews"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10729,7 +10729,7 @@ export interface operations {
                     "application/json": components["schemas"]["Schedule"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10761,7 +10761,7 @@ export interface operations {
                     "application/json": components["schemas"]["TrackRecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10792,7 +10792,7 @@ export interface operations {
                     "application/json": components["schemas"]["ChangeOutcome"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10828,7 +10828,7 @@ export interface operations {
                     "application/json": components["schemas"]["ScheduleConflicts"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10842,7 +10842,7 @@ export interface operations {
     "draft-notice": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10866,7 +10866,7 @@ export interface operations {
                     "application/json": components["schemas"]["ChangeNotice"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10901,7 +10901,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10932,7 +10932,7 @@ export interface operations {
                     "application/json": components["schemas"]["RiskView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10967,7 +10967,7 @@ export interface operations {
                     "application/json": components["schemas"]["RiskView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -10996,7 +10996,7 @@ export interface operations {
                     "application/json": components["schemas"]["CheckBoard"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11025,7 +11025,7 @@ export interface operations {
                     "application/json": components["schemas"]["SLANotices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11054,7 +11054,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigStatus"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11086,7 +11086,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigDiff"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11115,7 +11115,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigStatus"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11148,7 +11148,7 @@ export interface operations {
                     "application/json": components["schemas"]["SLAImpact"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11180,7 +11180,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigFile"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11215,7 +11215,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11248,7 +11248,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigForm"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11281,7 +11281,7 @@ export interface operations {
                     "application/json": components["schemas"]["Holidays"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11312,7 +11312,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigLog"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11345,7 +11345,7 @@ export interface operations {
                     "application/json": components["schemas"]["Publication"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11378,7 +11378,7 @@ export interface operations {
                     "application/json": components["schemas"]["PeriodTimes"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11411,7 +11411,7 @@ export interface operations {
                     "application/json": components["schemas"]["Publication"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11444,7 +11444,7 @@ export interface operations {
                     "application/json": components["schemas"]["RuleDryRun"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11477,7 +11477,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11508,7 +11508,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigFileSchema"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11537,7 +11537,7 @@ export interface operations {
                     "application/json": components["schemas"]["StarterUpdates"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11566,7 +11566,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11597,7 +11597,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConflictReview"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11626,7 +11626,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConnectionBoard"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11661,7 +11661,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConnectionSecret"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11692,7 +11692,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImpactAnalysis"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11721,7 +11721,7 @@ export interface operations {
                     "application/json": components["schemas"]["CallTree"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11754,7 +11754,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11785,7 +11785,7 @@ export interface operations {
                     "application/json": components["schemas"]["EventView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11799,7 +11799,7 @@ export interface operations {
     "event-report": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -11814,7 +11814,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description How an event went */
+            /** @description Download the report of an exercise or emergency */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -11823,7 +11823,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11858,7 +11858,7 @@ export interface operations {
                     "application/json": components["schemas"]["EventView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11887,7 +11887,7 @@ export interface operations {
                     "application/json": components["schemas"]["Emergencies"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11916,7 +11916,7 @@ export interface operations {
                     "application/json": components["schemas"]["PaperNumberIssuer"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11930,7 +11930,7 @@ export interface operations {
     "paper-numbers": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -11943,7 +11943,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A new sheet of numbers for reports on paper */
+            /** @description Print a new sheet of paper ticket numbers */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -11952,7 +11952,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -11981,7 +11981,7 @@ export interface operations {
                     "application/json": components["schemas"]["PackSettings"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12014,7 +12014,7 @@ export interface operations {
                     "application/json": components["schemas"]["PackSettings"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12028,7 +12028,7 @@ export interface operations {
     "pack-page": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12045,7 +12045,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The emergency pack as one file for any browser */
+            /** @description Download the emergency pack as a single HTML file */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12054,7 +12054,7 @@ export interface operations {
                     "text/html": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12068,7 +12068,7 @@ export interface operations {
     "pack-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12085,7 +12085,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The emergency pack to print, never encrypted */
+            /** @description Download the emergency pack as a PDF, which is never encrypted */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12094,7 +12094,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12123,7 +12123,7 @@ export interface operations {
                     "application/json": components["schemas"]["Readiness"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12137,7 +12137,7 @@ export interface operations {
     "service-status": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12160,7 +12160,7 @@ export interface operations {
                     "application/json": components["schemas"]["StatusBoard"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12174,7 +12174,7 @@ export interface operations {
     "status-page": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12188,7 +12188,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The status as one file for any web server */
+            /** @description Download the status page as a single HTML file */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12197,7 +12197,7 @@ export interface operations {
                     "text/html": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12211,7 +12211,7 @@ export interface operations {
     "status-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12224,7 +12224,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The status in large type, for the door */
+            /** @description Download the status page as a large-print PDF for posting */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12233,7 +12233,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12265,7 +12265,7 @@ export interface operations {
                     "application/json": components["schemas"]["ReminderList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12299,7 +12299,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12333,7 +12333,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12367,7 +12367,7 @@ export interface operations {
                     "application/json": components["schemas"]["TermsView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12381,7 +12381,7 @@ export interface operations {
     "list-controls": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12405,7 +12405,7 @@ export interface operations {
                     "application/json": components["schemas"]["ControlList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12419,7 +12419,7 @@ export interface operations {
     "get-control": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12443,7 +12443,7 @@ export interface operations {
                     "application/json": components["schemas"]["ControlView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12457,7 +12457,7 @@ export interface operations {
     coverage: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12482,7 +12482,7 @@ export interface operations {
                     "application/json": components["schemas"]["FrameworkCoverage"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12511,7 +12511,7 @@ export interface operations {
                     "application/json": components["schemas"]["DashboardList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12546,7 +12546,7 @@ export interface operations {
                     "application/json": components["schemas"]["DashboardSaved"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12575,7 +12575,7 @@ export interface operations {
                     "application/json": components["schemas"]["Diagnostics"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12604,7 +12604,7 @@ export interface operations {
                     "application/json": components["schemas"]["DoctorReport"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12633,7 +12633,7 @@ export interface operations {
                     "application/json": components["schemas"]["Drafts"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12666,7 +12666,7 @@ export interface operations {
                     "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12695,7 +12695,7 @@ export interface operations {
                     "application/json": components["schemas"]["DueList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12729,7 +12729,7 @@ export interface operations {
                     "application/json": components["schemas"]["ExpiryList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12759,7 +12759,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The same as a table */
+            /** @description Export the upcoming expiries as a table */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12768,7 +12768,7 @@ export interface operations {
                     "text/csv": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12788,7 +12788,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Events until the caller goes */
+            /** @description Events, until the client disconnects */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12797,7 +12797,7 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12820,7 +12820,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Everything as JSON Lines */
+            /** @description Export all records as JSON Lines */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12829,7 +12829,7 @@ export interface operations {
                     "application/x-ndjson": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12860,7 +12860,7 @@ export interface operations {
                     "application/json": components["schemas"]["RequestForms"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12895,7 +12895,7 @@ export interface operations {
                     "application/json": components["schemas"]["FormState"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12930,7 +12930,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12959,7 +12959,7 @@ export interface operations {
                     "application/json": components["schemas"]["HandoverList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -12975,7 +12975,7 @@ export interface operations {
             query?: {
                 /** @description how long the next shift is, from now */
                 hours?: number;
-                /** @description the id of a team; left out: every ticket */
+                /** @description the id of a team; omit it for all tickets */
                 team?: string;
             };
             header?: never;
@@ -12993,7 +12993,7 @@ export interface operations {
                     "application/json": components["schemas"]["AttentionList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13024,7 +13024,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecentActivity"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13057,7 +13057,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13088,7 +13088,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13119,7 +13119,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13155,7 +13155,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13190,7 +13190,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13221,7 +13221,7 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13235,7 +13235,7 @@ export interface operations {
     "propose-improvements": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -13257,7 +13257,7 @@ export interface operations {
                     "application/json": components["schemas"]["Proposals"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13271,7 +13271,7 @@ export interface operations {
     measure: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -13299,7 +13299,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13331,7 +13331,7 @@ export interface operations {
                     "application/json": components["schemas"]["DayOfJobs"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13360,7 +13360,7 @@ export interface operations {
                     "application/json": components["schemas"]["KindList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13392,7 +13392,7 @@ export interface operations {
                     "application/json": components["schemas"]["LicencePositions"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13426,7 +13426,7 @@ export interface operations {
                     "application/json": components["schemas"]["LicencePosition"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13458,7 +13458,7 @@ export interface operations {
                     "application/json": components["schemas"]["Macros"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13487,7 +13487,7 @@ export interface operations {
                     "application/json": components["schemas"]["MajorCandidates"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13518,7 +13518,7 @@ export interface operations {
                     "application/json": components["schemas"]["MajorView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13553,7 +13553,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13567,6 +13567,7 @@ export interface operations {
     manual: {
         parameters: {
             query?: {
+                /** @description the language, such as de; pages without a translation are in English */
                 language?: string;
                 /** @description only pages with all these words, the best first */
                 q?: string;
@@ -13586,7 +13587,7 @@ export interface operations {
                     "application/json": components["schemas"]["Manual"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13617,7 +13618,7 @@ export interface operations {
                     "image/png": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13631,6 +13632,7 @@ export interface operations {
     "manual-page": {
         parameters: {
             query?: {
+                /** @description the language, such as de; pages without a translation are in English */
                 language?: string;
             };
             header?: never;
@@ -13650,7 +13652,7 @@ export interface operations {
                     "application/json": components["schemas"]["ManualPage"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13683,7 +13685,7 @@ export interface operations {
                     "application/json": components["schemas"]["RenderedMarkdown"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13712,7 +13714,7 @@ export interface operations {
                     "application/json": components["schemas"]["Me"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13743,7 +13745,7 @@ export interface operations {
                     "application/json": components["schemas"]["Agenda"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13778,7 +13780,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13813,7 +13815,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13842,7 +13844,7 @@ export interface operations {
                     "application/json": components["schemas"]["MentionList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13871,7 +13873,7 @@ export interface operations {
                     "application/json": components["schemas"]["Meta"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13900,7 +13902,7 @@ export interface operations {
                     "application/json": components["schemas"]["Notifications"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13933,7 +13935,7 @@ export interface operations {
                     "application/json": components["schemas"]["Preferences"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13965,7 +13967,7 @@ export interface operations {
                     "application/json": components["schemas"]["NumberLookup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -13994,7 +13996,7 @@ export interface operations {
                     "application/json": components["schemas"]["OnCall"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14008,7 +14010,7 @@ export interface operations {
     "on-call-calendar": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14021,7 +14023,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Shifts from a month ago to half a year ahead */
+            /** @description Download the shifts from one month ago to six months ahead */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -14030,7 +14032,7 @@ export interface operations {
                     "text/calendar": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14065,7 +14067,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14094,7 +14096,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecentRecords"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14127,7 +14129,7 @@ export interface operations {
                     "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14187,7 +14189,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14218,7 +14220,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordDetail"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14232,7 +14234,7 @@ export interface operations {
     "personal-data": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14258,7 +14260,7 @@ export interface operations {
                     "application/json": components["schemas"]["PersonalData"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14272,7 +14274,7 @@ export interface operations {
     "personal-data-file": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14289,7 +14291,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The same as one page with the files, to be given out */
+            /** @description Download the subject access export, a single HTML file that includes the attachments */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -14298,7 +14300,7 @@ export interface operations {
                     "text/html": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14327,7 +14329,7 @@ export interface operations {
                     "application/json": components["schemas"]["MoveTargets"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14360,7 +14362,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14389,7 +14391,7 @@ export interface operations {
                     "application/json": components["schemas"]["Runbooks"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14420,7 +14422,7 @@ export interface operations {
                     "application/json": components["schemas"]["PlanView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14455,7 +14457,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14486,7 +14488,7 @@ export interface operations {
                     "application/json": components["schemas"]["PolicyView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14521,7 +14523,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14552,7 +14554,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14566,7 +14568,7 @@ export interface operations {
     portfolio: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14588,7 +14590,7 @@ export interface operations {
                     "application/json": components["schemas"]["Portfolio"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14617,7 +14619,7 @@ export interface operations {
                     "application/json": components["schemas"]["Settings"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14650,7 +14652,7 @@ export interface operations {
                     "application/json": components["schemas"]["Settings"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14679,7 +14681,7 @@ export interface operations {
                     "application/json": components["schemas"]["FilePolicy"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14712,7 +14714,7 @@ export interface operations {
                     "application/json": components["schemas"]["FilePolicy"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14745,7 +14747,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14774,7 +14776,7 @@ export interface operations {
                     "application/json": components["schemas"]["ProblemCandidates"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14809,7 +14811,7 @@ export interface operations {
                     "application/json": components["schemas"]["KnownErrorList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14840,7 +14842,7 @@ export interface operations {
                     "application/json": components["schemas"]["WorkaroundView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14875,7 +14877,7 @@ export interface operations {
                     "application/json": components["schemas"]["WorkaroundSent"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14928,7 +14930,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14961,7 +14963,7 @@ export interface operations {
                     "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -14994,7 +14996,7 @@ export interface operations {
                     "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15031,7 +15033,7 @@ export interface operations {
                 sort?: string;
                 /** @description the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields */
                 columns?: string[];
-                /** @description the column headings, in order; defaults to the field labels */
+                /** @description the column headings, in order; defaults to fixed English ones in CSV and XLSX */
                 headings?: string[];
             };
             header?: never;
@@ -15040,7 +15042,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A list of records as a table, with all its pages */
+            /** @description Export all pages of a record list */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15049,7 +15051,7 @@ export interface operations {
                     "text/csv": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15080,7 +15082,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordDetail"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15116,7 +15118,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15147,7 +15149,7 @@ export interface operations {
                     "application/json": components["schemas"]["Attachments"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15183,7 +15185,7 @@ export interface operations {
                     "application/json": components["schemas"]["Attachments"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15219,7 +15221,7 @@ export interface operations {
                     "application/json": components["schemas"]["Upload"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15251,7 +15253,7 @@ export interface operations {
                     "application/json": components["schemas"]["Upload"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15283,7 +15285,7 @@ export interface operations {
                     "application/octet-stream": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15315,7 +15317,7 @@ export interface operations {
                     "application/json": components["schemas"]["Attachments"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15351,7 +15353,7 @@ export interface operations {
                     "application/json": components["schemas"]["Upload"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15365,7 +15367,7 @@ export interface operations {
     "get-billing-history": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15389,7 +15391,7 @@ export interface operations {
                     "application/json": components["schemas"]["BillingHistory"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15424,7 +15426,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15438,7 +15440,7 @@ export interface operations {
     gauge: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15462,7 +15464,7 @@ export interface operations {
                     "application/json": components["schemas"]["Gauge"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15493,7 +15495,7 @@ export interface operations {
                     "application/json": components["schemas"]["History"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15533,7 +15535,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImpactView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15564,7 +15566,7 @@ export interface operations {
                     "application/json": components["schemas"]["LinkList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15599,7 +15601,7 @@ export interface operations {
                     "application/json": components["schemas"]["LinkList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15634,7 +15636,7 @@ export interface operations {
                     "application/json": components["schemas"]["LinkList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15648,7 +15650,7 @@ export interface operations {
     "record-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15665,7 +15667,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A record as a document to hand over */
+            /** @description Export a record as a PDF */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15674,7 +15676,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15709,7 +15711,7 @@ export interface operations {
                     "application/json": components["schemas"]["PresentPeople"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15744,7 +15746,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15758,7 +15760,7 @@ export interface operations {
     "receipt-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15775,7 +15777,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt as a document: who got which devices, or gave them back, and the signature */
+            /** @description Download a check-out or check-in receipt with the person, the assets and the signature */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15784,7 +15786,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15819,7 +15821,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15850,7 +15852,7 @@ export interface operations {
                     "application/json": components["schemas"]["CannedResponses"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15885,7 +15887,7 @@ export interface operations {
                     "application/json": components["schemas"]["ScanResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15916,7 +15918,7 @@ export interface operations {
                     "application/json": components["schemas"]["Stocktake"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15944,7 +15946,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description All that a stock-take found, as a table */
+            /** @description Export the results of a stocktake as a table */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15953,7 +15955,7 @@ export interface operations {
                     "text/csv": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -15984,7 +15986,7 @@ export interface operations {
                     "application/json": components["schemas"]["TaskList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16015,7 +16017,7 @@ export interface operations {
                     "application/json": components["schemas"]["Traffic"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16046,7 +16048,7 @@ export interface operations {
                     "application/json": components["schemas"]["JobVisits"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16060,7 +16062,7 @@ export interface operations {
     "visit-report": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16077,7 +16079,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What was done for a record on site, with times, parts, photos and signatures */
+            /** @description Download the visit report for a record, with times, parts, photos and signatures */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16086,7 +16088,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16121,7 +16123,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16135,6 +16137,7 @@ export interface operations {
     "draft-release-notes": {
         parameters: {
             query?: {
+                /** @description the language of the headings, such as de */
                 language?: string;
             };
             header?: never;
@@ -16154,7 +16157,7 @@ export interface operations {
                     "application/json": components["schemas"]["ReleaseNotesDraft"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16187,7 +16190,7 @@ export interface operations {
                     "application/json": components["schemas"]["ErasureResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16201,7 +16204,7 @@ export interface operations {
     "list-figures": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16223,7 +16226,7 @@ export interface operations {
                     "application/json": components["schemas"]["MetricList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16237,13 +16240,13 @@ export interface operations {
     report: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description such as 30d or last_month, see /reports; left out: all */
+                /** @description such as 30d or last_month, see /reports; defaults to all */
                 period?: string;
                 /** @description the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339 */
                 from?: string;
@@ -16251,7 +16254,7 @@ export interface operations {
                 to?: string;
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
-                /** @description FIELD=VALUE. Several of one field: any of them */
+                /** @description FIELD=VALUE; several values for one field match any of them */
                 where?: string[];
                 /** @description for time metrics; defaults to median */
                 statistic?: "median" | "mean" | "p90";
@@ -16280,7 +16283,7 @@ export interface operations {
                     "application/json": components["schemas"]["Report"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16296,13 +16299,13 @@ export interface operations {
             query?: {
                 format?: "pdf" | "csv" | "xlsx";
                 title?: string;
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description such as 30d or last_month, see /reports; left out: all */
+                /** @description such as 30d or last_month, see /reports; defaults to all */
                 period?: string;
                 /** @description the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339 */
                 from?: string;
@@ -16310,7 +16313,7 @@ export interface operations {
                 to?: string;
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
-                /** @description FIELD=VALUE. Several of one field: any of them */
+                /** @description FIELD=VALUE; several values for one field match any of them */
                 where?: string[];
                 /** @description for time metrics; defaults to median */
                 statistic?: "median" | "mean" | "p90";
@@ -16324,7 +16327,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A figure, or the service report, as a file */
+            /** @description Download a metric or the service report as a file */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16333,7 +16336,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16347,7 +16350,7 @@ export interface operations {
     "retention-dry-run": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16371,7 +16374,7 @@ export interface operations {
                     "application/json": components["schemas"]["RetentionDryRun"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16385,7 +16388,7 @@ export interface operations {
     "retention-run": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16413,7 +16416,7 @@ export interface operations {
                     "application/json": components["schemas"]["ErasureResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16427,7 +16430,7 @@ export interface operations {
     "heat-map": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16449,7 +16452,7 @@ export interface operations {
                     "application/json": components["schemas"]["HeatMap"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16463,7 +16466,7 @@ export interface operations {
     "propose-risks": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16485,7 +16488,7 @@ export interface operations {
                     "application/json": components["schemas"]["Proposals"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16499,7 +16502,7 @@ export interface operations {
     "rated-risk": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16523,7 +16526,7 @@ export interface operations {
                     "application/json": components["schemas"]["RatedRisk"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16552,7 +16555,7 @@ export interface operations {
                     "application/json": components["schemas"]["Runbooks"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16566,7 +16569,7 @@ export interface operations {
     "runbook-paper": {
         parameters: {
             query: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16581,7 +16584,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A runbook as a document to hand over */
+            /** @description Export a runbook as a PDF */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16590,7 +16593,7 @@ export interface operations {
                     "application/pdf": unknown;
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16624,7 +16627,7 @@ export interface operations {
                     "application/json": components["schemas"]["SearchResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16684,7 +16687,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16715,7 +16718,7 @@ export interface operations {
                     "application/json": components["schemas"]["ServiceView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16744,7 +16747,7 @@ export interface operations {
                     "application/json": components["schemas"]["Setup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16780,7 +16783,7 @@ export interface operations {
                     "application/json": components["schemas"]["Setup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16809,7 +16812,7 @@ export interface operations {
                     "application/json": components["schemas"]["Secrets"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16838,7 +16841,7 @@ export interface operations {
                     "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16874,7 +16877,7 @@ export interface operations {
                     "application/json": components["schemas"]["Setup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16907,7 +16910,7 @@ export interface operations {
                     "application/json": components["schemas"]["Setup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16967,7 +16970,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -16998,7 +17001,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordDetail"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17027,7 +17030,7 @@ export interface operations {
                     "application/json": components["schemas"]["Status"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17056,7 +17059,7 @@ export interface operations {
                     "application/json": components["schemas"]["StocktakeList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17090,7 +17093,7 @@ export interface operations {
                     "application/json": components["schemas"]["SupplierScorecard"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17119,7 +17122,7 @@ export interface operations {
                     "application/json": components["schemas"]["SupplyList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17154,7 +17157,7 @@ export interface operations {
                     "application/json": components["schemas"]["SupplyView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17183,7 +17186,7 @@ export interface operations {
                     "application/json": components["schemas"]["SyncStatus"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17216,7 +17219,7 @@ export interface operations {
                     "application/json": components["schemas"]["Backup"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17245,7 +17248,7 @@ export interface operations {
                     "application/json": components["schemas"]["ClusterHealth"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17274,7 +17277,7 @@ export interface operations {
                     "application/json": components["schemas"]["Devices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17305,7 +17308,7 @@ export interface operations {
                     "application/json": components["schemas"]["Devices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17340,7 +17343,7 @@ export interface operations {
                     "application/json": components["schemas"]["Devices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17375,7 +17378,7 @@ export interface operations {
                     "application/json": components["schemas"]["Devices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17410,7 +17413,7 @@ export interface operations {
                     "application/json": components["schemas"]["Devices"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17439,7 +17442,7 @@ export interface operations {
                     "application/json": components["schemas"]["EditMark"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17472,7 +17475,7 @@ export interface operations {
                     "application/json": components["schemas"]["PendingEdits"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17501,7 +17504,7 @@ export interface operations {
                     "application/json": components["schemas"]["Invites"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17534,7 +17537,7 @@ export interface operations {
                     "application/json": components["schemas"]["Invite"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17565,7 +17568,7 @@ export interface operations {
                     "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17594,7 +17597,7 @@ export interface operations {
                     "application/json": components["schemas"]["Members"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17629,7 +17632,7 @@ export interface operations {
                     "application/json": components["schemas"]["Members"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17660,7 +17663,7 @@ export interface operations {
                     "application/json": components["schemas"]["Members"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17691,7 +17694,7 @@ export interface operations {
                     "application/json": components["schemas"]["Members"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17720,7 +17723,7 @@ export interface operations {
                     "application/json": components["schemas"]["SyncStatus"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17752,7 +17755,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecoveryKey"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17781,7 +17784,7 @@ export interface operations {
                     "application/json": components["schemas"]["RenumberedRecords"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17810,7 +17813,7 @@ export interface operations {
                     "application/json": components["schemas"]["SyncStatus"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17843,7 +17846,7 @@ export interface operations {
                     "application/json": components["schemas"]["Ref"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17876,7 +17879,7 @@ export interface operations {
                     "application/json": components["schemas"]["CommitWaitResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17907,7 +17910,7 @@ export interface operations {
                     "application/json": components["schemas"]["PendingEdits"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17921,7 +17924,7 @@ export interface operations {
     "list-targets": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts */
+                /** @description the language of dates and built-in texts, such as de */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -17943,7 +17946,7 @@ export interface operations {
                     "application/json": components["schemas"]["GaugeList"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -17978,7 +17981,7 @@ export interface operations {
                     "application/json": components["schemas"]["None"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18038,7 +18041,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18069,7 +18072,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordDetail"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18129,7 +18132,7 @@ export interface operations {
                     "application/json": components["schemas"]["Page"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18161,7 +18164,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketForm"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18192,7 +18195,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18223,7 +18226,7 @@ export interface operations {
                     "application/json": components["schemas"]["IncidentAlerts"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18254,7 +18257,7 @@ export interface operations {
                     "application/json": components["schemas"]["MajorCandidate"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18285,7 +18288,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecordView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18320,7 +18323,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18355,7 +18358,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18386,7 +18389,7 @@ export interface operations {
                     "application/json": components["schemas"]["ChildTickets"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18421,7 +18424,7 @@ export interface operations {
                     "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18452,7 +18455,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecentChanges"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18487,7 +18490,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18518,7 +18521,7 @@ export interface operations {
                     "application/json": components["schemas"]["Survey"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18553,7 +18556,7 @@ export interface operations {
                     "application/json": components["schemas"]["Survey"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;
@@ -18588,7 +18591,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketView"];
                 };
             };
-            /** @description What went wrong, with a sentence for people */
+            /** @description An error, with a code and a message for users */
             default: {
                 headers: {
                     [name: string]: unknown;

@@ -50,11 +50,7 @@ function LabelSheetForm({ target, close }: { target: BulkActionProps['target']; 
       'records' in target
         ? { record: [...target.records] }
         : { view: target.list.view, q: target.list.q, filter: [...(target.list.filter ?? [])] };
-    await savePdf(
-      t,
-      t.stock.labelsFile,
-      api.labelsUrl({ language, zone: siteZone(), ...selection, sheet, first }),
-    );
+    await savePdf(t, t.stock.labelsFile, api.labelsUrl({ language, zone: siteZone(), ...selection, sheet, first }));
     close();
   };
   return (

@@ -60,12 +60,7 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
           ),
         )}
       </ul>
-      {entries.length === 0 && (
-        <Empty
-          compact
-          title={hasRequester ? t.ticket.noConversation : t.ticket.noNotes}
-        />
-      )}
+      {entries.length === 0 && <Empty compact title={hasRequester ? t.ticket.noConversation : t.ticket.noNotes} />}
     </>
   );
 }
