@@ -107,8 +107,10 @@ func (r *mailReader) unreadableList() string {
 // interrupts the batch. After an interruption, it saves the bookmark for the messages received so far and returns the error.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
 	records := r.desk.CommittedRecords()
+	// The job is restarted only a moment after its mailbox changes, and mail that arrives in between must already go to the new team.
+	mailbox := cmp.Or(records.Get(r.connection.ID), r.connection)
 	incoming := integrationservice.IncomingMail{
-		Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber,
+		Mailbox: mailbox, Site: r.SiteFor(records, mailbox), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber,
 	}
 	if incoming.Book, err = r.AddressBook(); err != nil {
 		return err
