@@ -1,6 +1,8 @@
 package api
 
 import (
+	"strings"
+
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/core/i18n"
@@ -18,10 +20,13 @@ type languageSetting string
 // Schema implements huma.SchemaProvider.
 func (languageSetting) Schema(huma.Registry) *huma.Schema { return languageSchema(systemLanguage) }
 
-// languageSchema returns the schema of a string that is one of the given values or a language's tag.
-func languageSchema(values ...any) *huma.Schema {
+// languageSchema returns the schema of a string that is one of the given values or a language's tag. It uses a pattern, because an
+// enumeration would become part of the frontend's generated types, which a new language must not change.
+func languageSchema(values ...string) *huma.Schema {
 	for _, language := range i18n.Languages() {
 		values = append(values, language.Tag)
 	}
-	return &huma.Schema{Type: huma.TypeString, Enum: values}
+	return &huma.Schema{
+		Type: huma.TypeString, Pattern: "^(" + strings.Join(values, "|") + ")$", PatternDescription: "one of " + strings.Join(values, ", "),
+	}
 }

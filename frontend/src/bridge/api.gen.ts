@@ -6000,7 +6000,7 @@ export interface components {
              * @description the language of the configuration, the starter pack and the sample organisation; defaults to English
              * @enum {string}
              */
-            language?: "en" | "de";
+            language?: string;
             name: string;
             /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
             passphrase?: string;
@@ -8383,7 +8383,7 @@ export interface components {
             /** @enum {string} */
             density: "comfortable" | "compact";
             /** @enum {string} */
-            language: "system" | "en" | "de";
+            language: string;
             /** @description look for devices of the site on the local network */
             nearby: boolean;
             /** @enum {string} */
