@@ -32,7 +32,7 @@ describe('times', () => {
 
   it('count as today by the calendar of the site', () => {
     adoptZone('Pacific/Auckland');
-    expect(formatClockTime(new Date('2026-03-09T20:00:00Z'), new Date('2026-03-10T03:00:00Z'), 'en')).toBe('09:00');
+    expect(formatClockTime(new Date('2026-03-09T20:00:00Z'), new Date('2026-03-10T03:00:00Z'), 'en-GB')).toBe('09:00');
   });
 
   it("use the browser's zone when it does not know the site's", () => {

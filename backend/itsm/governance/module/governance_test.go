@@ -122,7 +122,7 @@ func TestAccessFromRequestToRevocation(t *testing.T) {
 		ben.WaitForText(t, "/approvals", access)
 		apptest.Post[any](t, ben, "/records/"+access+"/vote", apptest.Fields{"approve": true})
 		p.WaitForText(t, "/records?kind=task", "Grant: Enter · "+name)
-		p.AssertRefused(t, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{}), "roof")
+		p.AssertRefused(t, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{}), "Evidence of granting")
 		apptest.Post[any](
 			t, p, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{"grant_proof": "Group ERP"}),
 		)
@@ -261,7 +261,7 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 		p.WaitCommitted(t)
 	}
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost",
+		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "Unreliable supplier: Slowpost",
 		"The supplier missed 3 of 3",
 	)
 }

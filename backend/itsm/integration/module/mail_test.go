@@ -52,7 +52,7 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 	}
 	for i, wanted := range map[int][]string{
 		0: {"Maren Okaför", "Zählerstände", `"quoted":"Von:`, "Automatic email from", "j.lindqvist@kestrel.example could not be delivered"},
-		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 others"},
+		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 other recipients"},
 		9: {"original.eml"},
 	} {
 		path := all[i].ID.String()

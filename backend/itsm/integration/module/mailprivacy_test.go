@@ -163,7 +163,7 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 		t.Errorf("the ticket is %s", state.Text("status"))
 	}
 	notification := mailTo(t, o.Sent(t, 3), benAtDesk)
-	apptest.AssertContains(t, notification.Text, "Eva answered", "Still broken")
+	apptest.AssertContains(t, notification.Text, "Eva replied", "Still broken")
 	apptest.AssertOmits(t, notification.Text, "mentions")
 	if state := o.Receive(
 		t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),

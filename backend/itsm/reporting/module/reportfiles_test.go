@@ -24,7 +24,7 @@ func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	apptest.AssertContains(t, strings.Join(rows[0], "|"), "Metric|Period|Group|Value|Unit|Count|Filters|Notes")
+	apptest.AssertContains(t, strings.Join(rows[0], "|"), "Figure|Period|Group|Value|Unit|Count|Filters|Notes")
 	apptest.AssertContains(t, strings.Join(rows[1], "|"), "|Service: Billing|Not included: a payment in USD")
 	apptest.AssertContains(
 		t, apptest.SheetXML(t, []byte(file("cost/file?format=xlsx&where=service=Billing"))), ">Service: Billing<",

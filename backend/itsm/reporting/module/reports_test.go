@@ -51,7 +51,7 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	apptest.Post[any](t, p, "/records/improvement", apptest.Fields{"id": proposed.ID, "fields": proposed.Fields})
 	p.Transition(t, proposed.ID, "under_way")
 	p.AssertRefused(
-		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "measured result",
+		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "Measured result",
 	)
 	p.Set(t, proposed.ID, "measured_result", "much better")
 	p.AssertRefused(

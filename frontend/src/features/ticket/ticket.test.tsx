@@ -206,7 +206,7 @@ describe('the ticket page', () => {
     const [current, ...collapsed] = screen.getAllByText('Next update');
     expect(current).toBeVisible();
     for (const timer of collapsed) expect(timer).not.toBeVisible();
-    await userEvent.click(screen.getByText('2 earlier, 1 missed'));
+    await userEvent.click(screen.getByText('2 earlier, 1 breached'));
     for (const timer of collapsed) expect(timer).toBeVisible();
     const times = (state: string) => screen.getByText(state).parentElement?.querySelectorAll('time').length;
     expect([times('Running'), times('Breached'), times('Met')]).toEqual([1, 1, 0]);

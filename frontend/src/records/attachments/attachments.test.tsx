@@ -115,7 +115,7 @@ describe('the attachments of a record', () => {
     expect(within(rows[1] as HTMLElement).queryByRole('button')).toBeNull();
     expect(rows[2]).toHaveTextContent(/not stored on this device/);
     expect(within(rows[2] as HTMLElement).queryByRole('progressbar')).toBeNull();
-    expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Fetch old.zip now' })).toBeVisible();
+    expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Download old.zip now' })).toBeVisible();
   });
 
   it('previews images but no other files', async () => {
@@ -140,7 +140,7 @@ describe('the attachments of a record', () => {
       [`POST ${path}/f1/fetch`]: { attachments: [makeAttachment({ state: 'coming' })] },
     });
     await renderWithProviders(<Attachments id="r1" />);
-    await userEvent.click(await screen.findByRole('button', { name: 'Fetch photo.png now' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'Download photo.png now' }));
     expect(await screen.findByText(/downloading/)).toBeVisible();
     expect(requests.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
   });
