@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange"
 )
 
 // chunkBytes is how much of a file is uploaded in one request.
@@ -161,8 +161,8 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 
 // withTitleHint adds the helpful flags to the error for a table in which no column is mapped to the title.
 func withTitleHint(err error, table *api.ImportTable) error {
-	isTitle := func(column api.ImportColumn) bool { return record.IsTitleAlias(column.Field) }
-	if !fault.Is(err, fault.Invalid) || table == nil || len(table.Columns) == 0 || slices.ContainsFunc(table.Columns, isTitle) {
+	cause, isFault := errors.AsType[*fault.Fault](err)
+	if !isFault || cause.Op != exchange.OpMapTitle || table == nil || len(table.Columns) == 0 {
 		return err
 	}
 	help := i18n.T(

@@ -21,10 +21,14 @@ func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
 
 // ambiguityMessage returns the error text for a cell that matches several records.
 func (t *Table) ambiguityMessage(column, cell, kind string, count int) i18n.Text {
+	label := kind
+	if definition, known := t.kinds.Kind(kind); known {
+		label = definition.Label
+	}
 	return i18n.T(
 		"exchange.ambiguousName",
-		"The value “{{.value}}” in the column {{.column}} matches {{.matches}} records of the type {{.kind}}. Use a unique login, email address or code.",
-		"column", column, "value", cell, "matches", count, "kind", kind,
+		"The value “{{.value}}” in the column {{.column}} matches {{.matches}} records of the type “{{.kind}}”. Use a unique login, email address or code.",
+		"column", column, "value", cell, "matches", count, "kind", i18n.Term(label),
 	)
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -208,16 +209,19 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(t.Headings)
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
 	if !t.canIdentifyRecords() {
-		return invalidFileError(
+		return fault.New(
+			fault.Invalid, OpMapTitle,
 			i18n.T(
 				"exchange.titleUnmapped", "No column is mapped to the field “{{.field}}”. Map one of these columns to it: {{.columns}}.",
 				"field", titleLabel(kind), "columns", strings.Join(t.Headings, ", "),
 			),
-			nil,
 		)
 	}
 	return nil
 }
+
+// OpMapTitle is the operation of the fault for a table in which no column is mapped to the title. Clients recognise the fault by it.
+const OpMapTitle = "exchange.MapTitle"
 
 // Next returns the next item, or io.EOF. Records that a row refers to are returned before the row's own record.
 func (t *Table) Next() (Item, error) {
