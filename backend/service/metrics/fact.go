@@ -38,29 +38,90 @@ const (
 )
 
 var dimensions = [...]struct {
-	Key   string
-	Label i18n.Text
+	Key      string
+	Label    i18n.Text
+	Grouping i18n.Text
 }{
-	Kind:        {Key: "kind", Label: i18n.T("metrics.byKind", "Record type")},
-	Site:        {Key: "site", Label: i18n.T("metrics.bySite", "Site")},
-	Service:     {Key: "service", Label: i18n.T("metrics.byService", "Service")},
-	Team:        {Key: "team", Label: i18n.T("metrics.byTeam", "Team")},
-	Assignee:    {Key: "assignee", Label: i18n.T("metrics.byAssignee", "Assignee")},
-	Requester:   {Key: "caller", Label: i18n.T("metrics.byRequester", "Requester")},
-	Priority:    {Key: "priority", Label: i18n.T("metrics.byPriority", "Priority")},
-	Category:    {Key: "category", Label: i18n.T("metrics.byCategory", "Category")},
-	Subcategory: {Key: "subcategory", Label: i18n.T("metrics.bySubcategory", "Subcategory")},
-	Channel:     {Key: "channel", Label: i18n.T("metrics.byChannel", "Channel")},
-	Location:    {Key: "location", Label: i18n.T("metrics.byLocation", "Location")},
-	Status:      {Key: "status", Label: i18n.T("metrics.byStatus", "Status")},
-	Impact:      {Key: "impact", Label: i18n.T("metrics.byImpact", "Impact")},
-	Urgency:     {Key: "urgency", Label: i18n.T("metrics.byUrgency", "Urgency")},
-	Outcome:     {Key: "resolution_code", Label: i18n.T("metrics.byResolutionCode", "Resolution code")},
-	Policy:      {Key: "policy", Label: i18n.T("metrics.byPolicy", "SLA policy")},
-	Customer:    {Key: "customer", Label: i18n.T("metrics.byCustomer", "Customer")},
-	Clock:       {Key: "clock", Label: i18n.T("metrics.bySLATarget", "SLA target")},
-	Age:         {Key: "age", Label: i18n.T("metrics.byAge", "Age in days")},
-	Rating:      {Key: "mark", Label: i18n.T("metrics.byRating", "Rating")},
+	Kind: {
+		Key: "kind", Label: i18n.T("metrics.byKind", "Record type"),
+		Grouping: i18n.T("metrics.groupedByKind", "by record type"),
+	},
+	Site: {
+		Key: "site", Label: i18n.T("metrics.bySite", "Site"),
+		Grouping: i18n.T("metrics.groupedBySite", "by site"),
+	},
+	Service: {
+		Key: "service", Label: i18n.T("metrics.byService", "Service"),
+		Grouping: i18n.T("metrics.groupedByService", "by service"),
+	},
+	Team: {
+		Key: "team", Label: i18n.T("metrics.byTeam", "Team"),
+		Grouping: i18n.T("metrics.groupedByTeam", "by team"),
+	},
+	Assignee: {
+		Key: "assignee", Label: i18n.T("metrics.byAssignee", "Assignee"),
+		Grouping: i18n.T("metrics.groupedByAssignee", "by assignee"),
+	},
+	Requester: {
+		Key: "caller", Label: i18n.T("metrics.byRequester", "Requester"),
+		Grouping: i18n.T("metrics.groupedByRequester", "by requester"),
+	},
+	Priority: {
+		Key: "priority", Label: i18n.T("metrics.byPriority", "Priority"),
+		Grouping: i18n.T("metrics.groupedByPriority", "by priority"),
+	},
+	Category: {
+		Key: "category", Label: i18n.T("metrics.byCategory", "Category"),
+		Grouping: i18n.T("metrics.groupedByCategory", "by category"),
+	},
+	Subcategory: {
+		Key: "subcategory", Label: i18n.T("metrics.bySubcategory", "Subcategory"),
+		Grouping: i18n.T("metrics.groupedBySubcategory", "by subcategory"),
+	},
+	Channel: {
+		Key: "channel", Label: i18n.T("metrics.byChannel", "Channel"),
+		Grouping: i18n.T("metrics.groupedByChannel", "by channel"),
+	},
+	Location: {
+		Key: "location", Label: i18n.T("metrics.byLocation", "Location"),
+		Grouping: i18n.T("metrics.groupedByLocation", "by location"),
+	},
+	Status: {
+		Key: "status", Label: i18n.T("metrics.byStatus", "Status"),
+		Grouping: i18n.T("metrics.groupedByStatus", "by status"),
+	},
+	Impact: {
+		Key: "impact", Label: i18n.T("metrics.byImpact", "Impact"),
+		Grouping: i18n.T("metrics.groupedByImpact", "by impact"),
+	},
+	Urgency: {
+		Key: "urgency", Label: i18n.T("metrics.byUrgency", "Urgency"),
+		Grouping: i18n.T("metrics.groupedByUrgency", "by urgency"),
+	},
+	Outcome: {
+		Key: "resolution_code", Label: i18n.T("metrics.byResolutionCode", "Resolution code"),
+		Grouping: i18n.T("metrics.groupedByResolutionCode", "by resolution code"),
+	},
+	Policy: {
+		Key: "policy", Label: i18n.T("metrics.byPolicy", "SLA policy"),
+		Grouping: i18n.T("metrics.groupedByPolicy", "by SLA policy"),
+	},
+	Customer: {
+		Key: "customer", Label: i18n.T("metrics.byCustomer", "Customer"),
+		Grouping: i18n.T("metrics.groupedByCustomer", "by customer"),
+	},
+	Clock: {
+		Key: "clock", Label: i18n.T("metrics.bySLATarget", "SLA target"),
+		Grouping: i18n.T("metrics.groupedBySLATarget", "by SLA target"),
+	},
+	Age: {
+		Key: "age", Label: i18n.T("metrics.byAge", "Age in days"),
+		Grouping: i18n.T("metrics.groupedByAge", "by age in days"),
+	},
+	Rating: {
+		Key: "mark", Label: i18n.T("metrics.byRating", "Rating"),
+		Grouping: i18n.T("metrics.groupedByRating", "by rating"),
+	},
 }
 
 // Name returns the name that scripts use. If a record field holds the dimension, this is the field's name.
@@ -68,6 +129,10 @@ func (d Dimension) Name() string { return dimensions[d].Key }
 
 // Label returns the name that people see.
 func (d Dimension) Label() i18n.Text { return dimensions[d].Label }
+
+// Grouping returns the phrase that follows a metric's name in a title, such as "by priority". It is a message of its own, because
+// languages capitalise and inflect the dimension differently there.
+func (d Dimension) Grouping() i18n.Text { return dimensions[d].Grouping }
 
 // None is the row key for records that have no value in a dimension.
 const None = "-"

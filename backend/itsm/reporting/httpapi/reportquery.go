@@ -65,6 +65,7 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 			b.q.From = metrics.EarliestEvent(b.factsFor(&b.q, cached), b.q.Event, b.q.To)
 		}
 		b.report.By, b.report.Ordered = b.localizer.Text(i18n.T("reporting.period", "Period")), true
+		b.report.Grouping = b.localizer.Text(i18n.T("reporting.overTime", "over time"))
 		b.q.Buckets, err = b.q.Period.Buckets(by)
 	default:
 		d, err := b.q.Dimension(by)
@@ -81,6 +82,7 @@ func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 			)
 		}
 		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Text(d.Label()), d == metrics.Rating
+		b.report.Grouping = b.localizer.Text(d.Grouping())
 		if d == metrics.Customer {
 			b.q.Customers = b.customerKeys()
 		}

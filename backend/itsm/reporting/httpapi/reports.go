@@ -28,12 +28,13 @@ type Report struct {
 	Statistics map[string]float64 `json:"statistics,omitempty" doc:"median, mean, p90"`
 	Spread     []int              `json:"spread,omitempty" doc:"for a survey: how often each rating was given, lowest first"`
 	Before     *ReportRow         `json:"before,omitempty" doc:"the total of the previous period"`
-	Better     int                `json:"better" doc:"1: more is better, -1: less is, 0: neither"`
+	Better     int                `json:"better" doc:"1: higher is better; -1: lower is better; 0: neutral"`
 	From       time.Time          `json:"from,omitzero"`
 	To         time.Time          `json:"to"`
 	Zone       string             `json:"zone" doc:"the time zone in which the days of the period begin and end"`
 	Period     string             `json:"period" doc:"as display text"`
-	By         string             `json:"by" doc:"as display text"`
+	By         string             `json:"by" doc:"the display name of the field or period by which the rows are grouped"`
+	Grouping   string             `json:"grouping,omitempty" doc:"the grouping as a phrase that follows the label in a title, such as by priority"`
 	Where      []string           `json:"where" doc:"as display text"`
 	Ordered    bool               `json:"ordered" doc:"the rows are time intervals or ratings"`
 	RowUnit    string             `json:"rowUnit" doc:"the unit of the rows; rows by rating count the answers"`
@@ -66,7 +67,7 @@ type ReportParams struct {
 	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; defaults to all"`
 	From      string   `query:"from" doc:"the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339"`
 	To        string   `query:"to" doc:"the end of the period, exclusive"`
-	By        string   `query:"by" doc:"a field, or day, week, month, quarter, year, or time for whichever fits"`
+	By        string   `query:"by" doc:"a field, or day, week, month, quarter or year; time selects a suitable interval"`
 	Where     []string `query:"where,explode" doc:"FIELD=VALUE; several values for one field match any of them"`
 	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"for time metrics; defaults to median"`
 }
