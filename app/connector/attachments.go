@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
@@ -101,7 +102,8 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 	attached := map[record.ID]bool{}
 	for _, notice := range e {
 		if entryfile.Size(notice.files) > entryfile.BytesMax {
-			return &remote.Rejection{Response: "the attachments are larger than 25 MiB", Permanent: true}
+			tooLarge := i18n.T("connector.attachmentsTooLarge", "The attachments are larger than 25 MiB in total. Send smaller files.")
+			return &remote.Rejection{Response: desk.LocaleOf(s.connection).Text(tooLarge), Permanent: true}
 		}
 		for _, file := range notice.files {
 			if attached[file.ID] {
@@ -110,7 +112,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 			attached[file.ID] = true
 			content, err := s.readFile(file)
 			if err != nil {
-				return &remote.Rejection{Response: fault.SentenceOf(err)}
+				return &remote.Rejection{Response: desk.LocaleOf(s.connection).Text(fault.MessageOf(err))}
 			}
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.

@@ -185,6 +185,7 @@ func (s *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, re
 		return s.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
 	}
 	if err == nil {
+		sender.Locale = desk.LocaleOf(s.connection)
 		err = sender.Send(message)
 	}
 	if rejection, is := errors.AsType[*remote.Rejection](err); is {

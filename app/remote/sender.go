@@ -12,6 +12,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/mail"
 )
 
@@ -28,6 +29,8 @@ func (r *Rejection) Error() string { return r.Response }
 
 // Sender is a connection to an SMTP server. It is not safe for concurrent use.
 type Sender struct {
+	Locale i18n.Locale // for the rejections that do not come from the server
+
 	conn   *serverConn
 	client *smtp.Client
 }
@@ -94,13 +97,11 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 func (s *Sender) Send(message *mail.Outgoing) error {
 	raw, err := message.Bytes()
 	if to := mail.Addresses(message.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, message.To.Email) {
-		return &Rejection{Response: "bad address", Status: "5.1.3", Permanent: true}
+		return &Rejection{Response: s.Locale.Text(i18n.T("remote.invalidRecipient", "The recipient's address is not valid.")), Status: "5.1.3", Permanent: true}
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
-		const tooLarge = "With its attachments the email is %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
-		return &Rejection{
-			Response: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Permanent: true,
-		}
+		tooLarge := i18n.T("remote.mailTooLarge", "With its attachments the email is {{.size}} MiB, and the mail server accepts at most {{.limit}} MiB. Send smaller files.", "size", s.Locale.Decimal(float64(len(raw))/(1<<20), 1), "limit", s.Locale.Decimal(float64(sizeMax)/(1<<20), 1))
+		return &Rejection{Response: s.Locale.Text(tooLarge), Status: "5.3.4", Permanent: true}
 	}
 	return s.conn.withTimeout(transferTimeout, func() error {
 		switch err := s.client.Mail(message.From.Email, nil); {

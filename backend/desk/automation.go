@@ -158,13 +158,13 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 	run := pending[0]
 	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
-	failure := automation.FailureRuleRemoved
+	failure := i18n.Verbatim(automation.FailureRuleRemoved)
 	var mutations []record.Mutation
 	if at >= 0 {
 		var err error
-		failure = ""
+		failure = i18n.Text{}
 		if mutations, err = d.ruleMutations(r, state, &rules[at], &run); err != nil {
-			mutations, failure = nil, fault.SentenceOf(err)
+			mutations, failure = nil, fault.MessageOf(err)
 		}
 	}
 	end := run.Completion(state.ID, failure)

@@ -68,6 +68,9 @@ func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutatio
 	return m, err
 }
 
+// Locale returns the language of the published configuration, for stored texts that have no particular reader.
+func (d *Desk) Locale() i18n.Locale { return d.Rulebook().Configuration.Locale() }
+
 // LocaleOf returns the locale for the language field of a record such as a person or a mailbox. It is English if the record is nil or has
 // no language.
 func LocaleOf(state *record.State) i18n.Locale {

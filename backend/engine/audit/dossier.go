@@ -5,14 +5,18 @@ import (
 	"encoding/base64"
 	"html/template"
 	"io"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 )
 
 // Dossier is an audit report that renders as one HTML page, which needs neither network nor scripts. The template dossier.html uses the
 // field names of these types.
 type Dossier struct {
-	Title, Language string
-	Notes           []string
-	Chapters        []Chapter
+	Title    string
+	Locale   i18n.Locale
+	Notes    []string
+	Chapters []Chapter
 }
 
 // Chapter is a section of a dossier.
@@ -37,8 +41,9 @@ type Fact struct{ Label, Text string }
 // Step is one change of a field in a record's history.
 type Step struct {
 	Fact
-	Entry          uint64 // the commit number in its space; 0 if it is not committed yet
-	At, By, Result string
+	Entry  uint64 // the commit number in its space; 0 if it is not committed yet
+	At, By string
+	Result record.Result
 }
 
 // Enclosure is an attached file. If it has no content, only its name is shown.
@@ -70,10 +75,28 @@ func (s *Sheet) AddFact(label, text string) {
 	}
 }
 
+// dossierTexts are the fixed texts of dossier.html, by the name that it uses. Those for a Step's result are named after the result.
+var dossierTexts = map[string]i18n.Text{
+	"notEnclosed":           i18n.T("auditLog.dossierNotEnclosed", "not enclosed"),
+	"history":               i18n.T("auditLog.dossierHistory", "History"),
+	"entry":                 i18n.T("auditLog.dossierEntry", "Entry"),
+	"time":                  i18n.T("auditLog.dossierTime", "Time"),
+	"author":                i18n.T("auditLog.dossierAuthor", "Author"),
+	"field":                 i18n.T("auditLog.dossierField", "Field"),
+	"value":                 i18n.T("auditLog.dossierValue", "Value"),
+	"tentative":             i18n.T("auditLog.dossierTentative", "not committed"),
+	string(record.Applied):  i18n.T("auditLog.dossierApplied", "applied"),
+	string(record.Merged):   i18n.T("auditLog.dossierMerged", "merged"),
+	string(record.Conflict): i18n.T("auditLog.dossierConflict", "sync conflict"),
+	string(record.Parked):   i18n.T("auditLog.dossierParked", "not applied"),
+	string(record.Poison):   i18n.T("auditLog.dossierPoison", "cannot be evaluated"),
+}
+
 //go:embed dossier.html
 var dossierPage string
 
 // Write renders the dossier as HTML.
 func (d *Dossier) Write(to io.Writer) error {
-	return template.Must(template.New("dossier").Parse(dossierPage)).Execute(to, d)
+	functions := template.FuncMap{"text": func(name string) string { return d.Locale.Text(dossierTexts[name]) }}
+	return template.Must(template.New("dossier").Funcs(functions).Parse(dossierPage)).Execute(to, d)
 }

@@ -49,6 +49,8 @@ type Problem struct {
 
 // Configuration is one valid version of the configuration. It must not be modified, and is therefore safe for concurrent use.
 type Configuration struct {
+	locale func() i18n.Locale // computed on first use, because it reads every label
+
 	Workflows      map[string]*workflow.Machine // by the kind of record
 	Priorities     *priority.Matrix
 	Categories     []Category

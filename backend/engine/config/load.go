@@ -3,9 +3,11 @@ package config
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"holdfast/backend/core/finding"
 	"holdfast/backend/core/i18n"
@@ -64,6 +66,8 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 		return nil, l.problems, l.config.Notices
 	}
 	l.config.kinds = l.config.Kinds()
+	files := maps.Clone(tree) // the caller may go on editing its tree
+	l.config.locale = sync.OnceValue(func() i18n.Locale { return languageOf(files) })
 	return l.config, nil, l.config.Notices
 }
 

@@ -48,6 +48,14 @@ func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 	return additions, nil
 }
 
+// Locale returns the language in which the configuration's labels are written. Every device with this version finds the same one.
+func (c *Configuration) Locale() i18n.Locale {
+	if c == nil || c.locale == nil {
+		return i18n.For("en")
+	}
+	return c.locale()
+}
+
 // labelLine matches a line of a configuration file that holds a label.
 var labelLine = regexp.MustCompile(`(?m)^[ -]*label: (.+)$`)
 

@@ -20,6 +20,7 @@ const (
 	itemChain   = "chain"
 	itemDone    = "done"
 	itemFailure = "trouble"
+	itemMessage = "message"
 )
 
 // Run is a log entry that either schedules a rule to run on a record or completes such an entry.
@@ -29,7 +30,8 @@ type Run struct {
 	Label     string    // the rule's label at the time
 	Chain     []string  // the keys of the rules whose actions led here, in order
 	Completes record.ID // the entry that this one completes; zero if it schedules a run
-	Failure   string    // why the rule was not carried out, as a sentence
+	Failure   string    // why the rule was not carried out, as an English sentence
+	message   string    // Failure in the form of [i18n.Text.Encode]; empty in the entries of earlier releases
 }
 
 // NewRun returns the entry that schedules a rule on a record because of an edit. Its id is deterministic, so the rule runs once whoever
@@ -43,17 +45,20 @@ func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 }
 
 // Completion returns the entry that completes a run. failure says why it was not carried out, or is empty on success.
-func (r *Run) Completion(on record.ID, failure string) Run {
-	return Run{
+func (r *Run) Completion(on record.ID, failure i18n.Text) Run {
+	end := Run{
 		ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Completes: r.ID,
-		Failure: failure,
 	}
+	if !failure.IsZero() {
+		end.Failure, end.message = failure.String(), failure.Encode()
+	}
+	return end
 }
 
 // Mutation returns the mutation that appends the entry to a record's log.
 func (r *Run) Mutation(on record.ID) record.Mutation {
 	named := map[string]record.Value{itemRule: record.Text(r.Rule), itemLabel: record.Text(r.Label)}
-	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemFailure: r.Failure} {
+	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemFailure: r.Failure, itemMessage: r.message} {
 		if text != "" {
 			named[name] = record.Text(text)
 		}
@@ -69,7 +74,7 @@ func DecodeRun(id record.ID, value record.Value) Run {
 	named := value.AsNamed()
 	return Run{
 		ID: id, Rule: named[itemRule].AsText(), Label: named[itemLabel].AsText(), Chain: strings.Fields(named[itemChain].AsText()),
-		Completes: named[itemDone].AsRef(), Failure: named[itemFailure].AsText(),
+		Completes: named[itemDone].AsRef(), Failure: named[itemFailure].AsText(), message: named[itemMessage].AsText(),
 	}
 }
 
@@ -96,7 +101,7 @@ const (
 	FailureRuleRemoved = "The rule was taken out of the configuration before it was carried out."
 )
 
-// FailureText returns why the run failed, or the empty text. The failure of one of the rule's actions is only stored in English.
+// FailureText returns why the run failed, or the empty text.
 func (r *Run) FailureText() i18n.Text {
 	switch r.Failure {
 	case failureLoop:
@@ -104,5 +109,5 @@ func (r *Run) FailureText() i18n.Text {
 	case FailureRuleRemoved:
 		return i18n.T("automation.ruleRemoved", "The rule was removed from the configuration before it ran.")
 	}
-	return i18n.Verbatim(r.Failure)
+	return i18n.Decode(r.message, r.Failure)
 }

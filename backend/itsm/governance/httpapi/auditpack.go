@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
@@ -34,7 +34,7 @@ type dossierBuilder struct {
 // by name and hash.
 const maxDossierFileBytes = 100 << 20
 
-// downloadAuditPack returns a signed HTML page, always in English, with an audit's plan, controls, evidence, samples and findings. The
+// downloadAuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
 // page embeds this device's whole committed history for verification.
 func downloadAuditPack(
 	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
@@ -43,32 +43,28 @@ func downloadAuditPack(
 	if err != nil {
 		return nil, err
 	}
-	b := &dossierBuilder{ReadContext: r, localizer: api.Localizer{Location: localizer.Location}}
-	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
+	b := &dossierBuilder{ReadContext: r, localizer: localizer}
+	b.Locale = localizer.Locale
+	b.Title = localizer.Text(i18n.T("governance.packTitle", "Audit pack: {{.title}}", "title", state.Text(trait.FieldTitle)))
 	b.Notes = []string{
-		fmt.Sprintf(
-			"Created by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location,
-		),
-		"Verify this file with: holdfast audit verify FILE. No data folder or network is required.",
-		"The file also contains the complete committed history of the device that created it, including records that are not shown.",
+		localizer.Text(i18n.T("governance.packCreated", "Created by {{.person}} on {{.at}}. Times are in {{.zone}}.", "person", r.Desk.NameOf(r.Actor.Person), "at", localizer.DateTime(r.AsOf), "zone", localizer.Location)),
+		localizer.Text(i18n.T("governance.packVerify", "Verify this file with: holdfast audit verify FILE. No data folder or network is required.")),
+		localizer.Text(i18n.T("governance.packHistory", "The file also contains the complete committed history of the device that created it, including records that are not shown.")),
 	}
-	b.AddChapter("Plan and scope")
+	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
 	b.addRecord(ctx, state)
 	b.addControls(ctx, state)
 	for _, sample := range drawSamples(ctx, r, state, b.localizer) {
-		drawn := fmt.Sprintf(
-			"%d of %d: those with the lowest SHA-256 of “%s:NUMBER”.", len(sample.Records), sample.Population,
-			state.Text(governance.FieldSeed),
-		)
-		b.AddChapter("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
+		drawn := localizer.Text(i18n.T("governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn", len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed)))
+		b.AddChapter(localizer.Text(i18n.T("governance.packSample", "Sample: {{.list}}", "list", sample.List)), cmp.Or(sample.Mistake, drawn))
 		b.Add(audit.Sheet{
-			Title: "Population", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}},
+			Title: localizer.Text(i18n.T("governance.packPopulation", "Population")), Folded: true, Facts: []audit.Fact{{Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.numbers, " ")}},
 		})
 		for _, summary := range sample.Records {
 			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
 		}
 	}
-	b.AddChapter("Findings and corrective actions")
+	b.AddChapter(localizer.Text(i18n.T("governance.packFindings", "Findings and corrective actions")))
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
 			b.addRecord(ctx, related)
@@ -80,12 +76,12 @@ func downloadAuditPack(
 
 // addControls adds a chapter with the controls of an audit, their current test results and their evidence.
 func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.State) {
-	b.AddChapter("Controls and evidence")
+	b.AddChapter(b.localizer.Text(i18n.T("governance.packControls", "Controls and evidence")))
 	for _, control := range linkedControls(b.ReadContext, auditRecord) {
 		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
-		facts := []audit.Fact{{Label: "Current rating", Text: auditorRating(view.Light)}}
+		facts := []audit.Fact{{Label: b.localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.localizer.Text(auditorRating(view.Light))}}
 		for _, result := range view.Proofs {
-			text := result.Text + " (" + auditorRating(result.Light) + ")"
+			text := result.Text + " (" + b.localizer.Text(auditorRating(result.Light)) + ")"
 			for _, summary := range result.Records {
 				text += "\n" + api.JoinNonEmpty(" ", summary.Number, summary.Title)
 			}
@@ -99,11 +95,17 @@ func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.St
 }
 
 // auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
-func auditorRating(light governance.Light) string {
-	if light == governance.Unrated {
-		return "insufficient evidence"
+func auditorRating(light governance.Light) i18n.Text {
+	switch light {
+	case governance.Green:
+		return i18n.T("governance.packEffective", "effective")
+	case governance.Amber:
+		return i18n.T("governance.packNeedsAttention", "needs attention")
+	case governance.Red:
+		return i18n.T("governance.packNotEffective", "not effective")
+	default:
+		return i18n.T("governance.packUnrated", "insufficient evidence")
 	}
-	return string(light)
 }
 
 // addRecord adds a section to the exported document with the given facts and a record's values, approvals, files and history. It does
@@ -114,16 +116,20 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	}
 	kind, _ := b.Kinds.Kind(state.Kind)
 	sheet := audit.Sheet{
-		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts,
+		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), b.localizer.Term(kind.Label)+":"), state.Text(kind.Title)), Facts: facts,
 	}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
-			sheet.AddFact(passage.Field.Label, passageText(b.ReadContext, kind, &passage, b.localizer))
+			sheet.AddFact(b.localizer.Term(passage.Field.Label), passageText(b.ReadContext, kind, &passage, b.localizer))
 		}
 	}
 	for _, vote := range approval.VotesOn(state) {
+		label := i18n.T("governance.packRejectedBy", "Rejected by")
+		if vote.Yes {
+			label = i18n.T("governance.packApprovedBy", "Approved by")
+		}
 		sheet.AddFact(
-			map[bool]string{true: "Approved by", false: "Rejected by"}[vote.Yes],
+			b.localizer.Text(label),
 			api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason),
 		)
 	}
@@ -136,9 +142,9 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
 			sheet.Steps = append(sheet.Steps, audit.Step{
 				Entry: row.Commit, At: b.localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"),
-				Result: string(row.Result),
+				Result: row.Result,
 				Fact: audit.Fact{
-					Label: field.Label,
+					Label: b.localizer.Term(field.Label),
 					Text:  passageText(b.ReadContext, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer),
 				},
 			})
@@ -156,6 +162,8 @@ func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, l
 		return localizer.StoredDate(p.Value.AsInstant().Time())
 	case p.Field.Type == record.TypeInstant:
 		return localizer.DateTime(p.Value.AsInstant().Time())
+	case p.Field.Type == record.TypeChoice:
+		return localizer.Term(r.ExportValue(kind, *p.Field, p.Value))
 	}
 	return r.ExportValue(kind, *p.Field, p.Value)
 }

@@ -24,7 +24,7 @@ func exportSubjectAccess(
 		return nil, err
 	}
 	b := &dossierBuilder{ReadContext: r, localizer: localizer}
-	b.Title, b.Language, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), in.Language,
+	b.Title, b.Locale, b.Notes = localizer.Text(i18n.T("governance.personalData", "Personal data")), localizer.Locale,
 		[]string{localizer.DateTime(r.AsOf)}
 	b.addProcessingActivities()
 	b.AddChapter(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -126,7 +127,7 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 		fields[trait.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
 	if g.storm {
-		fields[trait.FieldTitle] = record.Text("Alert storm")
+		fields[trait.FieldTitle] = record.Text(c.desk.Locale().Text(i18n.T("monitoring.alertStorm", "Alert storm")))
 		fields[trait.FieldUrgency] = record.Text(c.desk.Rulebook().Priorities.Urgencies()[0].Key)
 		return desk.Creation{
 			Kind: ticket.Incident, Fields: fields,
@@ -190,7 +191,10 @@ func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCoun
 		return nil, err
 	}
 	people := editorsOf(family...)
-	locale := desk.LocaleOf(d.Records().Get(incident.Ref(trait.FieldAssignee)))
+	locale := d.Locale()
+	if assignee := d.Records().Get(incident.Ref(trait.FieldAssignee)); assignee != nil && assignee.Text(identity.FieldLanguage) != "" {
+		locale = desk.LocaleOf(assignee)
+	}
 	message := locale.Text(i18n.T("monitoring.allAlertsCleared", "All alerts for this incident have cleared."))
 	if step, resolves := ticketservice.ResolveChild(
 		d, incident, incident, ticketservice.ChildReply{Text: message, Resolve: "went_away"},

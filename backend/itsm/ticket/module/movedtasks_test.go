@@ -4,11 +4,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/desktest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
@@ -76,7 +81,36 @@ func TestWorkRecordedConcurrentlyWithAMoveFollowsTheTicket(t *testing.T) {
 	}
 	notes := h.States[here].Fields["notes"].Items
 	if len(notes) != 1 ||
-		notes[0].Value.AsNamed()["text"].AsText() != "Visit from LYO: 0 min on the way, 45 min of work.\n\nCleaned the drum" {
+		notes[0].Value.AsNamed()["text"].AsText() != "Field visit by site LYO. Travel time: 0 min, work time: 45 min.\n\nCleaned the drum" {
 		t.Errorf("the notes there are %+v", notes)
+	}
+}
+
+func TestTheNoteAboutAVisitIsInTheConfiguredLanguageAndKeepsItsID(t *testing.T) {
+	h := withTwoSites(t)
+	tree, err := config.StarterIn(i18n.For("de"))
+	desktest.Must(t, err)
+	german, problems := itsm.ConfigSchema().Load(tree)
+	if len(problems) > 0 {
+		t.Fatal(problems)
+	}
+	id := h.NewIncident().ID
+	here := moveAndComplete(h, id)
+	arrived := clock.At(time.Date(2026, 3, 9, 9, 0, 0, 0, time.UTC))
+	made, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: visit.Visit, Fields: map[string]record.Value{
+		"title": record.Text("Visit"), visit.FieldFor: record.Ref(id),
+		visit.FieldArrived: record.Instant(arrived), visit.FieldLeft: record.Instant(arrived.Add(45 * time.Minute)),
+	}})
+	desktest.Must(t, err)
+	h.Rules.Configuration = german
+	completeMove(h, made.ID)
+	h.Rules.Configuration = nil
+	completeMove(h, made.ID) // another language adds no second note
+
+	const want = "Vor-Ort-Einsatz des Standorts LYO. Fahrzeit: 0 Min., Arbeitszeit: 45 Min."
+	releasedID := uuid.NewSHA1(made.ID, []byte("Visit from LYO: 0 min on the way, 45 min of work."))
+	notes := h.States[here].Fields["notes"].Items
+	if len(notes) != 1 || notes[0].ID != releasedID || notes[0].Value.AsNamed()["text"].AsText() != want {
+		t.Errorf("the notes at the new site are %+v", notes)
 	}
 }

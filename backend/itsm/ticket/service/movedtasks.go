@@ -64,9 +64,9 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 	}
 	for _, child := range visits {
 		report := visit.Read(child)
-		summary := report.Summary(old.Space.Site())
+		summary, seed := report.Summary(d.Locale(), old.Space.Site()), report.SummarySeed(old.Space.Site())
 		note := []record.Mutation{{
-			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(child.ID, []byte(summary)),
+			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(child.ID, seed),
 			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(summary)}), By: report.Technician, On: report.Left,
 		}}
 		if report.Left != 0 && !desk.HasAllEntries(here, note) {

@@ -3,9 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/google/uuid"
 
@@ -263,7 +261,7 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 	if !known {
 		return "", nil
 	}
-	var text strings.Builder
+	var lines []i18n.Text
 	for _, definition := range kind.Fields {
 		field := old.Fields[definition.Name]
 		for _, other := range field.Conflicts() {
@@ -271,7 +269,7 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 			if err != nil {
 				return "", err
 			}
-			fmt.Fprintf(&text, "\n- %s: %s (%s)", definition.Label, shown, other.When().Time().Format("2006-01-02 15:04 UTC"))
+			lines = append(lines, i18n.T("ticket.moveConflictingValue", "{{.field}}: {{.value}} ({{.at}} UTC)", "field", i18n.Term(definition.Label), "value", shown, "at", other.When().Time().UTC()))
 		}
 		named := make([]record.Value, 0, 1+len(field.Elements))
 		if len(field.Values) > 0 {
@@ -286,20 +284,21 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 				return "", err
 			}
 			if local && definition.Name != task.FieldFor && definition.Name != task.FieldAfter {
-				fmt.Fprintf(&text, "\n- %s: %s, available only at %s", definition.Label, title, old.Space.Site())
+				lines = append(lines, i18n.T("ticket.moveLocalValue", "{{.field}}: {{.value}}, available only at {{.site}}", "field", i18n.Term(definition.Label), "value", title, "site", old.Space.Site()))
 			}
 		}
 	}
-	if text.Len() == 0 {
+	if len(lines) == 0 {
 		return "", nil
 	}
-	return "Additional values that this ticket had at " + old.Space.Site() + ":\n" + text.String(), nil
+	heading := i18n.T("ticket.moveAdditionalValues", "Additional values that this ticket had at {{.site}}:", "site", old.Space.Site())
+	return d.Locale().Text(i18n.Join("\n\n- ", heading, i18n.Join("\n- ", lines...))), nil
 }
 
 // describeValue returns a value as text, and whether it refers to a record that only one site has.
 func describeValue(d *desk.Desk, r record.Reader, definition record.Definition, value record.Value) (text string, local bool, err error) {
 	if definition.Type != record.TypeRef {
-		return cmp.Or(value.AsText(), "(nothing)"), false, nil
+		return cmp.Or(value.AsText(), d.Locale().Text(i18n.T("ticket.moveEmptyValue", "(empty)"))), false, nil
 	}
 	state, err := r.Committed(value.AsRef())
 	if err != nil || state == nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
 
@@ -82,9 +83,20 @@ func Sort(reports []Report) {
 }
 
 // Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
-// visit. The wording must not change, because the id of the note that holds the summary is derived from it.
-func (r Report) Summary(site string) string {
-	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.TravelMinutes(), r.WorkMinutes())}
+// visit.
+func (r Report) Summary(locale i18n.Locale, site string) string {
+	return r.withDetails(locale.Text(i18n.T("visit.summary", "Field visit by site {{.site}}. Travel time: {{.travel}} min, work time: {{.work}} min.", "site", site, "travel", r.TravelMinutes(), "work", r.WorkMinutes())))
+}
+
+// SummarySeed returns the bytes from which the id of the note with the summary is derived. They must not change, or tickets that already
+// have the note would get a second one.
+func (r Report) SummarySeed(site string) []byte {
+	return []byte(r.withDetails(fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.TravelMinutes(), r.WorkMinutes())))
+}
+
+// withDetails returns a heading followed by the visit's parts and the work done.
+func (r Report) withDetails(heading string) string {
+	lines := []string{heading}
 	for _, part := range r.Parts {
 		lines = append(lines, "- "+part)
 	}
