@@ -82,7 +82,7 @@ type voteInput struct {
 type reassignInput struct {
 	ByID
 	Body struct {
-		From string `json:"from,omitempty" doc:"the id of an approver who has not answered yet; left out when there is no approver"`
+		From string `json:"from,omitempty" doc:"the id of an approver who has not voted yet; omitted if there is no approver"`
 		To   string `json:"to" doc:"the id of the active person who decides instead"`
 	}
 }

@@ -95,7 +95,7 @@ type UploadRequest struct {
 // Upload is the progress of an upload.
 type Upload struct {
 	Item     string `json:"item"`
-	Name     string `json:"name" doc:"the name that it will have"`
+	Name     string `json:"name" doc:"the attachment's file name"`
 	Received int64  `json:"received" doc:"bytes received so far; resume at this offset"`
 	Attached bool   `json:"attached" doc:"the file is already attached to the record"`
 }

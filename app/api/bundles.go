@@ -33,7 +33,7 @@ type Bundles interface {
 type WriteBundleRequest struct {
 	For       string `json:"for,omitempty" doc:"the id of the target device; defaults to any device"`
 	Commits   string `json:"commits,omitempty" enum:"lacking,all,none" doc:"which committed edits to include: lacking (the default; those that the recipients are not known to have), all or none"`
-	NoFiles   bool   `json:"noFiles,omitempty" doc:"leave attached files out"`
+	NoFiles   bool   `json:"noFiles,omitempty" doc:"exclude attachments"`
 	PartBytes int64  `json:"partBytes,omitempty" minimum:"0" doc:"the maximum size of a part, at least 4 MiB; defaults to a single part"`
 }
 
@@ -167,7 +167,7 @@ type readBundleInput struct{ Body ReadBundleRequest }
 // registerBundles adds the routes that write, upload and import offline bundles, and report their progress.
 func (s syncRoutes) registerBundles(router huma.API) {
 	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Start writing an offline bundle", s.writeBundle)
-	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.getBundleJob)
+	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Get the progress of a bundle export or import", s.getBundleJob)
 	Handle(
 		router,
 		http.MethodPost,

@@ -14,7 +14,7 @@ import (
 // ClusterHealth reports whether the cluster can be recovered, and which problems of this device or the cluster need attention.
 type ClusterHealth struct {
 	Recoveries  []Recovery `json:"recoveries" doc:"past recoveries of the cluster, oldest first"`
-	RecoveryKey *time.Time `json:"recoveryKey" doc:"when the recovery key was made; null when there is none"`
+	RecoveryKey *time.Time `json:"recoveryKey" doc:"when the recovery key was created; null if there is none"`
 	MakesKeys   bool       `json:"makesKeys" doc:"the recovery key can be created on this device"`
 	MayManage   bool       `json:"mayManage" doc:"the user may create backups and keys, and change the cluster's membership"`
 	Backup      *Backup    `json:"backup,omitempty" doc:"the newest verified backup of this device"`

@@ -14,7 +14,7 @@ import (
 
 // CommitWaitResult reports whether this device's edits are committed.
 type CommitWaitResult struct {
-	Committed bool          `json:"agreed" doc:"the cluster has decided on all edits of this device"`
+	Committed bool          `json:"agreed" doc:"the leader has committed or parked all edits of this device"`
 	Waiting   int           `json:"waiting" doc:"the number of tentative edits of all devices"`
 	Sentence  i18n.Text     `json:"sentence" doc:"the sync status as text"`
 	Inactive  bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
@@ -24,7 +24,7 @@ type CommitWaitResult struct {
 type commitWaitInput struct {
 	Body struct {
 		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
-		Mark    *EditMark `json:"mark,omitempty" doc:"taken before writing; with it the answer lists the refused edits"`
+		Mark    *EditMark `json:"mark,omitempty" doc:"a mark taken before the edits; if given, the response lists the rejected edits"`
 	}
 }
 

@@ -137,13 +137,13 @@ type Runbooks struct {
 
 // registerConfig adds the routes that read, edit, compare, merge and publish the configuration.
 func (s configRoutes) registerConfig(router huma.API) {
-	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
-	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
+	Handle(router, http.MethodGet, "/config", "config-status", "Get the published configuration and the draft", s.configStatus)
+	Handle(router, http.MethodGet, "/config/file", "get-config-file", "Get a file of the draft or of a version", s.configFile)
 	Handle(
 		router, http.MethodGet, "/config/shape", "config-shape", "Get the schema of a configuration file, which need not exist yet",
 		s.configFileSchema,
 	)
-	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
+	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Edit a file of the draft", s.editConfig)
 	Handle(
 		router, http.MethodGet, "/config/starter", "starter-news", "List the starter pack's additions that the draft lacks",
 		s.listStarterUpdates,
@@ -153,7 +153,7 @@ func (s configRoutes) registerConfig(router huma.API) {
 		"Add the starter pack's additions to the draft, keeping existing content",
 		s.applyStarterUpdates,
 	)
-	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
+	Handle(router, http.MethodGet, "/config/log", "config-log", "List the configuration's versions, newest first", s.configLog)
 	Handle(
 		router, http.MethodGet, "/config/diff", "config-diff", "Compare two versions; to defaults to the draft",
 		s.configDiff,
@@ -162,7 +162,7 @@ func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Merge a superseded version into the draft", s.mergeConfig)
 	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Revert a version in the draft", s.revertConfig)
 	Handle(router, http.MethodPost, "/config/discard", "discard-config", "Discard the draft", s.discardConfig)
-	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.listRunbooks)
+	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "List the published runbooks", s.listRunbooks)
 }
 
 // withConfiguration calls act with the site's configuration and responds with its result.

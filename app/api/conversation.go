@@ -33,7 +33,7 @@ type ConversationEntry struct {
 	Pending    bool        `json:"pending"`
 	Device     string      `json:"device,omitempty"`
 	Quoted     string      `json:"quoted,omitempty" doc:"the signature and quoted history below an email"`
-	QuotedHTML string      `json:"quotedHtml,omitempty" doc:"the same, rendered and sanitised"`
+	QuotedHTML string      `json:"quotedHtml,omitempty" doc:"the signature and quoted history, rendered and sanitised"`
 	TakenBack  bool        `json:"takenBack,omitempty" doc:"retracted by its author; somebody may have read it"`
 	On         *Ref        `json:"on,omitempty" doc:"the merged ticket on which it was written"`
 	Files      []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`

@@ -56,7 +56,7 @@ func (s deviceRoutes) registerDevice(router huma.API) {
 	Handle(router, http.MethodGet, "/me", "me", "Get the current user and their permissions", s.me)
 	Handle(router, http.MethodGet, "/prefs", "get-prefs", "Get this device's settings", s.getPrefs)
 	Handle(router, http.MethodPut, "/prefs", "put-prefs", "Update this device's settings", s.putPrefs)
-	Handle(router, http.MethodGet, "/meta", "meta", "Kinds, fields, choices and sites", s.meta)
+	Handle(router, http.MethodGet, "/meta", "meta", "Get the record types, fields, choices and sites", s.meta)
 	Handle(router, http.MethodGet, "/status", "status", "Get this device's status and health checks", s.status)
 	Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", s.doctor)
 }

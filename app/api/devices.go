@@ -43,7 +43,7 @@ type RevokeDeviceRequest struct {
 
 // registerDevices adds the routes that list, revoke and reinstate devices.
 func (s syncRoutes) registerDevices(router huma.API) {
-	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.listDevices)
+	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "List the enrolled devices", s.listDevices)
 	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Revoke a device", s.revokeDevice)
 	Handle(
 		router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Readmit a revoked device",

@@ -27,9 +27,9 @@ type Failure struct {
 	Type   string          `json:"type"`
 	Title  string          `json:"title"`
 	Status int             `json:"status"`
-	Detail string          `json:"detail" doc:"what happened and what to do, for people"`
-	Code   string          `json:"code" doc:"what happened, for programs; codes are only ever added"`
-	Op     string          `json:"op,omitempty" doc:"the operation that failed, for engineers"`
+	Detail string          `json:"detail" doc:"a human-readable message that says what happened and what to do"`
+	Code   string          `json:"code" doc:"a machine-readable error code; existing codes never change"`
+	Op     string          `json:"op,omitempty" doc:"the operation that failed, for troubleshooting"`
 	Errors []FailureDetail `json:"errors,omitempty"`
 
 	message i18n.Text // what Detail says, for other languages

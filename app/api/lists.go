@@ -69,14 +69,14 @@ func (s *Server) registerDirectoryAndPreview(router huma.API) {
 	s.HandleList(router, "teams", "Teams", identity.Team)
 	s.HandleList(router, "sites", "Sites", identity.Site)
 	for _, single := range []struct{ path, id string }{{"people", "get-person"}, {"teams", "get-team"}, {"sites", "get-site"}} {
-		Handle(router, http.MethodGet, "/"+single.path+"/{id}", single.id, "One record with all its fields", s.getRecord)
+		Handle(router, http.MethodGet, "/"+single.path+"/{id}", single.id, "Get a record with all its fields", s.getRecord)
 	}
 	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.previewMarkdown)
 }
 
 // HandleList registers GET /path as the list of a kind. label is the plural that begins the operation's summary.
 func (s *Server) HandleList(router huma.API, path, label, kind string) {
-	Handle(router, http.MethodGet, "/"+path, "list-"+path, label+" with filters, sort and counts",
+	Handle(router, http.MethodGet, "/"+path, "list-"+path, "List "+strings.ToLower(label)+" with filters, sorting and counts",
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
 }
 

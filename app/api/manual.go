@@ -43,9 +43,9 @@ type manualPictureInput struct {
 
 // registerManual adds the routes that serve the pages and pictures of the built-in manual.
 func (s deviceRoutes) registerManual(router huma.API) {
-	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", listManualPages)
-	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", getManualPage)
-	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", getManualPicture)
+	Handle(router, http.MethodGet, "/manual", "manual", "List or search the pages of the manual", listManualPages)
+	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "Get a page of the manual", getManualPage)
+	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "Download an image from the manual", "image/png", getManualPicture)
 }
 
 // listManualPages responds with the manual's pages in a language, without their text. With search words it lists only the matching

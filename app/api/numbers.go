@@ -18,7 +18,7 @@ type numberInput struct {
 }
 
 func (s *Server) registerNumbers(router huma.API) {
-	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.lookUpNumber)
+	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "Find a record by its number", s.lookUpNumber)
 }
 
 // lookUpNumber responds with a reference to the record with a number, ignoring case. An unknown number gives an empty response, not an

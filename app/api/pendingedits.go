@@ -19,8 +19,8 @@ type PendingEdit struct {
 	At             time.Time   `json:"at"`
 	By             *Ref        `json:"by"`
 	Device         string      `json:"device"`
-	Texts          []TypedText `json:"texts" doc:"what was typed"`
-	Newer          bool        `json:"newer" doc:"made by a newer Holdfast; it is kept, and takes effect after an update"`
+	Texts          []TypedText `json:"texts" doc:"the text that the user entered"`
+	Newer          bool        `json:"newer" doc:"made by a newer version of Holdfast; it is kept, and takes effect after an update"`
 	MissingRecords []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
 	BlockedBy      string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
 }

@@ -15,7 +15,7 @@ import (
 
 // ProposedValue is what a parked edit would do to one field.
 type ProposedValue struct {
-	Record   *Ref     `json:"record,omitempty" doc:"left out for the edit's own record"`
+	Record   *Ref     `json:"record,omitempty" doc:"omitted for the edit's own record"`
 	Field    string   `json:"field"`
 	Label    string   `json:"label"`
 	Type     string   `json:"type"`

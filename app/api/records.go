@@ -67,14 +67,14 @@ func (s *Server) registerRecords(router huma.API) {
 		s.listKinds,
 	)
 	Handle(
-		router, http.MethodGet, "/records", "list-records", "Records of any kind with their values, filters, sort and counts",
+		router, http.MethodGet, "/records", "list-records", "List records of any kind with filters, sorting and counts",
 		s.listRecords,
 	)
 	HandleDownload(
 		router, "/records/export", "export-records", "Export all pages of a record list", "text/csv", s.exportRecords,
 	)
 	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Create a record", s.createRecord)
-	Handle(router, http.MethodGet, "/records/{id}", "get-record", "One record with all its fields", s.getRecord)
+	Handle(router, http.MethodGet, "/records/{id}", "get-record", "Get a record with all its fields", s.getRecord)
 	Handle(
 		router,
 		http.MethodPost,
@@ -91,7 +91,7 @@ func (s *Server) registerRecords(router huma.API) {
 		"Permanently erase a text or an entry with its attachment, on all devices and from the history",
 		s.eraseContent,
 	)
-	Handle(router, http.MethodGet, "/records/{id}/history", "record-history", "Who changed what, when, on which device", s.recordHistory)
+	Handle(router, http.MethodGet, "/records/{id}/history", "record-history", "Get a record's edit history with authors, times and devices", s.recordHistory)
 }
 
 // EraseRequest names the content to erase permanently.

@@ -10,7 +10,7 @@ import (
 
 // EditMark separates the edits that this device has made so far from later ones.
 type EditMark struct {
-	After []string `json:"after" doc:"pass it to settle, which then reports the later edits that were refused"`
+	After []string `json:"after" doc:"pass it to settle, which then reports the later edits that were rejected"`
 }
 
 // RefusedEdit is an edit of this device that the leader parked for review.

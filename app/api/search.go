@@ -38,7 +38,7 @@ type SearchResult struct {
 
 type searchInput struct {
 	Q     string   `query:"q"`
-	Kind  []string `query:"kind,explode" doc:"all but alerts when left out"`
+	Kind  []string `query:"kind,explode" doc:"defaults to all kinds except alerts"`
 	Limit int      `query:"limit" default:"20" minimum:"1" maximum:"100"`
 }
 

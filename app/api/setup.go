@@ -18,31 +18,31 @@ type Setup struct {
 	Person             *Ref      `json:"person,omitempty"`
 	Site               *SiteName `json:"site,omitempty"`
 	Locked             string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
-	Wiped              i18n.Text `json:"wiped,omitzero" doc:"says that this device's data was erased, and on whose order"`
-	Recovery           string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown this once"`
+	Wiped              i18n.Text `json:"wiped,omitzero" doc:"a notice that this device's data was erased, and who ordered it"`
+	Recovery           string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown only once"`
 	UnconfirmedSecrets bool      `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
 }
 
 // Secrets holds the recovery secrets that the user must write down. They stay in the data folder until the user confirms that.
 type Secrets struct {
 	RecoveryKey  string `json:"recoveryKey,omitempty" doc:"recovers the cluster when its nodes are lost"`
-	RecoveryCode string `json:"recoveryCode,omitempty" doc:"opens the encrypted data folder"`
+	RecoveryCode string `json:"recoveryCode,omitempty" doc:"unlocks the encrypted data folder"`
 }
 
 // SiteName is a site's code and name.
 type SiteName struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
-	Zone string `json:"zone,omitempty" doc:"the site's IANA time zone, given by /setup; left out if the site has none"`
+	Zone string `json:"zone,omitempty" doc:"the site's IANA time zone, returned by /setup; omitted if the site has none"`
 }
 
 type firstSiteInput struct {
-	Keep bool `query:"keep" doc:"make the recovery key, too, and keep it and the recovery code until they are written down: see /setup/secrets"`
+	Keep bool `query:"keep" doc:"also create the recovery key, and retain it and the recovery code until they are confirmed as written down; see /setup/secrets"`
 	Body struct {
 		Name    string `json:"name"`
 		Code    string `json:"code" doc:"two to six capital letters or digits, starting with a letter; used in ticket numbers"`
 		Person  string `json:"person"`
-		Device  string `json:"device,omitempty" doc:"what this device is called; defaults to the computer's name"`
+		Device  string `json:"device,omitempty" doc:"the device's name; defaults to the computer's name"`
 		Starter bool   `json:"starter,omitempty"`
 		Sample  bool   `json:"sample,omitempty"`
 		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"generate the sample organisation with three sites and this many tickets over three years"`
@@ -50,22 +50,22 @@ type firstSiteInput struct {
 		Encrypt bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
 		Zone    string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
-		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"begin with Berlin office hours and German holidays"`
+		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"start with Berlin business hours and German public holidays"`
 		// Passphrase is required at every start.
-		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
+		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		// Language applies to the site's initial content. Each user chooses the interface language separately.
 		Language LanguageTag `json:"language,omitempty" doc:"the language of the configuration, the starter pack and the sample organisation; defaults to English"`
 	}
 }
 
 type joinInput struct {
-	Keep bool `query:"keep" doc:"keep the recovery code until it is written down: see /setup/secrets"`
+	Keep bool `query:"keep" doc:"retain the recovery code until it is confirmed as written down; see /setup/secrets"`
 	Body struct {
 		Invite     string `json:"invite"`
 		Person     string `json:"person,omitempty"`
 		Device     string `json:"device,omitempty"`
 		Encrypt    bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
-		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
+		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		New        *bool  `json:"new,omitempty" doc:"if false, fail without using the invitation when a person with a similar name exists"`
 	}
 }
@@ -73,13 +73,13 @@ type joinInput struct {
 type unlockInput struct {
 	Body struct {
 		Passphrase   string `json:"passphrase,omitempty" doc:"the folder's passphrase; together with recoveryCode, its new passphrase"`
-		RecoveryCode string `json:"recoveryCode,omitempty" doc:"when nothing else opens the folder"`
+		RecoveryCode string `json:"recoveryCode,omitempty" doc:"unlocks the folder if the passphrase and the keyring are unavailable"`
 	}
 }
 
 // registerSetup adds the routes that create or join a site, unlock an encrypted data folder, and show new secrets until they are confirmed.
 func (s deviceRoutes) registerSetup(router huma.API) {
-	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.getSetup)
+	Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
 	Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
 	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)
 	Handle(

@@ -120,8 +120,8 @@ type InviteRequest struct {
 type Invite struct {
 	ID        string     `json:"id" doc:"used to withdraw the invitation"`
 	Person    *Ref       `json:"person,omitempty" doc:"the invited person"`
-	Text      string     `json:"text,omitempty" doc:"shown once"`
-	QRPNG     string     `json:"qrPng,omitempty" doc:"the same as a PNG picture, base64"`
+	Text      string     `json:"text,omitempty" doc:"shown only once"`
+	QRPNG     string     `json:"qrPng,omitempty" doc:"the invitation as a base64-encoded PNG image"`
 	Role      string     `json:"role"`
 	Expires   time.Time  `json:"expires"`
 	Addresses []string   `json:"addresses" nullable:"true"`
@@ -130,7 +130,7 @@ type Invite struct {
 
 // RecoveryKey is the key with which a cluster is recovered when most of its nodes are lost.
 type RecoveryKey struct {
-	Key string `json:"key" doc:"shown once and kept nowhere"`
+	Key string `json:"key" doc:"shown only once and never stored"`
 }
 
 // Invites lists valid and used invites, but not withdrawn ones.
@@ -161,7 +161,7 @@ func (s syncRoutes) registerSync(router huma.API) {
 	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter", s.promoteMember)
 	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Remove a node from the Raft cluster", s.removeMember)
 	Handle(
-		router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered",
+		router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "List the records that were renumbered when the cluster was recovered",
 		s.listRenumbered,
 	)
 	Handle(
@@ -276,8 +276,8 @@ type Backup struct {
 	File    string    `json:"file"`
 	At      time.Time `json:"at"`
 	Bytes   int64     `json:"bytes"`
-	Files   int       `json:"files" doc:"attached files in it"`
-	Waiting int       `json:"waiting" doc:"the number of tentative edits in it"`
+	Files   int       `json:"files" doc:"the number of attachments in the backup"`
+	Waiting int       `json:"waiting" doc:"the number of tentative edits in the backup"`
 	Spaces  int       `json:"spaces"`
 
 	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
@@ -293,7 +293,7 @@ func (s syncRoutes) createBackup(ctx context.Context, in *backupInput) (*Body[Ba
 }
 
 type recoveryKeyInput struct {
-	Keep bool `query:"keep" doc:"keep it until it is written down: see /setup/secrets"`
+	Keep bool `query:"keep" doc:"retain the key until it is confirmed as written down; see /setup/secrets"`
 }
 
 // createRecoveryKey creates the cluster's recovery key, which invalidates the previous one, and responds with it.

@@ -34,11 +34,11 @@ const (
 
 // Order holds the user's settings for this device's pack: what it contains and where it is written.
 type Order struct {
-	Site     string `json:"site,omitempty" doc:"a site's code; all when left out"`
+	Site     string `json:"site,omitempty" doc:"a site's code; defaults to all"`
 	Role     string `json:"role,omitempty" doc:"an emergency role's id: only the plans in which it has a step"`
 	Language string `json:"language,omitempty" doc:"the language of the pack, such as de"`
 	Zone     string `json:"zone,omitempty"`
-	Folder   string `json:"folder,omitempty" doc:"of this computer, in which it is written anew each week"`
+	Folder   string `json:"folder,omitempty" doc:"a folder on this computer in which the pack is regenerated every week"`
 }
 
 // State is the current order, with its encryption and the outcome of the last write.

@@ -46,7 +46,7 @@ func CostModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budge
 // Spending compares a budget with actual and forecast cost, in cents.
 type Spending struct {
 	Amount   int64 `json:"amount"`
-	Due      int64 `json:"due" doc:"its share for the months that have begun"`
+	Due      int64 `json:"due" doc:"the pro rata budget for the months that have begun"`
 	Actual   int64 `json:"actual"`
 	Paid     int64 `json:"paid"`
 	Forecast int64 `json:"forecast" doc:"the actual cost, plus committed costs for the remaining months and the monthly mean of work and parts"`

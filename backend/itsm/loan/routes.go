@@ -20,7 +20,7 @@ type OverdueLoans struct {
 // registerRoutes adds the route to list the overdue loans.
 func registerRoutes(router huma.API, server *api.Server) {
 	api.Handle(
-		router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReadContext(server, listOverdue),
+		router, http.MethodGet, "/loans/overdue", "overdue-loans", "List the overdue loans", api.WithReadContext(server, listOverdue),
 	)
 }
 

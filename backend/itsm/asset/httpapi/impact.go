@@ -60,7 +60,7 @@ type ImpactEdge struct {
 
 type impactInput struct {
 	api.ByID
-	Direction string   `query:"direction" enum:"breaks,needs" default:"breaks" doc:"breaks: what breaks if it fails; needs: what it needs to work"`
+	Direction string   `query:"direction" enum:"breaks,needs" default:"breaks" doc:"breaks: the records affected if it fails; needs: its dependencies"`
 	Depth     int      `query:"depth" default:"5" minimum:"1" maximum:"20" doc:"the maximum distance"`
 	Kind      []string `query:"kind,explode" doc:"only records of these kinds, such as service; the edges are left out then"`
 	Limit     int      `query:"limit" default:"500" minimum:"1" maximum:"2000" doc:"the maximum number of records returned; all are counted"`

@@ -28,16 +28,16 @@ type RoundView struct {
 	By    *api.Ref  `json:"by"`
 	Begun time.Time `json:"begun"`
 	Open  bool      `json:"open"`
-	Seen  int       `json:"seen" doc:"how many devices it found"`
+	Seen  int       `json:"seen" doc:"the number of devices found"`
 }
 
 // CountedAsset is an asset in a stock-take.
 type CountedAsset struct {
 	api.RecordSummary
 	Tag      string   `json:"tag"`
-	Location string   `json:"location" doc:"where it should be"`
+	Location string   `json:"location" doc:"the expected location"`
 	User     string   `json:"user"`
-	By       []string `json:"by" doc:"who saw it"`
+	By       []string `json:"by" doc:"the people who recorded the asset as seen"`
 	Pending  bool     `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
@@ -58,7 +58,7 @@ type UnknownCode struct {
 type Stocktake struct {
 	Place     string        `json:"place"`
 	Rounds    []RoundView   `json:"rounds" doc:"the rounds at this location in this week, earliest first"`
-	Expected  int           `json:"expected" doc:"devices that should be there"`
+	Expected  int           `json:"expected" doc:"the devices expected at this location"`
 	Found     CountedAssets `json:"found" doc:"seen at their recorded location"`
 	Missing   CountedAssets `json:"missing" doc:"expected but not seen"`
 	Lent      CountedAssets `json:"lent" doc:"expected and not seen, but on loan"`

@@ -32,7 +32,7 @@ type PortfolioService struct {
 	Value   string  `json:"value"`
 	Risk    string  `json:"risk"`
 	Cost    string  `json:"cost" doc:"the cost of the last 12 months"`
-	Effort  int64   `json:"effort" doc:"hours a month"`
+	Effort  int64   `json:"effort" doc:"hours per month"`
 }
 
 // TeamLoad compares a team's capacity with the effort for its services, in hours per month.

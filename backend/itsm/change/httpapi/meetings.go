@@ -25,7 +25,7 @@ type Agenda struct {
 	Present   []api.Ref    `json:"present" doc:"the attendees, whose votes the chair may record"`
 	InSession bool         `json:"inSession"`
 	Chairing  bool         `json:"chairing" doc:"you are its chair"`
-	Attending bool         `json:"attending" doc:"you are among those present"`
+	Attending bool         `json:"attending" doc:"you are an attendee"`
 }
 
 // AgendaItem is a change on an agenda.

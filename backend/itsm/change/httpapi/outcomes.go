@@ -25,7 +25,7 @@ import (
 // ChangeOutcome lists the incidents that followed a change, and its review deadline.
 type ChangeOutcome struct {
 	Suspects []api.RecordSummary `json:"suspects" doc:"the first 20 incidents on impacted records, from its start until three days after its end"`
-	More     int                 `json:"more" doc:"how many further ones there are"`
+	More     int                 `json:"more" doc:"the number of further incidents"`
 	Caused   int                 `json:"caused" doc:"incidents that are linked as caused by it"`
 	ReviewBy *time.Time          `json:"reviewBy,omitempty" doc:"the deadline, for an emergency change that awaits review"`
 }
@@ -60,10 +60,10 @@ type successInput struct {
 // rate.
 func (s routes) registerOutcomes(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.getChangeOutcome,
+		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "List the incidents that a change may have caused", s.getChangeOutcome,
 	)
 	api.Handle(
-		router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket",
+		router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "List the changes that may have caused a ticket",
 		s.listRecentChanges,
 	)
 	api.Handle(

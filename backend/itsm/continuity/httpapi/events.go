@@ -76,7 +76,7 @@ func (s routes) registerEvents(router huma.API) {
 		api.WithReadContext(s.Server, startEvent),
 	)
 	api.Handle(
-		router, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline",
+		router, http.MethodGet, "/continuity/events/{id}", "get-event", "Get an event's steps, forecast and timeline",
 		api.WithReadContext(s.Server, getEvent),
 	)
 	api.Handle(

@@ -52,7 +52,7 @@ type MajorUpdateRequest struct {
 	Callers bool   `json:"callers,omitempty" doc:"send it as a reply on the ticket and all its open child tickets"`
 	Public  bool   `json:"public,omitempty" doc:"publish it on the status page"`
 	Heading string `json:"heading,omitempty" doc:"the title of the outage that the first public update creates; defaults to the service's name"`
-	Others  string `json:"others,omitempty" doc:"whom you informed yourself, and how"`
+	Others  string `json:"others,omitempty" doc:"the people whom you informed directly, and how"`
 }
 
 type majorUpdateInput struct {

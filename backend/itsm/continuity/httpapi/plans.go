@@ -82,7 +82,7 @@ type DirectStep struct {
 // PlanFinding is a defect in a plan.
 type PlanFinding struct {
 	Sentence i18n.Text `json:"sentence"`
-	Blocks   bool      `json:"blocks" doc:"it prevents the plan from being put into force"`
+	Blocks   bool      `json:"blocks" doc:"the finding prevents the plan from being approved for use"`
 	About    *api.Ref  `json:"about,omitempty"`
 }
 

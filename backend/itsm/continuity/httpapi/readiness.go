@@ -20,7 +20,7 @@ import (
 
 // Readiness reports how well the organisation is prepared for an outage.
 type Readiness struct {
-	Plans          []PlanReadiness     `json:"plans" doc:"those that apply here first"`
+	Plans          []PlanReadiness     `json:"plans" doc:"plans that apply at this site come first"`
 	Unproven       []UntestedService   `json:"unproven" doc:"services with an RTO that no event has restored, most urgent first"`
 	Contradictions []ObjectiveConflict `json:"contradictions"`
 	StaleContacts  int                 `json:"staleContacts" doc:"how many people have to confirm their number"`

@@ -47,7 +47,7 @@ type OutageView struct {
 	Extent     string    `json:"extent" enum:"impaired,maintenance,down"`
 	Services   []api.Ref `json:"services" doc:"the affected services, including their dependants"`
 	Message    string    `json:"message" doc:"in Markdown"`
-	HTML       string    `json:"html" doc:"the same, sanitised"`
+	HTML       string    `json:"html" doc:"the text as sanitised HTML"`
 	Start      time.Time `json:"start"`
 	End        time.Time `json:"end,omitzero"`
 	Expected   time.Time `json:"expected,omitzero"`

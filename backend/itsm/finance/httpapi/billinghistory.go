@@ -41,7 +41,7 @@ type BillingVersion struct {
 // registerBillingHistory adds the route to return a record's prices, rates and cost shares over time.
 func (s routes) registerBillingHistory(router huma.API) {
 	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
-		"Prices, rates and shares of a contract, licence, supply, budget or customer over time",
+		"Get the history of prices, rates and shares of a contract, licence, consumable, budget or customer",
 		api.WithReadContext(s.Server, api.Localized(billingHistory)))
 }
 

@@ -32,7 +32,7 @@ type AuditSample struct {
 // registerAudits adds the routes that return an audit's samples and findings, and download its audit pack.
 func (s routes) registerAudits(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit",
+		router, http.MethodGet, "/audits/{id}", "get-audit", "Get the samples and findings of an audit",
 		api.WithReadContext(s.Server, api.Localized(getAudit)),
 	)
 	api.HandleDownload(

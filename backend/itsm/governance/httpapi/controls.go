@@ -48,7 +48,7 @@ func (s routes) registerControls(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(listControls)),
 	)
 	api.Handle(
-		router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence",
+		router, http.MethodGet, "/controls/{id}", "get-control", "Get a control with its evidence",
 		api.WithReadContext(s.Server, api.Localized(getControl)),
 	)
 }

@@ -54,7 +54,7 @@ type policyReadInput struct {
 // registerPolicies adds the routes that return a policy's versions and readers, publish a version, and record that the user has read one.
 func (s routes) registerPolicies(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy",
+		router, http.MethodGet, "/policies/{id}", "get-policy", "Get the versions and readers of a policy",
 		api.WithReadContext(s.Server, getPolicy),
 	)
 	api.Handle(

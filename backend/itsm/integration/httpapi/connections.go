@@ -53,7 +53,7 @@ type ConnectionJob struct {
 
 // Traffic lists inbound and outbound messages, newest first.
 type Traffic struct {
-	Lines []TrafficLine `json:"lines" doc:"the last 20 each way"`
+	Lines []TrafficLine `json:"lines" doc:"the last 20 incoming and the last 20 outgoing messages"`
 }
 
 // TrafficLine is one email or webhook call.

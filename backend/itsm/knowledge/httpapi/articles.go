@@ -23,7 +23,7 @@ type ArticleView struct {
 
 func (s routes) registerArticles(router huma.API) {
 	s.HandleList(router, "articles", "Articles", knowledge.Article)
-	api.Handle(router, http.MethodGet, "/articles/{id}", "get-article", "One article, rendered", s.getArticle)
+	api.Handle(router, http.MethodGet, "/articles/{id}", "get-article", "Get a rendered article", s.getArticle)
 }
 
 // getArticle returns an article with its rendered text, available transitions, feedback, approval and the number of tickets that it

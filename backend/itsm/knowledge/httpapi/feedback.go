@@ -30,7 +30,7 @@ type ArticleFeedback struct {
 // ArticleToReview is an article that is due for review or has unanswered feedback.
 type ArticleToReview struct {
 	Article   api.Ref           `json:"article"`
-	ReviewOn  *time.Time        `json:"reviewOn,omitempty" doc:"since when its review is due"`
+	ReviewOn  *time.Time        `json:"reviewOn,omitempty" doc:"when the review became due"`
 	Remarks   []ArticleFeedback `json:"remarks" doc:"unanswered feedback"`
 	ChangedAt time.Time         `json:"changedAt"`
 }

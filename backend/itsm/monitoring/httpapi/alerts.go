@@ -27,7 +27,7 @@ type SourceToken struct {
 type IncidentAlerts struct {
 	Firing   int         `json:"firing"`
 	Cleared  int         `json:"cleared"`
-	Unlisted int         `json:"unlisted" doc:"how many more the tool left out"`
+	Unlisted int         `json:"unlisted" doc:"the number of further alerts that the monitoring tool omitted"`
 	Alerts   []AlertView `json:"alerts" doc:"at most 20: firing ones first, then by severity"`
 }
 

@@ -37,7 +37,7 @@ type RotaView struct {
 	Chain  []api.Ref         `json:"chain" doc:"the current escalation order"`
 	Shifts []ShiftView       `json:"shifts"`
 
-	Members   []api.Ref  `json:"members" doc:"the active ones in their order, as last edited"`
+	Members   []api.Ref  `json:"members" doc:"the active members in rotation order, as last edited"`
 	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the future handover from which the last edit applies"`
 }
 
@@ -54,7 +54,7 @@ const OnCallCalendarPath = "/on-call.ics"
 type rotationOrderInput struct {
 	api.ByID
 	Body struct {
-		Members []string `json:"members" minItems:"1" doc:"ids; members who are left out follow in their present order"`
+		Members []string `json:"members" minItems:"1" doc:"the members' ids; omitted members follow in their current order"`
 	}
 }
 

@@ -32,8 +32,8 @@ type MoveTargets struct {
 // TicketMove names the site to which a ticket was moved, or from which it came.
 type TicketMove struct {
 	MoveTarget
-	Number string   `json:"number,omitempty" doc:"its number there, once it has one"`
-	Ticket *api.Ref `json:"ticket,omitempty" doc:"the ticket there, when this device holds that site"`
+	Number string   `json:"number,omitempty" doc:"the ticket's number at the other site, once it is assigned"`
+	Ticket *api.Ref `json:"ticket,omitempty" doc:"the ticket at the other site, if this device syncs that site"`
 }
 
 type moveInput struct {
@@ -45,7 +45,7 @@ type moveInput struct {
 
 // registerSiteMoves adds the routes that list the sites to which this device may move tickets, and move one.
 func (s routes) registerSiteMoves(router huma.API) {
-	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.listMoveTargets)
+	api.Handle(router, http.MethodGet, "/places", "list-places", "List the sites to which this device may move tickets", s.listMoveTargets)
 	api.Handle(
 		router, http.MethodPost, "/tickets/{id}/move", "move-ticket",
 		"Move a ticket to another site; later replies and notes are forwarded to it", s.moveTicket,

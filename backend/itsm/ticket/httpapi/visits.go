@@ -64,7 +64,7 @@ type VisitView struct {
 // DeviceAtJob is an asset that a job concerns, with its previous ticket.
 type DeviceAtJob struct {
 	Device     api.RecordSummary  `json:"device"`
-	Last       *api.RecordSummary `json:"last" doc:"the newest other ticket about it"`
+	Last       *api.RecordSummary `json:"last" doc:"the most recent other ticket about the asset"`
 	At         *time.Time         `json:"at" doc:"when that ticket was created"`
 	Resolution string             `json:"resolution" doc:"that ticket's resolution"`
 	Presumed   bool               `json:"presumed,omitempty" doc:"the job names no asset, but its requester uses this one"`
@@ -82,7 +82,7 @@ type Signature struct {
 type JobVisits struct {
 	Job        JobView       `json:"job"`
 	Devices    []DeviceAtJob `json:"devices"`
-	Visits     []VisitView   `json:"visits" doc:"in the order in which they began, those for the record's tasks among them"`
+	Visits     []VisitView   `json:"visits" doc:"sorted by start time, including the visits for the record's tasks"`
 	Travel     int64         `json:"travel" doc:"minutes of all visits"`
 	Work       int64         `json:"work" doc:"minutes of all visits"`
 	Parts      []string      `json:"parts" doc:"the parts of all visits, added up"`
@@ -92,8 +92,8 @@ type JobVisits struct {
 
 // DayOfJobs lists the user's jobs.
 type DayOfJobs struct {
-	Today  []JobView `json:"today" doc:"in the order of time and place"`
-	Others []JobView `json:"others" doc:"open ones that are not for today, next due first"`
+	Today  []JobView `json:"today" doc:"sorted by time and location"`
+	Others []JobView `json:"others" doc:"open tickets and tasks that are not planned for today, earliest due date first"`
 }
 
 type dayInput struct {
