@@ -91,7 +91,10 @@ func (s *Server) registerRecords(router huma.API) {
 		"Permanently erase a text or an entry with its attachment, on all devices and from the history",
 		s.eraseContent,
 	)
-	Handle(router, http.MethodGet, "/records/{id}/history", "record-history", "Get a record's edit history with authors, times and devices", s.recordHistory)
+	Handle(
+		router, http.MethodGet, "/records/{id}/history", "record-history", "Get a record's edit history with authors, times and devices",
+		s.recordHistory,
+	)
 }
 
 // EraseRequest names the content to erase permanently.

@@ -161,7 +161,8 @@ func (s syncRoutes) registerSync(router huma.API) {
 	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter", s.promoteMember)
 	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Remove a node from the Raft cluster", s.removeMember)
 	Handle(
-		router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "List the records that were renumbered when the cluster was recovered",
+		router, http.MethodGet, "/sync/renumbered", "sync-renumbered",
+		"List the records that were renumbered when the cluster was recovered",
 		s.listRenumbered,
 	)
 	Handle(

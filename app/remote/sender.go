@@ -97,10 +97,17 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 func (s *Sender) Send(message *mail.Outgoing) error {
 	raw, err := message.Bytes()
 	if to := mail.Addresses(message.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, message.To.Email) {
-		return &Rejection{Response: s.Locale.Text(i18n.T("remote.invalidRecipient", "The recipient's address is not valid.")), Status: "5.1.3", Permanent: true}
+		return &Rejection{
+			Response: s.Locale.Text(i18n.T("remote.invalidRecipient", "The recipient's address is not valid.")), Status: "5.1.3",
+			Permanent: true,
+		}
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
-		tooLarge := i18n.T("remote.mailTooLarge", "With its attachments the email is {{.size}} MiB, and the mail server accepts at most {{.limit}} MiB. Send smaller files.", "size", s.Locale.Decimal(float64(len(raw))/(1<<20), 1), "limit", s.Locale.Decimal(float64(sizeMax)/(1<<20), 1))
+		tooLarge := i18n.T(
+			"remote.mailTooLarge",
+			"With its attachments the email is {{.size}} MiB, and the mail server accepts at most {{.limit}} MiB. Send smaller files.",
+			"size", s.Locale.Decimal(float64(len(raw))/(1<<20), 1), "limit", s.Locale.Decimal(float64(sizeMax)/(1<<20), 1),
+		)
 		return &Rejection{Response: s.Locale.Text(tooLarge), Status: "5.3.4", Permanent: true}
 	}
 	return s.conn.withTimeout(transferTimeout, func() error {

@@ -10,7 +10,9 @@ import (
 )
 
 func TestTheUserGuideIsInBothLanguages(t *testing.T) {
-	if !slices.EqualFunc(Manual("en"), Manual("de"), func(a, b Page) bool { return a.Name == b.Name && (a.Part == Tasks) == (a.Text != b.Text) }) {
+	if !slices.EqualFunc(Manual("en"), Manual("de"), func(a, b Page) bool {
+		return a.Name == b.Name && (a.Part == Tasks) == (a.Text != b.Text)
+	}) {
 		t.Error("the two manuals have different pages")
 	}
 	english, german := section{folder: "user/en"}.listedFiles(), section{folder: "user/de"}.listedFiles()

@@ -397,7 +397,8 @@ func (s *Syncer) refresh() time.Duration {
 	return statusInterval
 }
 
-// reconcileLinks starts a link to every dial target and stops all other links.
+// reconcileLinks starts a link to every dial target that has none, and stops all other links. While the syncer is paused or closed, it
+// stops them all. The caller holds mu.
 func (s *Syncer) reconcileLinks() {
 	wanted := map[record.DeviceID]bool{}
 	if !s.paused && s.lifetime.Err() == nil {

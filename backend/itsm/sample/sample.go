@@ -112,7 +112,7 @@ func readRecords(pattern string) (records []sampleRecord, err error) {
 	return records, nil
 }
 
-// assignIDs gives all records their ids first, so that they may refer to each other.
+// assignIDs stores a new id in s.known for each record that has a key, so that records can refer to those that are created later.
 func (s *sampler) assignIDs(records []sampleRecord) (err error) {
 	for _, r := range records {
 		if r.Key != "" {

@@ -31,7 +31,7 @@ func AudienceOf(holder record.ID, reply record.Item) (tickets []record.ID) {
 	return tickets
 }
 
-// AudienceIncludes reports whether an audience includes the requester and the watchers of a ticket.
+// AudienceIncludes reports whether a reply is addressed to the people of a ticket. audience lists tickets, and is empty for everybody.
 func AudienceIncludes(audience []record.ID, ticket record.ID) bool {
 	return len(audience) == 0 || slices.Contains(audience, ticket)
 }

@@ -8,12 +8,12 @@ journey('a dashboard is arranged, and a bar drills down to its tickets by keyboa
   await page.getByRole('combobox', { name: 'Dashboard' }).selectOption('team-lead');
   await page.getByRole('button', { name: 'Edit dashboard' }).click();
   const tiles = page.getByRole('main').getByRole('heading', { level: 2 });
-  await expect(tiles.nth(2)).toContainText('Age in days');
+  await expect(tiles.nth(2)).toContainText('by age in days');
   await tiles.nth(2).dragTo(tiles.first());
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByText('Saved for everyone.')).toBeVisible();
   await page.reload();
-  await expect(tiles.first()).toContainText('Age in days');
+  await expect(tiles.first()).toContainText('by age in days');
   expect(await accessibilityViolations(page, false)).toEqual([]);
 
   await page.getByRole('link', { name: '8-30: 0' }).press('ArrowUp');

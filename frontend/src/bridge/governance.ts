@@ -32,7 +32,7 @@ export const governanceApi = {
 };
 
 export const governanceFiles = {
-  pack: (id: string) => urlOf('/audits/{id}/pack', { path: { id } }),
+  pack: (id: string, language: Language) => urlOf('/audits/{id}/pack', { path: { id }, query: { language } }),
   person: (person: string, also: string[], language: Language) =>
     urlOf('/personal-data/file', { query: { person, also, language } }),
 };

@@ -60,7 +60,8 @@ type successInput struct {
 // rate.
 func (s routes) registerOutcomes(router huma.API) {
 	api.Handle(
-		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "List the incidents that a change may have caused", s.getChangeOutcome,
+		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "List the incidents that a change may have caused",
+		s.getChangeOutcome,
 	)
 	api.Handle(
 		router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "List the changes that may have caused a ticket",

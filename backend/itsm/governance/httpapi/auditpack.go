@@ -47,18 +47,34 @@ func downloadAuditPack(
 	b.Locale = localizer.Locale
 	b.Title = localizer.Text(i18n.T("governance.packTitle", "Audit pack: {{.title}}", "title", state.Text(trait.FieldTitle)))
 	b.Notes = []string{
-		localizer.Text(i18n.T("governance.packCreated", "Created by {{.person}} on {{.at}}. Times are in {{.zone}}.", "person", r.Desk.NameOf(r.Actor.Person), "at", localizer.DateTime(r.AsOf), "zone", localizer.Location)),
-		localizer.Text(i18n.T("governance.packVerify", "Verify this file with: holdfast audit verify FILE. No data folder or network is required.")),
-		localizer.Text(i18n.T("governance.packHistory", "The file also contains the complete committed history of the device that created it, including records that are not shown.")),
+		localizer.Text(i18n.T(
+			"governance.packCreated", "Created by {{.person}} on {{.at}}. Times are in {{.zone}}.", "person", r.Desk.NameOf(r.Actor.Person),
+			"at", localizer.DateTime(r.AsOf), "zone", localizer.Location,
+		)),
+		localizer.Text(i18n.T(
+			"governance.packVerify", "Verify this file with: holdfast audit verify FILE. No data folder or network is required.",
+		)),
+		localizer.Text(i18n.T(
+			"governance.packHistory",
+			"The file also contains the complete committed history of the device that created it, including records that are not shown.",
+		)),
 	}
 	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
 	b.addRecord(ctx, state)
 	b.addControls(ctx, state)
 	for _, sample := range drawSamples(ctx, r, state, b.localizer) {
-		drawn := localizer.Text(i18n.T("governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn", len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed)))
-		b.AddChapter(localizer.Text(i18n.T("governance.packSample", "Sample: {{.list}}", "list", sample.List)), cmp.Or(sample.Mistake, drawn))
+		drawn := localizer.Text(i18n.T(
+			"governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn",
+			len(sample.Records), "population", sample.Population, "seed", state.Text(governance.FieldSeed),
+		))
+		b.AddChapter(
+			localizer.Text(i18n.T("governance.packSample", "Sample: {{.list}}", "list", sample.List)), cmp.Or(sample.Mistake, drawn),
+		)
 		b.Add(audit.Sheet{
-			Title: localizer.Text(i18n.T("governance.packPopulation", "Population")), Folded: true, Facts: []audit.Fact{{Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.numbers, " ")}},
+			Title: localizer.Text(i18n.T("governance.packPopulation", "Population")), Folded: true,
+			Facts: []audit.Fact{{
+				Label: localizer.Text(i18n.T("governance.packNumbers", "Numbers")), Text: strings.Join(sample.numbers, " "),
+			}},
 		})
 		for _, summary := range sample.Records {
 			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
@@ -79,7 +95,9 @@ func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.St
 	b.AddChapter(b.localizer.Text(i18n.T("governance.packControls", "Controls and evidence")))
 	for _, control := range linkedControls(b.ReadContext, auditRecord) {
 		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
-		facts := []audit.Fact{{Label: b.localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.localizer.Text(auditorRating(view.Light))}}
+		facts := []audit.Fact{{
+			Label: b.localizer.Text(i18n.T("governance.packRating", "Current rating")), Text: b.localizer.Text(auditorRating(view.Light)),
+		}}
 		for _, result := range view.Proofs {
 			text := result.Text + " (" + b.localizer.Text(auditorRating(result.Light)) + ")"
 			for _, summary := range result.Records {
@@ -116,7 +134,8 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	}
 	kind, _ := b.Kinds.Kind(state.Kind)
 	sheet := audit.Sheet{
-		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), b.localizer.Term(kind.Label)+":"), state.Text(kind.Title)), Facts: facts,
+		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), b.localizer.Term(kind.Label)+":"), state.Text(kind.Title)),
+		Facts: facts,
 	}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {

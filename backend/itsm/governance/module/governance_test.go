@@ -261,7 +261,8 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 		p.WaitCommitted(t)
 	}
 	apptest.AssertContains(
-		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "Unreliable supplier: Slowpost",
+		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing",
+		"Unreliable supplier: Slowpost",
 		"The supplier missed 3 of 3",
 	)
 }

@@ -16,9 +16,9 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// transitionObjection returns why a governance record cannot enter a state, or the zero Text. A risk needs an alternative to be accepted and a chosen
-// one to be treated, and an audit closes only when its findings are finished. Access cannot be granted if it has an end reason or conflicts
-// with another right of its holder.
+// transitionObjection returns why a governance record cannot enter a state, or the zero Text. A risk needs an alternative to be
+// accepted and a chosen one to be treated, and an audit closes only when its findings are finished. Access cannot be granted if it has
+// an end reason or conflicts with another right of its holder.
 func transitionObjection(d *desk.Desk, state *record.State, to string) i18n.Text {
 	switch records := d.Records(); {
 	case state.Kind == governance.KindRisk && to == governance.Accepted &&

@@ -269,7 +269,13 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 			if err != nil {
 				return "", err
 			}
-			lines = append(lines, i18n.T("ticket.moveConflictingValue", "{{.field}}: {{.value}} ({{.at}} UTC)", "field", i18n.Term(definition.Label), "value", shown, "at", other.When().Time().UTC()))
+			lines = append(
+				lines,
+				i18n.T(
+					"ticket.moveConflictingValue", "{{.field}}: {{.value}} ({{.at}} UTC)", "field", i18n.Term(definition.Label), "value",
+					shown, "at", other.When().Time().UTC(),
+				),
+			)
 		}
 		named := make([]record.Value, 0, 1+len(field.Elements))
 		if len(field.Values) > 0 {
@@ -284,7 +290,13 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 				return "", err
 			}
 			if local && definition.Name != task.FieldFor && definition.Name != task.FieldAfter {
-				lines = append(lines, i18n.T("ticket.moveLocalValue", "{{.field}}: {{.value}}, available only at {{.site}}", "field", i18n.Term(definition.Label), "value", title, "site", old.Space.Site()))
+				lines = append(
+					lines,
+					i18n.T(
+						"ticket.moveLocalValue", "{{.field}}: {{.value}}, available only at {{.site}}", "field",
+						i18n.Term(definition.Label), "value", title, "site", old.Space.Site(),
+					),
+				)
 			}
 		}
 	}

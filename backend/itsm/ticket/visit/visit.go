@@ -85,7 +85,10 @@ func Sort(reports []Report) {
 // Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
 // visit.
 func (r Report) Summary(locale i18n.Locale, site string) string {
-	return r.withDetails(locale.Text(i18n.T("visit.summary", "Field visit by site {{.site}}. Travel time: {{.travel}} min, work time: {{.work}} min.", "site", site, "travel", r.TravelMinutes(), "work", r.WorkMinutes())))
+	return r.withDetails(locale.Text(i18n.T(
+		"visit.summary", "Field visit by site {{.site}}. Travel time: {{.travel}} min, work time: {{.work}} min.", "site", site, "travel",
+		r.TravelMinutes(), "work", r.WorkMinutes(),
+	)))
 }
 
 // SummarySeed returns the bytes from which the id of the note with the summary is derived. They must not change, or tickets that already

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
@@ -12,10 +12,11 @@ import classes from './governance.module.css';
 /** Shows an audit's findings and samples, with buttons to add a finding and to export the audit pack as HTML. */
 export function AuditDetails({ record }: SectionProps) {
   const t = useText();
+  const language = useLanguage();
   const audit = useQuery(governanceQueries.audit(record.id)).data;
   const saving = useMutation({
     mutationFn: () =>
-      savePdf(t, t.governance.packFile({ title: record.title }), governanceFiles.pack(record.id), 'html'),
+      savePdf(t, t.governance.packFile({ title: record.title }), governanceFiles.pack(record.id, language), 'html'),
   });
   if (audit === undefined) return null;
   return (

@@ -23,7 +23,7 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
       <h2>
         {label}{' '}
         <span className={classes.small}>
-          {[by !== '' && t.reports.by({ dimension: by }), ...report.where].filter(Boolean).join(' · ')}
+          {[report.grouping, ...report.where].filter(Boolean).join(' · ')}
         </span>
       </h2>
       <Group gap="0 12px" align="baseline">

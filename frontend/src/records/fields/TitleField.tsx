@@ -11,7 +11,7 @@ import { useFieldEdit } from './useFieldEdit';
 
 /**
  * A record's title as its heading, edited in place unless it is read-only: Enter or leaving the input saves, and Escape closes it. A sync
- * conflict in the title appears below for the user to resolve.
+ * conflict in the title appears below for the user to resolve. Each change of openSignal opens the input, as a click does.
  */
 export function TitleField({
   recordId,
