@@ -51,6 +51,7 @@ type ConfigFileInfo struct {
 	Size    int    `json:"size"`
 	Kind    string `json:"kind"`
 	Changed bool   `json:"changed"`
+	Label   string `json:"label,omitempty" doc:"the file's top-level label, if it has one"`
 }
 
 // ConfigFile is one file with its text.

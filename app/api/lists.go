@@ -311,6 +311,9 @@ func (se *Services) rowView(table *query.Table, row *query.Row) Row {
 	if view.Status != "" {
 		view.StatusLabel = se.Label(row.Kind, "status", view.Status)
 	}
+	if view.Category != "" {
+		view.CategoryLabel = se.Label(row.Kind, "category", view.Category)
+	}
 	view.Inactive = first(identity.FieldActive) == query.No
 	for _, role := range withoutNone(table.Values(row, "roles")) {
 		view.Roles = append(view.Roles, cmp.Or(se.Label(row.Kind, "roles", role), role))

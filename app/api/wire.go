@@ -122,6 +122,7 @@ type Row struct {
 	Owner         *Ref       `json:"owner"`
 	User          *Ref       `json:"user,omitempty" doc:"the person who uses the asset"`
 	Category      string     `json:"category,omitempty"`
+	CategoryLabel string     `json:"categoryLabel,omitempty" doc:"set if the category is a choice, and not free text"`
 	Tags          []string   `json:"tags"`
 	Roles         []string   `json:"roles,omitempty" doc:"the labels of a person's roles"`
 	Inactive      bool       `json:"inactive,omitempty" doc:"the person is inactive"`

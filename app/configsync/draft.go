@@ -102,7 +102,9 @@ func fileInfos(tree, published config.Tree) []api.ConfigFileInfo {
 	files := make([]api.ConfigFileInfo, 0, len(tree))
 	for name, text := range tree {
 		before, had := published[name]
-		files = append(files, api.ConfigFileInfo{Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text})
+		files = append(files, api.ConfigFileInfo{
+			Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text, Label: config.LabelOf(text),
+		})
 	}
 	slices.SortFunc(files, func(a, b api.ConfigFileInfo) int { return strings.Compare(a.Path, b.Path) })
 	return files

@@ -68,7 +68,7 @@ const terms = new Set(
 const programProperty = /^(key|kinds?|state|status|op|action|field|type|rule|view|roles?|label|sentence|hint|detail)$/;
 
 /** API properties that people fill in, even if the value equals a term. */
-const nameProperty = /^(title|name|location)$/;
+const nameProperty = /^(title|name|location|category)$/;
 
 const normalise = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
@@ -115,6 +115,7 @@ export class SiteData {
       for (const item of value) this.add(item, property);
     } else if (typeof value === 'object' && value !== null) {
       for (const [name, item] of Object.entries(value)) this.add(item, name);
+      if ('type' in value && value.type === 'text' && 'value' in value) this.add(value.value, 'name');
     } else if (typeof value === 'string' && !programProperty.test(property)) {
       for (const phrase of [value, ...value.split('\n')].map(normalise)) {
         if (/\p{L}{2}/u.test(phrase) && (nameProperty.test(property) || !terms.has(phrase))) this.phrases.add(phrase);

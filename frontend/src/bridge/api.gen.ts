@@ -79,7 +79,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Articles with filters, sort and counts */
+        /** List articles with filters, sorting and counts */
         get: operations["list-articles"];
         put?: never;
         post?: never;
@@ -130,7 +130,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One article, rendered */
+        /** Get a rendered article */
         get: operations["get-article"];
         put?: never;
         post?: never;
@@ -283,7 +283,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The samples and findings of an audit */
+        /** Get the samples and findings of an audit */
         get: operations["get-audit"];
         put?: never;
         post?: never;
@@ -402,7 +402,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Progress of writing or reading a bundle */
+        /** Get the progress of a bundle export or import */
         get: operations["get-bundle-job"];
         put?: never;
         post?: never;
@@ -606,7 +606,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Incidents that a change may have caused */
+        /** List the incidents that a change may have caused */
         get: operations["get-aftermath"];
         put?: never;
         post?: never;
@@ -710,7 +710,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The published configuration and the draft */
+        /** Get the published configuration and the draft */
         get: operations["config-status"];
         put?: never;
         post?: never;
@@ -778,9 +778,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One file of the draft, or of a version */
+        /** Get a file of the draft or of a version */
         get: operations["get-config-file"];
-        /** Change a file of the draft */
+        /** Edit a file of the draft */
         put: operations["put-config-file"];
         post?: never;
         delete?: never;
@@ -830,7 +830,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Versions, newest first */
+        /** List the configuration's versions, newest first */
         get: operations["config-log"];
         put?: never;
         post?: never;
@@ -1069,7 +1069,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An event's steps, forecast and timeline */
+        /** Get an event's steps, forecast and timeline */
         get: operations["get-event"];
         put?: never;
         post?: never;
@@ -1376,7 +1376,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A control with its evidence */
+        /** Get a control with its evidence */
         get: operations["get-control"];
         put?: never;
         post?: never;
@@ -1958,7 +1958,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The pages of the manual */
+        /** List or search the pages of the manual */
         get: operations["manual"];
         put?: never;
         post?: never;
@@ -1975,7 +1975,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A picture of the manual */
+        /** Download an image from the manual */
         get: operations["manual-picture"];
         put?: never;
         post?: never;
@@ -1992,7 +1992,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A page of the manual */
+        /** Get a page of the manual */
         get: operations["manual-page"];
         put?: never;
         post?: never;
@@ -2111,7 +2111,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Kinds, fields, choices and sites */
+        /** Get the record types, fields, choices and sites */
         get: operations["meta"];
         put?: never;
         post?: never;
@@ -2162,7 +2162,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The record with a number */
+        /** Find a record by its number */
         get: operations["numbered"];
         put?: never;
         post?: never;
@@ -2248,7 +2248,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** People with filters, sort and counts */
+        /** List people with filters, sorting and counts */
         get: operations["list-people"];
         put?: never;
         post?: never;
@@ -2265,7 +2265,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One record with all its fields */
+        /** Get a record with all its fields */
         get: operations["get-person"];
         put?: never;
         post?: never;
@@ -2316,7 +2316,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sites to which this device may move tickets */
+        /** List the sites to which this device may move tickets */
         get: operations["list-places"];
         put?: never;
         post?: never;
@@ -2401,7 +2401,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The versions and readers of a policy */
+        /** Get the versions and readers of a policy */
         get: operations["get-policy"];
         put?: never;
         post?: never;
@@ -2574,7 +2574,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Records of any kind with their values, filters, sort and counts */
+        /** List records of any kind with filters, sorting and counts */
         get: operations["list-records"];
         put?: never;
         post?: never;
@@ -2642,7 +2642,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One record with all its fields */
+        /** Get a record with all its fields */
         get: operations["get-record"];
         put?: never;
         /** Create a record */
@@ -2779,7 +2779,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Prices, rates and shares of a contract, licence, supply, budget or customer over time */
+        /** Get the history of prices, rates and shares of a contract, licence, consumable, budget or customer */
         get: operations["get-billing-history"];
         put?: never;
         post?: never;
@@ -2830,7 +2830,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who changed what, when, on which device */
+        /** Get a record's edit history with authors, times and devices */
         get: operations["record-history"];
         put?: never;
         post?: never;
@@ -3291,7 +3291,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Published runbooks */
+        /** List the published runbooks */
         get: operations["list-runbooks"];
         put?: never;
         post?: never;
@@ -3342,7 +3342,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Services with filters, sort and counts */
+        /** List services with filters, sorting and counts */
         get: operations["list-services"];
         put?: never;
         post?: never;
@@ -3376,7 +3376,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether this device has a site */
+        /** Get this device's setup status */
         get: operations["setup"];
         put?: never;
         post?: never;
@@ -3478,7 +3478,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sites with filters, sort and counts */
+        /** List sites with filters, sorting and counts */
         get: operations["list-sites"];
         put?: never;
         post?: never;
@@ -3495,7 +3495,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One record with all its fields */
+        /** Get a record with all its fields */
         get: operations["get-site"];
         put?: never;
         post?: never;
@@ -3648,7 +3648,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Enrolled devices */
+        /** List the enrolled devices */
         get: operations["sync-devices"];
         put?: never;
         post?: never;
@@ -3904,7 +3904,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Records that had other numbers before the cluster was recovered */
+        /** List the records that were renumbered when the cluster was recovered */
         get: operations["sync-renumbered"];
         put?: never;
         post?: never;
@@ -4023,7 +4023,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Teams with filters, sort and counts */
+        /** List teams with filters, sorting and counts */
         get: operations["list-teams"];
         put?: never;
         post?: never;
@@ -4040,7 +4040,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One record with all its fields */
+        /** Get a record with all its fields */
         get: operations["get-team"];
         put?: never;
         post?: never;
@@ -4057,7 +4057,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Incidents and requests with filters, sort and counts */
+        /** List incidents and requests with filters, sorting and counts */
         get: operations["list-tickets"];
         put?: never;
         post?: never;
@@ -4074,7 +4074,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The form of a new ticket, with templates */
+        /** Get the form and templates for a new ticket */
         get: operations["ticket-form"];
         put?: never;
         post?: never;
@@ -4211,7 +4211,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes that may have caused a ticket */
+        /** List the changes that may have caused a ticket */
         get: operations["list-recent-changes"];
         put?: never;
         post?: never;
@@ -4306,7 +4306,7 @@ export interface components {
             incident: components["schemas"]["RecordSummary"];
         };
         Agenda: {
-            /** @description you are among those present */
+            /** @description you are an attendee */
             attending: boolean;
             /** @description you are its chair */
             chairing: boolean;
@@ -4432,7 +4432,7 @@ export interface components {
             remarks: components["schemas"]["ArticleFeedback"][];
             /**
              * Format: date-time
-             * @description since when its review is due
+             * @description when the review became due
              */
             reviewOn?: string;
         };
@@ -4586,14 +4586,14 @@ export interface components {
             file: string;
             /**
              * Format: int64
-             * @description attached files in it
+             * @description the number of attachments in the backup
              */
             files: number;
             /** Format: int64 */
             spaces: number;
             /**
              * Format: int64
-             * @description the number of tentative edits in it
+             * @description the number of tentative edits in the backup
              */
             waiting: number;
         };
@@ -4698,7 +4698,7 @@ export interface components {
             budget: components["schemas"]["Ref"];
             /**
              * Format: int64
-             * @description its share for the months that have begun
+             * @description the pro rata budget for the months that have begun
              */
             due: number;
             /**
@@ -4938,6 +4938,8 @@ export interface components {
             /** Format: date-time */
             at: string;
             category?: string;
+            /** @description set if the category is a choice, and not free text */
+            categoryLabel?: string;
             /** Format: date-time */
             changedAt: string;
             /** Format: int64 */
@@ -5020,7 +5022,7 @@ export interface components {
             caused: number;
             /**
              * Format: int64
-             * @description how many further ones there are
+             * @description the number of further incidents
              */
             more: number;
             /**
@@ -5113,12 +5115,12 @@ export interface components {
             recoveries: components["schemas"]["Recovery"][];
             /**
              * Format: date-time
-             * @description when the recovery key was made; null when there is none
+             * @description when the recovery key was created; null if there is none
              */
             recoveryKey: string | null;
         };
         CommitWaitInputBody: {
-            /** @description taken before writing; with it the answer lists the refused edits */
+            /** @description a mark taken before the edits; if given, the response lists the rejected edits */
             mark?: components["schemas"]["EditMark"];
             /**
              * Format: int64
@@ -5127,7 +5129,7 @@ export interface components {
             seconds?: number;
         };
         CommitWaitResult: {
-            /** @description the cluster has decided on all edits of this device */
+            /** @description the leader has committed or parked all edits of this device */
             agreed: boolean;
             /** @description this device's person is inactive, so its edits go to review */
             inactive?: boolean;
@@ -5200,6 +5202,8 @@ export interface components {
         ConfigFileInfo: {
             changed: boolean;
             kind: string;
+            /** @description the file's top-level label, if it has one */
+            label?: string;
             path: string;
             /** Format: int64 */
             size: number;
@@ -5384,20 +5388,20 @@ export interface components {
             pending: boolean;
             /** @description the signature and quoted history below an email */
             quoted?: string;
-            /** @description the same, rendered and sanitised */
+            /** @description the signature and quoted history, rendered and sanitised */
             quotedHtml?: string;
             /** @description retracted by its author; somebody may have read it */
             takenBack?: boolean;
             text: string;
         };
         CountedAsset: {
-            /** @description who saw it */
+            /** @description the people who recorded the asset as seen */
             by: string[];
             /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
-            /** @description where it should be */
+            /** @description the expected location */
             location: string;
             number?: string;
             /** @description it has edits that are not synced yet */
@@ -5477,9 +5481,9 @@ export interface components {
             total: number;
         };
         DayOfJobs: {
-            /** @description open ones that are not for today, next due first */
+            /** @description open tickets and tasks that are not planned for today, earliest due date first */
             others: components["schemas"]["JobView"][];
-            /** @description in the order of time and place */
+            /** @description sorted by time and location */
             today: components["schemas"]["JobView"][];
         };
         DepreciationSchedule: {
@@ -5565,7 +5569,7 @@ export interface components {
              */
             at: string | null;
             device: components["schemas"]["RecordSummary"];
-            /** @description the newest other ticket about it */
+            /** @description the most recent other ticket about the asset */
             last: components["schemas"]["RecordSummary"] | null;
             /** @description the job names no asset, but its requester uses this one */
             presumed?: boolean;
@@ -5703,7 +5707,7 @@ export interface components {
             changes: components["schemas"]["MutationRequest"][] | null;
         };
         EditMark: {
-            /** @description pass it to settle, which then reports the later edits that were refused */
+            /** @description pass it to settle, which then reports the later edits that were rejected */
             after: string[] | null;
         };
         Emergencies: {
@@ -5731,7 +5735,7 @@ export interface components {
             name: string;
         };
         EntryInputBody: {
-            /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
+            /** @description the item ids of its attachments; if omitted, a reply includes those of your files that its text mentions */
             files?: string[];
             /** @description generated by the client, so that a retry does not create a duplicate */
             item?: string;
@@ -5859,12 +5863,12 @@ export interface components {
             label: string;
         };
         Failure: {
-            /** @description what happened, for programs; codes are only ever added */
+            /** @description a machine-readable error code; existing codes never change */
             code: string;
-            /** @description what happened and what to do, for people */
+            /** @description a human-readable message that says what happened and what to do */
             detail: string;
             errors?: components["schemas"]["FailureDetail"][];
-            /** @description the operation that failed, for engineers */
+            /** @description the operation that failed, for troubleshooting */
             op?: string;
             /** Format: int64 */
             status: number;
@@ -5988,21 +5992,18 @@ export interface components {
             here: number;
         };
         FirstSiteInputBody: {
-            /** @description begin with Berlin office hours and German holidays */
+            /** @description start with Berlin business hours and German public holidays */
             berlinCalendar?: boolean;
             /** @description two to six capital letters or digits, starting with a letter; used in ticket numbers */
             code: string;
-            /** @description what this device is called; defaults to the computer's name */
+            /** @description the device's name; defaults to the computer's name */
             device?: string;
             /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
             encrypt?: boolean;
-            /**
-             * @description the language of the configuration, the starter pack and the sample organisation; defaults to English
-             * @enum {string}
-             */
+            /** @description the language of the configuration, the starter pack and the sample organisation; defaults to English */
             language?: string;
             name: string;
-            /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
+            /** @description unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters */
             passphrase?: string;
             person: string;
             sample?: boolean;
@@ -6452,7 +6453,7 @@ export interface components {
             firing: number;
             /**
              * Format: int64
-             * @description how many more the tool left out
+             * @description the number of further alerts that the monitoring tool omitted
              */
             unlisted: number;
         };
@@ -6486,10 +6487,10 @@ export interface components {
             id: string;
             /** @description the invited person */
             person?: components["schemas"]["Ref"];
-            /** @description the same as a PNG picture, base64 */
+            /** @description the invitation as a base64-encoded PNG image */
             qrPng?: string;
             role: string;
-            /** @description shown once */
+            /** @description shown only once */
             text?: string;
             /** Format: date-time */
             used: string | null;
@@ -6552,7 +6553,7 @@ export interface components {
              * @description minutes of all visits
              */
             travel: number;
-            /** @description in the order in which they began, those for the record's tasks among them */
+            /** @description sorted by start time, including the visits for the record's tasks */
             visits: components["schemas"]["VisitView"][];
             /**
              * Format: int64
@@ -6567,7 +6568,7 @@ export interface components {
             invite: string;
             /** @description if false, fail without using the invitation when a person with a similar name exists */
             new?: boolean;
-            /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
+            /** @description unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters */
             passphrase?: string;
             person?: string;
         };
@@ -6765,7 +6766,7 @@ export interface components {
             callers?: boolean;
             /** @description the title of the outage that the first public update creates; defaults to the service's name */
             heading?: string;
-            /** @description whom you informed yourself, and how */
+            /** @description the people whom you informed directly, and how */
             others?: string;
             /** @description publish it on the status page */
             public?: boolean;
@@ -7010,7 +7011,7 @@ export interface components {
             expected?: string;
             /** @enum {string} */
             extent: "impaired" | "maintenance" | "down";
-            /** @description the same, sanitised */
+            /** @description the text as sanitised HTML */
             html: string;
             /** @description in Markdown */
             message: string;
@@ -7024,7 +7025,7 @@ export interface components {
         };
         PackSettings: {
             encrypted?: boolean;
-            /** @description of this computer, in which it is written anew each week */
+            /** @description a folder on this computer in which the pack is regenerated every week */
             folder?: string;
             /** @description the language of the pack, such as de */
             language?: string;
@@ -7032,7 +7033,7 @@ export interface components {
             passphrase?: string;
             /** @description an emergency role's id: only the plans in which it has a step */
             role?: string;
-            /** @description a site's code; all when left out */
+            /** @description a site's code; defaults to all */
             site?: string;
             /** @description why the pack is out of date */
             readonly trouble?: string;
@@ -7128,10 +7129,10 @@ export interface components {
             edit: string;
             /** @description missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes */
             lacks: string[];
-            /** @description made by a newer Holdfast; it is kept, and takes effect after an update */
+            /** @description made by a newer version of Holdfast; it is kept, and takes effect after an update */
             newer: boolean;
             record: components["schemas"]["Ref"];
-            /** @description what was typed */
+            /** @description the text that the user entered */
             texts: components["schemas"]["TypedText"][];
         };
         PendingEdits: {
@@ -7189,7 +7190,7 @@ export interface components {
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
-            /** @description it prevents the plan from being put into force */
+            /** @description the finding prevents the plan from being approved for use */
             blocks: boolean;
             sentence: string;
         };
@@ -7295,7 +7296,7 @@ export interface components {
             cost: string;
             /**
              * Format: int64
-             * @description hours a month
+             * @description hours per month
              */
             effort: number;
             risk: string;
@@ -7391,7 +7392,7 @@ export interface components {
             field: string;
             label: string;
             proposed: string[];
-            /** @description left out for the edit's own record */
+            /** @description omitted for the edit's own record */
             record?: components["schemas"]["Ref"];
             type: string;
         };
@@ -7431,7 +7432,7 @@ export interface components {
         };
         Readiness: {
             contradictions: components["schemas"]["ObjectiveConflict"][];
-            /** @description those that apply here first */
+            /** @description plans that apply at this site come first */
             plans: components["schemas"]["PlanReadiness"][];
             /**
              * Format: int64
@@ -7446,7 +7447,7 @@ export interface components {
             sentence: string;
         };
         ReassignInputBody: {
-            /** @description the id of an approver who has not answered yet; left out when there is no approver */
+            /** @description the id of an approver who has not voted yet; omitted if there is no approver */
             from?: string;
             /** @description the id of the active person who decides instead */
             to: string;
@@ -7535,6 +7536,8 @@ export interface components {
         RecordRow: {
             assignee: components["schemas"]["Ref"] | null;
             category?: string;
+            /** @description set if the category is a choice, and not free text */
+            categoryLabel?: string;
             /** Format: date-time */
             changedAt: string;
             /** Format: int64 */
@@ -7634,7 +7637,7 @@ export interface components {
             rto: number;
         };
         RecoveryKey: {
-            /** @description shown once and kept nowhere */
+            /** @description shown only once and never stored */
             key: string;
         };
         RecoveryStep: {
@@ -7772,10 +7775,10 @@ export interface components {
             before?: components["schemas"]["ReportRow"];
             /**
              * Format: int64
-             * @description 1: more is better, -1: less is, 0: neither
+             * @description 1: higher is better; -1: lower is better; 0: neutral
              */
             better: number;
-            /** @description as display text */
+            /** @description the display name of the field or period by which the rows are grouped */
             by: string;
             /**
              * Format: int64
@@ -7787,6 +7790,8 @@ export interface components {
             detail: string;
             /** Format: date-time */
             from?: string;
+            /** @description the grouping as a phrase that follows the label in a title, such as by priority */
+            grouping?: string;
             label: string;
             name: string;
             /** @description data that is not included, and why */
@@ -8002,7 +8007,7 @@ export interface components {
              * @description the future handover from which the last edit applies
              */
             changesAt?: string;
-            /** @description the active ones in their order, as last edited */
+            /** @description the active members in rotation order, as last edited */
             members: components["schemas"]["Ref"][];
             rota: components["schemas"]["RecordSummary"];
             shifts: components["schemas"]["ShiftView"][];
@@ -8010,7 +8015,7 @@ export interface components {
             zone: string;
         };
         RotationOrderInputBody: {
-            /** @description ids; members who are left out follow in their present order */
+            /** @description the members' ids; omitted members follow in their current order */
             members: string[] | null;
         };
         RoundView: {
@@ -8021,13 +8026,15 @@ export interface components {
             open: boolean;
             /**
              * Format: int64
-             * @description how many devices it found
+             * @description the number of devices found
              */
             seen: number;
         };
         Row: {
             assignee: components["schemas"]["Ref"] | null;
             category?: string;
+            /** @description set if the category is a choice, and not free text */
+            categoryLabel?: string;
             /** Format: date-time */
             changedAt: string;
             /** Format: int64 */
@@ -8303,7 +8310,7 @@ export interface components {
             took: string;
         };
         Secrets: {
-            /** @description opens the encrypted data folder */
+            /** @description unlocks the encrypted data folder */
             recoveryCode?: string;
             /** @description recovers the cluster when its nodes are lost */
             recoveryKey?: string;
@@ -8382,7 +8389,6 @@ export interface components {
         Settings: {
             /** @enum {string} */
             density: "comfortable" | "compact";
-            /** @enum {string} */
             language: string;
             /** @description look for devices of the site on the local network */
             nearby: boolean;
@@ -8399,13 +8405,13 @@ export interface components {
             person?: components["schemas"]["Ref"];
             /** @description false until the first-run setup is complete */
             ready: boolean;
-            /** @description the recovery code of a folder that was just encrypted; shown this once */
+            /** @description the recovery code of a folder that was just encrypted; shown only once */
             recovery?: string;
             site?: components["schemas"]["SiteName"];
             /** @description secrets created with keep=true are not yet confirmed as written down; see /setup/secrets */
             unwritten?: boolean;
             version: string;
-            /** @description says that this device's data was erased, and on whose order */
+            /** @description a notice that this device's data was erased, and who ordered it */
             wiped?: string;
             /** @description the IANA time zone in which times are shown and read: the site's, or else this computer's */
             zone: string;
@@ -8456,7 +8462,7 @@ export interface components {
         SiteName: {
             code: string;
             name: string;
-            /** @description the site's IANA time zone, given by /setup; left out if the site has none */
+            /** @description the site's IANA time zone, returned by /setup; omitted if the site has none */
             zone?: string;
         };
         SourceToken: {
@@ -8591,7 +8597,7 @@ export interface components {
             elsewhere: components["schemas"]["CountedAssets"];
             /**
              * Format: int64
-             * @description devices that should be there
+             * @description the devices expected at this location
              */
             expected: number;
             /** @description seen at their recorded location */
@@ -8836,9 +8842,9 @@ export interface components {
         TicketMove: {
             code: string;
             name: string;
-            /** @description its number there, once it has one */
+            /** @description the ticket's number at the other site, once it is assigned */
             number?: string;
-            /** @description the ticket there, when this device holds that site */
+            /** @description the ticket at the other site, if this device syncs that site */
             ticket?: components["schemas"]["Ref"];
         };
         TicketView: {
@@ -8925,7 +8931,7 @@ export interface components {
             successful: number;
         };
         Traffic: {
-            /** @description the last 20 each way */
+            /** @description the last 20 incoming and the last 20 outgoing messages */
             lines: components["schemas"]["TrafficLine"][];
         };
         TrafficLine: {
@@ -8995,7 +9001,7 @@ export interface components {
         UnlockInputBody: {
             /** @description the folder's passphrase; together with recoveryCode, its new passphrase */
             passphrase?: string;
-            /** @description when nothing else opens the folder */
+            /** @description unlocks the folder if the passphrase and the keyring are unavailable */
             recoveryCode?: string;
         };
         UntestedService: {
@@ -9009,7 +9015,7 @@ export interface components {
             /** @description the file is already attached to the record */
             attached: boolean;
             item: string;
-            /** @description the name that it will have */
+            /** @description the attachment's file name */
             name: string;
             /**
              * Format: int64
@@ -9106,7 +9112,7 @@ export interface components {
             commits?: "lacking" | "all" | "none";
             /** @description the id of the target device; defaults to any device */
             for?: string;
-            /** @description leave attached files out */
+            /** @description exclude attachments */
             noFiles?: boolean;
             /**
              * Format: int64
@@ -13609,7 +13615,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A picture of the manual */
+            /** @description Download an image from the manual */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15509,7 +15515,7 @@ export interface operations {
     impact: {
         parameters: {
             query?: {
-                /** @description breaks: what breaks if it fails; needs: what it needs to work */
+                /** @description breaks: the records affected if it fails; needs: its dependencies */
                 direction?: "breaks" | "needs";
                 /** @description the maximum distance */
                 depth?: number;
@@ -16252,7 +16258,7 @@ export interface operations {
                 from?: string;
                 /** @description the end of the period, exclusive */
                 to?: string;
-                /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
+                /** @description a field, or day, week, month, quarter or year; time selects a suitable interval */
                 by?: string;
                 /** @description FIELD=VALUE; several values for one field match any of them */
                 where?: string[];
@@ -16311,7 +16317,7 @@ export interface operations {
                 from?: string;
                 /** @description the end of the period, exclusive */
                 to?: string;
-                /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
+                /** @description a field, or day, week, month, quarter or year; time selects a suitable interval */
                 by?: string;
                 /** @description FIELD=VALUE; several values for one field match any of them */
                 where?: string[];
@@ -16608,7 +16614,7 @@ export interface operations {
         parameters: {
             query?: {
                 q?: string;
-                /** @description all but alerts when left out */
+                /** @description defaults to all kinds except alerts */
                 kind?: string[];
                 limit?: number;
             };
@@ -16761,7 +16767,7 @@ export interface operations {
     "join-site": {
         parameters: {
             query?: {
-                /** @description keep the recovery code until it is written down: see /setup/secrets */
+                /** @description retain the recovery code until it is confirmed as written down; see /setup/secrets */
                 keep?: boolean;
             };
             header?: never;
@@ -16855,7 +16861,7 @@ export interface operations {
     "found-site": {
         parameters: {
             query?: {
-                /** @description make the recovery key, too, and keep it and the recovery code until they are written down: see /setup/secrets */
+                /** @description also create the recovery key, and retain it and the recovery code until they are confirmed as written down; see /setup/secrets */
                 keep?: boolean;
             };
             header?: never;
@@ -17737,7 +17743,7 @@ export interface operations {
     "make-recovery-key": {
         parameters: {
             query?: {
-                /** @description keep it until it is written down: see /setup/secrets */
+                /** @description retain the key until it is confirmed as written down; see /setup/secrets */
                 keep?: boolean;
             };
             header?: never;

@@ -29,7 +29,7 @@ export function RequestFormLinks({ service }: { service: string }) {
       <strong>{t.requests.ask}</strong>
       {forms.map((form) => (
         <Link key={form.key} to="/catalogue/$id/request/$form" params={{ id: service, form: form.key }}>
-          {form.label}
+          {t.term(form.label)}
         </Link>
       ))}
       {forms.length === 0 && (
@@ -124,7 +124,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
   const { send, onKey } = useSubmission(submit);
   const visibleQuestions = form.questions.filter((question) => check?.asked.includes(question.key) === true);
   return (
-    <Page title={form.label} narrow>
+    <Page title={t.term(form.label)} narrow>
       {/* Ctrl+Enter submits from any input in the form. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form
@@ -213,8 +213,9 @@ const labelWithPrice = (label: string, price: string | undefined) =>
 
 /** Renders the input for one question of a request form, according to its type, with any price in the label. */
 function Question({ question, answer, onAnswer, error }: QuestionProps) {
+  const t = useText();
   const common = {
-    label: labelWithPrice(question.label, question.price),
+    label: labelWithPrice(t.term(question.label), question.price),
     description: question.hint,
     withAsterisk: question.required,
     error,
@@ -228,7 +229,7 @@ function Question({ question, answer, onAnswer, error }: QuestionProps) {
         <Radio.Group {...common} value={answer} onChange={onAnswer}>
           <Stack gap={6} mt={6}>
             {(question.choices ?? []).map((choice) => (
-              <Radio key={choice.key} value={choice.key} label={labelWithPrice(choice.label, choice.price)} />
+              <Radio key={choice.key} value={choice.key} label={labelWithPrice(t.term(choice.label), choice.price)} />
             ))}
           </Stack>
         </Radio.Group>

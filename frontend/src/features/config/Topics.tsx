@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import type { ConfigFileInfo } from '@/bridge/api.gen';
+import { type Catalogue, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import classes from './config.module.css';
 import { isFolder, topics } from './topicList';
@@ -13,7 +14,12 @@ interface TopicsProps {
   onNewFile: (folder: string) => void;
 }
 
-const displayName = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, '').replaceAll('-', ' ');
+/** Returns a file's own label, the label of the record type that it is named after, or else its name without the extension. */
+function displayName(t: Catalogue, { path, label }: ConfigFileInfo): string {
+  if (label !== undefined) return t.term(label);
+  const name = path.replaceAll(/^.*\/|\.yaml$/g, '');
+  return lookUp<{ singular: string }>(t.kinds, name)?.singular ?? name;
+}
 
 /** Lists the configuration by topic, for users who do not know the file layout. */
 export function Topics({ files, only, onNewFile }: TopicsProps) {
@@ -29,7 +35,7 @@ export function Topics({ files, only, onNewFile }: TopicsProps) {
               .filter((file) => file.path.startsWith(path))
               .map((file) => (
                 <Link key={file.path} to="/configuration" search={{ file: file.path }}>
-                  {isFolder(path) ? displayName(file.path) : label(t)}
+                  {isFolder(path) ? displayName(t, file) : label(t)}
                 </Link>
               ))}
             {isFolder(path) && (

@@ -21,10 +21,7 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
   return (
     <section className={classes.tile} aria-label={[label, by, ...report.where].filter(Boolean).join(' · ')}>
       <h2>
-        {label}{' '}
-        <span className={classes.small}>
-          {[report.grouping, ...report.where].filter(Boolean).join(' · ')}
-        </span>
+        {label} <span className={classes.small}>{[report.grouping, ...report.where].filter(Boolean).join(' · ')}</span>
       </h2>
       <Group gap="0 12px" align="baseline">
         <Link

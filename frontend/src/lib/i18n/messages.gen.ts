@@ -2768,7 +2768,6 @@ export interface Messages {
     last12Months: string;
   };
   reports: {
-    by: (values: { dimension: string }) => string;
     title: string;
     dashboards: string;
     dashboard: string;

@@ -89,12 +89,13 @@ export function formatFieldValue(
 ): string {
   const { value, type, display } = field;
   if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return '';
-  if (Array.isArray(value))
-    return display !== undefined && display !== ''
-      ? display
-      : asList(value)
-          .map((one) => choiceLabel(choices, one))
-          .join(', ');
+  if (Array.isArray(value)) {
+    if (display === undefined || display === '')
+      return asList(value)
+        .map((one) => choiceLabel(t, choices, one))
+        .join(', ');
+    return type === 'choice' ? display.split(', ').map(t.term).join(', ') : display;
+  }
   switch (type) {
     case 'flag':
       return value === true ? t.common.yes : t.common.no;
@@ -108,7 +109,7 @@ export function formatFieldValue(
     case 'integer':
       return Number(value).toLocaleString(formatLocale(language));
     case 'choice':
-      return display !== undefined && display !== '' ? t.term(display) : choiceLabel(choices, rawText(value));
+      return display !== undefined && display !== '' ? t.term(display) : choiceLabel(t, choices, rawText(value));
     case 'ref':
       return display ?? '';
     default:
@@ -116,9 +117,10 @@ export function formatFieldValue(
   }
 }
 
-/** Returns the label of a choice, or the key itself if there is no such choice. */
-export function choiceLabel(choices: readonly Choice[], key: string): string {
-  return choices.find((one) => one.key === key)?.label ?? key;
+/** Returns the translated label of a choice, or the key itself if there is no such choice. */
+function choiceLabel(t: Catalogue, choices: readonly Choice[], key: string): string {
+  const label = choices.find((one) => one.key === key)?.label;
+  return label === undefined ? key : t.term(label);
 }
 
 /** Returns the value of an unset field: an empty list for a set, or else null. */

@@ -212,6 +212,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
       return ref === null ? <span className="faint">{t.tickets.unassignedCell}</span> : <PersonName name={ref.title} />;
     },
   });
+  const category = (r: RecordRow) => (r.categoryLabel === undefined ? (r.category ?? '') : t.term(r.categoryLabel));
   const status: Omit<RecordColumn, 'id' | 'label'> = {
     cellText: (r) => t.term(r.statusLabel ?? r.status ?? ''),
     extraWidth: iconWidth,
@@ -285,8 +286,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'category',
       label: t.tickets.category,
-      cellText: (r) => r.category ?? '',
-      cell: (r) => (r.category === undefined || r.category === '' ? unset : r.category),
+      cellText: category,
+      cell: (r) => (category(r) === '' ? unset : category(r)),
     },
     { id: 'site', label: t.tickets.site, cellText: (r) => r.site, unsorted: true, cell: (r) => r.site },
     {
