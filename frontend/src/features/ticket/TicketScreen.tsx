@@ -9,8 +9,7 @@ import type { MutationRequest, TicketView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useRecordEdits } from '@/state/edits';
-import { writeDraft } from '@/state/drafts';
-import { newId } from '@/lib/ids';
+import { appendToDraft } from '@/records/conversation/composerDraft';
 import { useText } from '@/state/language';
 import { ticketReturnAddress } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
@@ -127,7 +126,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     }),
   ]);
   const prefillComposer = (entryKind: ComposerKind) => (text: string) => {
-    writeDraft(`${ticket.id}/${entryKind}`, { item: newId(), text });
+    appendToDraft(ticket.id, entryKind, text);
     setComposerKey((n) => n + 1);
     focusComposer(entryKind);
   };

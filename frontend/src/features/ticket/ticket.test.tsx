@@ -77,7 +77,7 @@ async function openTicket(ticketView: TicketView, more: Record<string, unknown> 
 }
 
 describe('the ticket page', () => {
-  it("inserts a known error's workaround into a reply and links the problem", async () => {
+  it("adds a known error's workaround to the typed reply and links the problem", async () => {
     const cause = { id: 'p1', kind: 'problem', number: 'PRB-LYO-00001', provisional: '', title: 'A timer' };
     const requests = await openTicket(
       makeTicket({
@@ -98,8 +98,9 @@ describe('the ticket page', () => {
       },
     );
     expect(await screen.findByText('Dial in again')).toBeVisible();
+    await userEvent.type(screen.getByPlaceholderText('Write to the requester…'), 'Hi Eva,');
     await userEvent.click(screen.getByRole('button', { name: 'Insert into reply' }));
-    expect(await screen.findByDisplayValue('Dial in again')).toBeVisible();
+    expect(await screen.findByDisplayValue(/Dial in again/)).toHaveValue('Hi Eva,\n\nDial in again');
     await waitFor(() => {
       expect(
         requests.find((request) => request.path === '/records/r1/links' && request.method === 'POST')?.body,

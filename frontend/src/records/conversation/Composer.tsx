@@ -9,24 +9,15 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
-import { type Mention, mentionMutations, useMentions } from './mentions';
+import { mentionMutations, useMentions } from './mentions';
 import { Presence } from './Presence';
 import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
 import { ComposerFiles } from './ComposerFiles';
-import { type DraftFile, useDraftFiles } from './useDraftFiles';
+import { type Draft, emptyDraft, isDraft, withParagraph } from './composerDraft';
+import { useDraftFiles } from './useDraftFiles';
 
 export type ComposerKind = 'reply' | 'note';
-
-interface Draft {
-  /** the entry's ID, generated once per draft so that a retry does not create a duplicate */
-  item: string;
-  text: string;
-  /** the field edits that came with a canned response, and their descriptions */
-  along?: { changes: MutationRequest[]; says: string[] };
-  mentions?: Mention[];
-  files?: DraftFile[];
-}
 
 /** A reply or note as it is stored. Without a list of files, the text determines which files are sent with a reply. */
 export interface NewEntry {
@@ -34,14 +25,6 @@ export interface NewEntry {
   item: string;
   files?: string[];
 }
-
-function isDraft(value: unknown): value is Draft {
-  return (
-    typeof value === 'object' && value !== null && 'item' in value && 'text' in value && typeof value.text === 'string'
-  );
-}
-
-const emptyDraft: Draft = { item: '', text: '' };
 
 interface ComposerProps {
   id: string;
@@ -117,7 +100,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
     setDraft({ ...draft, item: draft.item || newId(), text, mentions: [...(draft.mentions ?? []), mention] });
   });
   const add = (more: string) => {
-    setDraft({ ...draft, item: draft.item || newId(), text: `${draft.text.trimEnd()}\n\n${more}`.trimStart() });
+    setDraft(withParagraph(draft, more));
     setAdditions(additions + 1);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {

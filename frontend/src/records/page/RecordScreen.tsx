@@ -5,8 +5,7 @@ import { api } from '@/bridge/api';
 import type { MutationRequest, KindDetail, RecordDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
-import { newId } from '@/lib/ids';
-import { writeDraft } from '@/state/drafts';
+import { appendToDraft } from '@/records/conversation/composerDraft';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -90,7 +89,7 @@ function LoadedRecordScreen({
     setWriting((previous) => ({ ...previous, kind: next, signal: previous.signal + 1 }));
   };
   const prefillNote = (text: string) => {
-    writeDraft(`${record.id}/note`, { item: newId(), text });
+    appendToDraft(record.id, 'note', text);
     setWriting((previous) => ({ kind: 'note', round: previous.round + 1, signal: previous.signal + 1 }));
   };
   useMarkMentionRead(record);

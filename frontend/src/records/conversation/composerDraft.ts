@@ -1,0 +1,36 @@
+import type { MutationRequest } from '@/bridge/api.gen';
+import { newId } from '@/lib/ids';
+import { readDraft, writeDraft } from '@/state/drafts';
+import type { Mention } from './mentions';
+import type { DraftFile } from './useDraftFiles';
+
+/** An unsent reply or note. */
+export interface Draft {
+  /** the entry's ID, generated once per draft so that a retry does not create a duplicate */
+  item: string;
+  text: string;
+  /** the field edits that came with a canned response, and their descriptions */
+  along?: { changes: MutationRequest[]; says: string[] };
+  mentions?: Mention[];
+  files?: DraftFile[];
+}
+
+export function isDraft(value: unknown): value is Draft {
+  return (
+    typeof value === 'object' && value !== null && 'item' in value && 'text' in value && typeof value.text === 'string'
+  );
+}
+
+export const emptyDraft: Draft = { item: '', text: '' };
+
+/** Returns the draft with `text` as a new paragraph at its end. */
+export function withParagraph(draft: Draft, text: string): Draft {
+  return { ...draft, item: draft.item || newId(), text: `${draft.text.trimEnd()}\n\n${text}`.trimStart() };
+}
+
+/** Adds a paragraph to a record's unsent reply or note, keeping what was typed. A composer shows it once it is mounted again. */
+export function appendToDraft(record: string, kind: 'reply' | 'note', text: string): void {
+  const key = `${record}/${kind}`;
+  const stored = readDraft(key);
+  writeDraft(key, withParagraph(isDraft(stored) ? stored : emptyDraft, text));
+}
