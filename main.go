@@ -40,7 +40,8 @@ func run() int {
 // setCrashOutput makes the runtime also write crash reports to a file.
 func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) }
 
-// runWindow runs the desktop application on a data folder until its window is closed.
+// runWindow runs the desktop application on a data folder until its window is closed. Meanwhile it serves the control endpoint, through
+// which other Holdfast processes reach the API or bring the window to the front.
 func runWindow(ctx context.Context, w command.WindowOptions) (err error) {
 	p, err := program.Open(ctx, program.Config{
 		Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log,

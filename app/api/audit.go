@@ -38,12 +38,12 @@ func (s *Server) exportHistory(_ context.Context, _ *None) (*huma.StreamResponse
 	return Download("application/x-ndjson", "holdfast-history.jsonl", v.Audit.History), nil
 }
 
-// HandleExport registers a POST operation that responds with a file.
+// HandleExport registers a POST operation that responds with a file. handle must convert its own errors with ProblemFrom.
 func HandleExport[I any](router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
 	registerStream(router, http.MethodPost, path, id, summary, media, handle)
 }
 
-// HandleDownload registers a GET operation that responds with a file.
+// HandleDownload registers a GET operation that responds with a file. handle must convert its own errors with ProblemFrom.
 func HandleDownload[I any](
 	router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {

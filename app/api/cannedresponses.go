@@ -89,7 +89,8 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 	}), nil
 }
 
-// placeholderResolver returns a function that resolves template placeholders for a record and the actor.
+// placeholderResolver returns a function that gives the text of a placeholder in a canned response or macro for a record. "me" is the
+// actor's name, and "number" falls back to the provisional number.
 func placeholderResolver(v *Services, state *record.State) func(placeholder string) string {
 	resolve := v.Desk.Automation().Placeholders(state)
 	return func(placeholder string) string {

@@ -154,7 +154,8 @@ func newerVersionChecks(v *Services) []Check {
 // newerVersionScanLimit is the number of tentative edits examined per space, oldest first.
 const newerVersionScanLimit = 200
 
-// recoveryChecks checks that there is a recovery key and a recent backup. Only nodes need them.
+// recoveryChecks returns two health checks, passed or failed: that there is a recovery key, and that the newest backup is less than a week
+// old. It returns nil on a device that is not a node.
 func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil

@@ -417,6 +417,7 @@ const maxEnumerated = 12
 // Enumerate joins words with commas for a message, and shortens a long list to "… and 3 more".
 func Enumerate(words []string) i18n.Text { return enumerate(i18n.Each(i18n.Verbatim, words)) }
 
+// enumerate joins texts with commas for a message. It shortens a long list to "… and 3 more", and returns "none yet" for an empty one.
 func enumerate(items []i18n.Text) i18n.Text {
 	if len(items) == 0 {
 		return i18n.T("api.noneYet", "none yet")

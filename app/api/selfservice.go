@@ -20,7 +20,8 @@ func (se *Services) RecordByNumber(number string) *record.State {
 	return se.Desk.Records().Get(row.ID)
 }
 
-// CreationFromTemplate returns a new record filled from a template. It has no fields if the template does not exist.
+// CreationFromTemplate returns a request to create a record with a template's fields and tasks. It saves nothing, and the request has no
+// fields if the template does not exist.
 func (se *Services) CreationFromTemplate(kind, key string) (desk.Creation, error) {
 	c := desk.Creation{
 		Kind: kind, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}, Tasks: se.Config.Published().Tasks(kind, key),

@@ -25,6 +25,7 @@ func translated(body any, locale i18n.Locale) any {
 
 var textType, failureType = reflect.TypeFor[i18n.Text](), reflect.TypeFor[Failure]()
 
+// translateValue returns value with every i18n.Text and Failure message inside it translated. It copies the parts that it changes.
 func translateValue(value reflect.Value, locale i18n.Locale) reflect.Value {
 	t := value.Type()
 	if !containsText(t) || value.IsZero() {
@@ -86,6 +87,7 @@ func containsText(t reflect.Type) bool {
 	return known.(bool)
 }
 
+// reachesText computes containsText without the cache. seen holds the types already visited, so that recursive types end the search.
 func reachesText(t reflect.Type, seen map[reflect.Type]bool) bool {
 	if translatable := t == textType || t == failureType; translatable || seen[t] {
 		return translatable

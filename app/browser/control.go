@@ -31,8 +31,8 @@ type Control struct {
 // socketBytesMax limits the length of a socket's path. The shortest sun_path on supported systems has 104 bytes.
 const socketBytesMax = 100
 
-// socketPath returns the path of a data folder's socket. It is inside the folder or, if that path is too long, in a private temporary
-// folder named after the path's hash.
+// socketPath returns the path of a data folder's control socket. It is inside the folder or, if that path is too long, in a private
+// temporary folder named after the path's hash, which socketPath creates.
 func socketPath(folder string) (string, error) {
 	absolute, err := filepath.Abs(folder)
 	if err != nil {

@@ -225,7 +225,8 @@ func (i *importer) importAll(ctx context.Context) error {
 	return nil
 }
 
-// inspect describes a file's content without importing it.
+// inspect adds an uploaded part and a summary of its content to the job's result, without importing it. An invalid file is recorded as
+// refused and does not end the job.
 func (i *importer) inspect(ctx context.Context, a *upload) error {
 	if err := a.checkComplete(); err != nil {
 		return i.recordRefusal(ctx, a, err)

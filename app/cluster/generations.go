@@ -116,7 +116,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 // formerNodes returns the nodes that recoveries have left behind.
 func (r *Replica) formerNodes() map[record.DeviceID]bool { return FormerNodes(r.Generations) }
 
-// IsExcluded reports whether a device is revoked, or is a node that a recovery has left behind.
+// IsExcluded reports whether a device is revoked, is the desktop of an inactive person, or is a node that a recovery has left behind.
 func (r *Replica) IsExcluded(device record.DeviceID) bool {
 	return r.Roster.isRevoked(device) || r.formerNodes()[device]
 }

@@ -608,9 +608,9 @@ func keyWithLabel(key, label string) i18n.Text {
 	return i18n.T("command.keyWithLabel", "{{.key}} ({{.label}})", "key", key, "label", i18n.Term(label))
 }
 
-// resolveRecordID finds exactly one record by current or former number, with or without leading zeros, or by its full title, within kind if
-// that is given. An id is returned without checking that the record exists. It fails with fault.NotFound, or with fault.Conflict if several
-// records match.
+// resolveRecordID returns the id of the record that word names, within kind if that is given: by current or former number, with or without
+// leading zeros, by its full title, or else as the only hit of a text search. An id is returned without checking that the record exists.
+// It fails with fault.NotFound, or with fault.Conflict if several records match.
 func resolveRecordID(ctx context.Context, conn *client, word, kind string) (string, error) {
 	if id, err := uuid.Parse(word); err == nil {
 		return id.String(), nil
@@ -658,7 +658,7 @@ func displayNumber(hit api.SearchHit) string {
 }
 
 // bestMatches returns the hits that match a word most exactly. A full number or title beats a number without its zeros, and a ticket's
-// own number beats one that it had in another system.
+// own number beats a former one. If no number or title matches, it returns all hits, or none for a word that consists of digits.
 func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 	own := func(same func(number, word string) bool) func(api.SearchHit) bool {
 		return func(hit api.SearchHit) bool { return same(displayNumber(hit), word) }

@@ -40,7 +40,8 @@ func (e *environment) auditCommand() *cobra.Command {
 	return c
 }
 
-// verifyAuditFile verifies an exported history or an audit pack. The command exits with ExitFindings if it was altered.
+// verifyAuditFile verifies an exported history or an audit pack, and prints what was verified in each space. The command exits with
+// ExitFindings if the file was altered.
 func (e *environment) verifyAuditFile(path string) error {
 	file, err := os.Open(path)
 	if err != nil {

@@ -65,7 +65,8 @@ func escapeGlob(path string) string {
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(path)
 }
 
-// readBundles uploads bundle files and imports them, or only describes them if inspect is true.
+// readBundles uploads bundle files, imports them or only inspects them if inspect is true, and prints the result. If a file is refused,
+// the others are still read, and it returns the first problem as an error.
 func (e *environment) readBundles(ctx context.Context, conn *client, args []string, inspect bool) error {
 	files, err := expandPartFiles(args)
 	if err != nil {

@@ -84,6 +84,7 @@ func describeFlag(flag *pflag.Flag) i18n.Text {
 	return i18n.T("command.helpDefault", "{{.description}} (default: {{.value}})", "description", flag.Usage, "value", flag.DefValue)
 }
 
+// describeFlagError turns pflag's error for an unknown flag, a missing value or an invalid value into a translatable message.
 func describeFlagError(err error) i18n.Text {
 	if unknown, is := errors.AsType[*pflag.NotExistError](err); is {
 		dashes := "--"

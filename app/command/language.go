@@ -38,6 +38,7 @@ func languageTags() []string {
 	return tags
 }
 
+// languageChoices lists the supported language tags as alternatives for a message, such as "en or de".
 func languageChoices() i18n.Text { return i18n.Or(i18n.Each(i18n.Verbatim, languageTags())...) }
 
 // defaultSiteLanguage returns the language of a site that is created without --language.

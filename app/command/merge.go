@@ -35,8 +35,8 @@ func (e *environment) mergeCommand() *cobra.Command {
 	return c
 }
 
-// merge merges tickets into another in one operation, or separates them if into is "". A dry run comes first, so nothing changes if any
-// ticket is refused.
+// merge merges the tickets that words name into another, or separates them if into is "". It then waits for the commit and prints the
+// target, or the first separated ticket. A dry run comes first, so nothing changes if any ticket is refused.
 func (e *environment) merge(ctx context.Context, conn *client, words []string, into string) error {
 	var value any // nil separates them
 	shown := words[0]

@@ -262,7 +262,8 @@ func (e *environment) showCommand() *cobra.Command {
 	}
 }
 
-// findRecord fetches a record by id, number, former number or exact title. kind restricts the search unless it is "".
+// findRecord fetches a record by id, number, former number or title, or else as the only hit of a text search. kind restricts the search
+// unless it is "".
 func findRecord(ctx context.Context, conn *client, word, kind string) (*api.RecordDetail, error) {
 	id, err := resolveRecordID(ctx, conn, word, kind)
 	if err != nil {

@@ -220,7 +220,8 @@ func addRecoveryKeyFileFlag(locale i18n.Locale, c *cobra.Command, file *string) 
 	)
 }
 
-// makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.
+// makeRecoveryKey creates a new recovery key for the cluster, which invalidates the previous one. It writes the key to a new file, or
+// prints it to standard error if file is "".
 func (e *environment) makeRecoveryKey(ctx context.Context, conn *client, file string) error {
 	var created api.RecoveryKey
 	if err := conn.call(ctx, http.MethodPost, "/sync/recovery-key", nil, &created); err != nil {

@@ -69,8 +69,8 @@ type removal struct {
 	Deleted  bool      `json:"deleted"`
 }
 
-// planRemoval lists what would be deleted. All of a user's windows share the web view's folders, so those are only included for the
-// default data folder.
+// planRemoval lists what remove-data would delete and keep, with a warning if data may exist only here. It fails if Holdfast is running on
+// the folder. withWebView adds the web view's folders, which all of a user's windows share, so it is set only for the default data folder.
 func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*removal, error) {
 	folder, err := filepath.Abs(e.data)
 	if err != nil || !isDataFolder(folder) {

@@ -310,7 +310,8 @@ func (e *environment) serveCommand() *cobra.Command {
 	return c
 }
 
-// serveUntilDone serves p to browsers, commands and the gateway until ctx ends, and then closes p.
+// serveUntilDone serves p to browsers and commands until ctx ends, and then closes p. If the flags ask for it, it also runs the gateway and
+// watches the inventory folder. Once it is serving, it prints the addresses and writes the ready file, if one is named.
 func (e *environment) serveUntilDone(
 	ctx context.Context, p *program.Program, listen, ready string, gatewayOptions gatewayFlags,
 ) (err error) {
@@ -493,7 +494,7 @@ func closeAfterError(p *program.Program, err error) error {
 }
 
 // createOrJoinCluster creates or joins a cluster, and returns the recovery code if the folder is encrypted. A node that already belongs
-// to a cluster stays in it.
+// to a cluster stays in it and is renamed if a device name is given; an invite to another cluster is then an error.
 func createOrJoinCluster(
 	ctx context.Context, p *program.Program, bootstrap bool, f api.SiteOptions, j api.JoinOptions,
 ) (recovery string, err error) {

@@ -257,7 +257,7 @@ func shortHash(commit config.Hash) string { return string(commit[:min(len(commit
 // Rulebook returns the desk's rules from the version in force.
 func (se *Service) Rulebook() *desk.Rulebook { return se.current.Load().rulebook }
 
-// Published returns the labels and lists of the version in force.
+// Published returns the configuration in force as the API reads it: choices, templates, canned responses, macros, calendars and the like.
 func (se *Service) Published() api.PublishedConfig { return publishedConfig{se.current.Load().Value} }
 
 // The key and path of the import mapping for incident logs.
@@ -305,8 +305,8 @@ func (se *Service) Follow(ctx context.Context) {
 	se.retryIfRequested(ctx)
 }
 
-// applyPublished imports new publications and moves the published branch to the commit that the repository record names. An invalid
-// version is reported by Checks until another one arrives.
+// applyPublished imports new publications, puts the commit that the repository record names in force, and moves the published branch to
+// it. An invalid version is not put in force, and Checks reports it until another one arrives.
 func (se *Service) applyPublished(ctx context.Context) error {
 	se.mu.Lock()
 	defer se.mu.Unlock()

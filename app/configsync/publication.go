@@ -90,7 +90,8 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publ
 // maxPublishAttempts limits how often a publication is merged and submitted again after being overtaken.
 const maxPublishAttempts = 5
 
-// submit appends the edit that publishes the draft. If it returns a zero edit id, the result's state says why nothing was submitted.
+// submit squashes or merges the draft into one commit on top of the published version, validates it, and saves the edit that publishes it,
+// without waiting for the outcome. If it returns a zero edit id, the result's state says why nothing was submitted.
 func (se *Service) submit(ctx context.Context, message string) (api.Publication, record.EditID, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()

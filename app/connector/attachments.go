@@ -38,8 +38,8 @@ func (s *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice,
 	return entryfile.Of(source).Files(n.Item)
 }
 
-// withFilesPresent returns the notices whose files are all on this node. The others wait without using up their retries, because the
-// author's laptop may be offline for days.
+// withFilesPresent returns the notices whose files are all on this node. For the others it requests the files and records the delay with
+// awaitFiles. They wait without using up their retries, because the author's laptop may be offline for days.
 func (s *mailSender) withFilesPresent(
 	ctx context.Context, records *desk.RecordCache, notices []pendingNotice,
 ) (ready []pendingNotice, err error) {

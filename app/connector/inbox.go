@@ -67,7 +67,8 @@ func (r *mailReader) run(ctx context.Context) error {
 	}
 }
 
-// readFolder imports new messages first and those that failed before last, because a damaged one may end the connection.
+// readFolder imports the mailbox's unprocessed messages, then saves the bookmark and reports unreadable messages on the connection. New
+// messages come first and those that failed before last, because a damaged one may end the connection.
 func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error {
 	start := inbox.Resume(connection.DecodePosition[remote.Bookmark](r.progress()))
 	if start.Validity != r.bookmark.Validity { // the server has renumbered the folder
@@ -173,7 +174,8 @@ func rootCause(err error) error {
 	return err
 }
 
-// postpone queues a message that failed for another try. It returns an error if the messages behind it have to wait as well.
+// postpone queues a message that failed for another try, unless the server asks for a pause. It returns nil if only this message is at
+// fault, and otherwise an error, which makes the messages behind it wait as well.
 func (r *mailReader) postpone(uid imap.UID, cause error) error {
 	if remote.Backoff(cause) > 0 {
 		return cause

@@ -20,7 +20,7 @@ import (
 )
 
 // issueReports generates each scheduled report once for the week or month that has ended, and posts it as a reply on the report's
-// record. Watchers receive the reply and the file by mail.
+// record. Watchers receive the reply and the file by mail. A report with invalid settings gets a work note with the error instead.
 func (c *Connector) issueReports(ctx context.Context) error {
 	records := c.desk.CommittedRecords()
 	for _, report := range records.Find(reporting.KindReport, nil) {

@@ -13,7 +13,8 @@ import (
 // RaftLogAsidePrefix starts the name of a Raft log that was set aside.
 const RaftLogAsidePrefix = "raft.before-"
 
-// SetRaftLogAside renames the Raft log of a replaced cluster. It is never read again.
+// SetRaftLogAside renames the Raft log of a replaced cluster, so that it is never read again. It also deletes the pre-upgrade copy,
+// which holds the same log.
 func (f *Folder) SetRaftLogAside() error {
 	if err := upgrade.RemoveCopy(f.Dir); err != nil { // the pre-upgrade copy holds that log too
 		return err

@@ -156,8 +156,8 @@ func (h *host) onDomReady(context.Context) {
 	}
 }
 
-// onBeforeClose saves the window's placement, and lets the page save what was typed before the window closes. From here on nothing else
-// may use the window.
+// onBeforeClose saves the window's placement and stops the host's goroutines. If a page has loaded, the first call returns true to keep
+// the window open, asks the page to save what was typed, and quits once it has done so or closeTimeout has passed.
 func (h *host) onBeforeClose(ctx context.Context) bool {
 	if h.closing.Swap(true) {
 		return false

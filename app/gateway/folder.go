@@ -78,7 +78,8 @@ func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 	}
 }
 
-// Scan imports, oldest first, the files that have not changed since the previous scan. Other files may still be being written.
+// Scan imports, oldest first, the inventory files that have not changed since the previous scan, and moves them to the done or refused
+// folder. Other files may still be being written.
 func (f *Folder) Scan(ctx context.Context) error {
 	entries, err := fs.ReadDir(f.root.FS(), ".")
 	if err != nil {

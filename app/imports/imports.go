@@ -136,7 +136,7 @@ func New(c Config) (*Imports, error) {
 	}, nil
 }
 
-// Close cancels running imports and waits for them. Records already imported remain.
+// Close cancels running imports, waits for them and deletes the uploaded files. Records already imported remain.
 func (im *Imports) Close() error {
 	im.stop()
 	im.running.Wait()
@@ -290,7 +290,8 @@ func (im *Imports) Cancel(id string) error {
 	return nil
 }
 
-// Plan starts a dry run that reads the whole file and counts what would be done.
+// Plan starts a dry run in the background that reads the whole file with the given mapping and corrections. Its result, the counts of
+// what would be done and any open questions, is available from Import.
 func (im *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
 	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
 	return im.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {

@@ -63,7 +63,8 @@ func (v *visit) colleagues() []record.ID {
 
 const pageSize = 25
 
-// listTickets returns, newest first, one page of the tickets that the given people requested or that the visitor watches.
+// listTickets returns, newest first, one page of the tickets in the given phases that the requesters raised or the visitor watches.
+// Unless the phases include merged tickets, the tickets that those were merged into are listed in their place.
 func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workflow.Phase) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
 	request := query.Request{

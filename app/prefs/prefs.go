@@ -253,7 +253,8 @@ func decode(raw []byte) (Settings, error) {
 	return doc.Settings, nil
 }
 
-// encode writes the settings over what the file holds, so that fields which only a newer version knows survive.
+// encode returns the JSON of the settings, merged into the current content of the file at path, so that fields which only a newer version
+// knows survive. It writes nothing.
 func encode(path string, settings Settings) ([]byte, error) {
 	fields := map[string]json.RawMessage{}
 	if old, err := os.ReadFile(path); err == nil {

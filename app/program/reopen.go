@@ -115,8 +115,8 @@ func (p *Program) reopenSite(ctx context.Context) error {
 	return nil
 }
 
-// dropForeignSpaces removes the spaces that this device may no longer read. A space with tentative edits stays until they are
-// committed.
+// dropForeignSpaces removes the spaces that this device may no longer read. If there are any, it first deletes the search index, the list
+// snapshot and the report cache. A space with tentative edits stays until they are committed.
 func (s *site) dropForeignSpaces(ctx context.Context) error {
 	identity := s.replica.Trust.Identity()
 	foreign := slices.DeleteFunc(s.store.Spaces(), identity.MayRead)

@@ -21,9 +21,9 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// CreateSite sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the
-// recovery code if the folder is encrypted. With options.Keep it also creates the recovery key, and keeps both secrets until they are
-// written down.
+// CreateSite sets up and opens a new site with this device as its first, the named person, if any, as its administrator, and any sample
+// data that the options ask for. It returns the recovery code if the folder is encrypted. With options.Keep it also creates the recovery
+// key, and keeps both secrets until they are written down.
 func (p *Program) CreateSite(ctx context.Context, options api.SiteOptions) (recoveryCode string, err error) {
 	const op = "program.Found"
 	p.mu.Lock()
@@ -182,9 +182,9 @@ func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding,
 	return nil
 }
 
-// Join enrols this device with an invite and opens the site. It returns the recovery code if the folder is encrypted. A device that
-// already belongs to the invite's cluster only reconnects at the invite's addresses and leaves the invite unused; that is how it finds
-// a cluster that has moved or was recovered elsewhere.
+// Join enrols this device with an invite, opens the site and waits for the first sync. It returns the recovery code if the folder is
+// encrypted. A device that already belongs to the invite's cluster only reconnects at the invite's addresses and leaves the invite unused;
+// that is how it finds a cluster that has moved or was recovered elsewhere.
 func (p *Program) Join(ctx context.Context, options api.JoinOptions) (recoveryCode string, err error) {
 	const op = "program.Join"
 	invite, err := enrol.ParseInvite(options.Invite)

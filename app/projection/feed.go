@@ -80,7 +80,8 @@ func (f *Feed) stopAndWait() {
 // closeTimeout limits how long Close waits for the index, which saves the next start from rebuilding it.
 const closeTimeout = 2 * time.Second
 
-// Close applies the outstanding changes as far as time allows, saves a snapshot if worthwhile, and records the index's position.
+// Close stops following the store and waits for the background work. Before that it applies the outstanding changes as far as
+// closeTimeout allows, saves a snapshot if worthwhile, and records the index's position.
 func (f *Feed) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()

@@ -118,7 +118,7 @@ func (r *recovery) listCandidates(
 }
 
 // runningNodes returns the names of the nodes that answer at the candidates' last addresses or on the local network. A replacement may
-// answer at a lost node's address. The first known candidates are known to be nodes.
+// answer at a lost node's address. The entries in others[:known] are nodes, so even a refusal from one of them counts as an answer.
 func (r *recovery) runningNodes(ctx context.Context, others []candidate, known int, former map[record.DeviceID]bool) []string {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()

@@ -58,9 +58,9 @@ type rejoiner struct {
 
 // Rejoin enrols a node again that a recovery left behind or whose data is damaged, using an invite for a node. It first waits until a
 // node of the cluster holds everything that only this one had, and calls report with the progress; if ctx ends before that, nothing has
-// changed. It then sets the old content aside inside the data folder, deleting nothing, and joins as a new device with an empty store.
-// It can be repeated after a failure. Faults: fault.InUse, fault.Invalid (not an invite for a node), fault.Conflict (this node was not
-// left behind), and those of joining.
+// changed. It then sets the old content aside inside the data folder, deleting only the pre-upgrade copy, joins as a new device with an
+// empty store, and revokes the old device. It can be repeated after a failure. Faults: fault.InUse, fault.Invalid (not an invite for a
+// node), fault.Conflict (this node was not left behind), and those of joining.
 func Rejoin(ctx context.Context, c Config, invite string, report func(message i18n.Text)) (Rejoined, error) {
 	if err := c.complete("program.Rejoin"); err != nil {
 		return Rejoined{}, err
@@ -99,7 +99,8 @@ func (r *rejoiner) run(ctx context.Context) error {
 	return r.join(ctx)
 }
 
-// handOver starts the old node, waits until the cluster holds all of its data, and chooses the folder for the old content.
+// handOver runs the old node until the cluster holds all of its data. It then deletes the pre-upgrade copy, and saves the node's name and
+// the name of the folder for the old content in RejoinFile.
 func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	p, err := r.config.StartNode(ctx, r.config.Listen)

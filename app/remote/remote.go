@@ -73,7 +73,7 @@ type serverConn struct {
 }
 
 // dial connects to a host or host:port, optionally with a scheme such as imaps://. plain and secure are the protocol's ports, and
-// defaultPort is used for a bare host.
+// defaultPort is used for a bare host. It sets up TLS for a secure scheme or port, and otherwise leaves STARTTLS to the caller.
 func (t Trust) dial(ctx context.Context, server, plain, secure, defaultPort string) (*serverConn, error) {
 	if !strings.Contains(server, "://") {
 		server = "//" + server

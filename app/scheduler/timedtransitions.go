@@ -17,7 +17,8 @@ import (
 // transitionInterval is how often the leader looks for timed transitions. They wait for hours or days, so a minute is soon enough.
 const transitionInterval = time.Minute
 
-// TimedTransitions returns the job that closes records that were resolved long enough ago, and resumes those whose hold has ended.
+// TimedTransitions returns the job that applies the edits that fall due with time: it closes records that were resolved long enough ago,
+// resumes those whose hold has ended, and applies inactivity and date rules.
 func TimedTransitions() Job {
 	return Job{
 		Name: "timed-transitions", Interval: transitionInterval, Failure: "timed transitions could not be applied",

@@ -64,9 +64,10 @@ func RemoveCopy(data string) error {
 	return os.RemoveAll(filepath.Join(data, Folder))
 }
 
-// Prepare must be called before a data folder is opened. It completes an interrupted rollback, deletes an expired copy, and makes a
-// copy if version, such as "0.2.0+1a2b3c4", is newer than the release that last opened the data. A version without a release number
-// makes no copy. It fails as store.Lock does, or if the copy cannot be made, and then leaves the data unchanged.
+// Prepare must be called before a data folder is opened. It completes an interrupted rollback, deletes an expired copy, makes a copy if
+// version, such as "0.2.0+1a2b3c4", is newer than the release that last opened the data, and records version's release in the folder.
+// A version without a release number makes no copy. It fails as store.Lock does, or if the copy cannot be made, and then leaves the data
+// unchanged.
 func Prepare(ctx context.Context, data, version string, now time.Time) error {
 	if err := finishRollback(data); err != nil {
 		return err

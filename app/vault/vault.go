@@ -67,8 +67,9 @@ func Exists(folder string) (bool, error) {
 	return err == nil, readFault(err, "vault.Exists", folder)
 }
 
-// Create generates a data folder's key, and a recovery code that is not stored anywhere. It fails with fault.Conflict if there is a
-// vault already, with KeyringMissing, with fault.Invalid if the passphrase is too short, and with the errors of diskfile.
+// Create generates a data folder's key and writes it to a new vault file, sealed with the passphrase or a new keyring secret. It returns
+// the key and a recovery code that is not stored anywhere. It fails with fault.Conflict if there is a vault already, with KeyringMissing,
+// with fault.Invalid if the passphrase is too short, and with the errors of diskfile.
 func Create(folder string, options Options, keyring Keyring, random io.Reader) (key []byte, recovery string, err error) {
 	const op = "vault.Create"
 	exists, err := Exists(folder)

@@ -93,8 +93,8 @@ func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *r
 	return derived
 }
 
-// withReasonsForUndo resends, on undo, the reasons that the earlier state requires and that the record still shows. The transition that
-// left that state may still be tentative, and clears them once it is decided.
+// withReasonsForUndo completes the undo of a transition. It restores the fields that the transition cleared, and resends the reasons that
+// the earlier state requires and that the record still shows, because a tentative transition clears them once it is decided.
 func (d Transitions) withReasonsForUndo(state *record.State, mutations []record.Mutation) []record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {

@@ -58,8 +58,8 @@ func (f *Founding) Check() error {
 	return nil
 }
 
-// Found saves the first edit of a new cluster, which creates its site, its first person, the device and the branch table, and returns
-// the edit's id.
+// Found saves the first edit of a new cluster, which creates its site, its first person, the device and the record of the configuration
+// repository, and returns the edit's id.
 func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	if err := f.Check(); err != nil {
 		return record.EditID{}, err

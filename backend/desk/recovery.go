@@ -104,7 +104,7 @@ func (d Cluster) appendOne(ctx context.Context, draft record.Draft) (record.Edit
 	return ids[0], nil
 }
 
-// SealedAuthority returns what StoreAuthority saved, or nil if no recovery key was ever created.
+// SealedAuthority returns the cluster's certificate authority, encrypted to the recovery key, or nil if no recovery key was ever created.
 func SealedAuthority(r record.Reader) ([]byte, error) {
 	return clusterBytes(r, clusterrecovery.FieldAuthority)
 }
@@ -150,8 +150,8 @@ func (d Cluster) AddFormerNumber(ctx context.Context, actor Actor, id record.ID,
 }
 
 // Reinstate makes the device that recovered the cluster a node and, if it was a desktop, makes its person an administrator. That lets
-// the holder of the recovery key rebuild the cluster even if no administrator's device is left. It returns the edit's id, or zero if
-// the device's record needs no update.
+// the holder of the recovery key rebuild the cluster even if no administrator's device is left. A device restored from a backup gets a
+// new record. It returns the edit's id, or zero if the device's record needs no update.
 func (d Cluster) Reinstate(ctx context.Context, f DeviceInfo) (record.EditID, error) {
 	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)

@@ -199,7 +199,8 @@ func (m recordMatcher) ownerOf(field, value string) (record.ID, error) {
 	return record.ID{}, nil
 }
 
-// isDistinctPerson reports whether the row has a login or an address that neither an existing person nor an earlier row has.
+// isDistinctPerson reports whether the row describes a person with a login or an address, and neither of those belongs to an existing
+// person or an earlier row.
 func (m recordMatcher) isDistinctPerson(cells []string) bool {
 	hasIdentifier := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {

@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// identifyingFields returns the unique fields that identify records of a kind. People have unique fields too, but are identified by
-// name.
+// identifyingFields returns the built-in unique fields that identify records of a kind, such as an asset's tag and serial number. It
+// returns none for tickets and for kinds that are identified by name, such as people.
 func identifyingFields(kind *record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, field := range kind.Fields {
@@ -148,8 +148,8 @@ func (m recordMatcher) hasOtherIdentifier(state *record.State, cells []string) b
 	return false
 }
 
-// combinePersonColumns merges the columns that describe one person into the text of a single cell. Snipe-IT has separate columns for
-// login, first name, last name and address.
+// combinePersonColumns merges the columns that describe one person into the text of a single cell, and stores the person's login in the
+// table's people index. Snipe-IT has separate columns for login, first name, last name and address.
 func (t *Table) combinePersonColumns(cells []string, target, cell string) string {
 	parts := map[vocabulary.Part]string{}
 	for _, i := range t.order {

@@ -22,8 +22,8 @@ func isFormulaError(cell string) bool {
 	return false
 }
 
-// nextRow returns the next row with formula errors removed and HTML stripped from short values. Long texts may be whole web pages and
-// are converted later.
+// nextRow returns the next row and starts a new list of warnings for it. It removes formula errors, strips HTML from short values, and
+// empties a user cell that names a location or an asset (see separateCheckout). Long texts may be whole web pages and are converted later.
 func (t *Table) nextRow() (tabular.Row, error) {
 	row, err := t.rows.Next()
 	t.warnings = nil

@@ -94,7 +94,8 @@ func AcceptsUnknownWords(field string) bool {
 	return field == ticket.FieldCategory || field == identity.FieldSite
 }
 
-// splitTags splits a cell into tags. Freshdesk quotes each tag.
+// splitTags splits a cell into tags at semicolons and line breaks, and also at commas if commas is true. It also reads Freshdesk's form,
+// in which each tag is quoted.
 func splitTags(cell string, commas bool) []string {
 	var tags []string
 	separates := func(r rune) bool { return r == ';' || r == '\n' || r == ',' && commas }

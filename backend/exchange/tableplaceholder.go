@@ -14,8 +14,8 @@ func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 		vocabulary.IsPlaceholder(field.Name, value)
 }
 
-// storedIdentifier returns the tag or serial number of an existing record. Earlier releases stored placeholders, which identify
-// nothing.
+// storedIdentifier returns an existing record's value in an identifying field, such as its tag or serial number, or "" if that value is
+// only a placeholder.
 func (m recordMatcher) storedIdentifier(state *record.State, field record.Definition) string {
 	if value := valueText(state.Shown(field.Name)); !m.isPlaceholder(field, value) {
 		return value

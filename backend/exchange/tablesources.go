@@ -52,7 +52,8 @@ func (t *Table) previousChecksums(existing *record.State) map[string]string {
 // factByHand marks a record that a person created before any source reported it.
 const factByHand = "by_hand"
 
-// wasCreatedManually reports whether the record's initial values were entered by a person.
+// wasCreatedManually reports whether a person created the record before any source reported it. It is always false for a kind that
+// cannot have several sources (see hasSeveralSources).
 func (r *recordUpdate) wasCreatedManually() bool {
 	facts := r.existing.Shown(trait.FieldSource)
 	return r.hasSeveralSources() && (len(facts) == 0 || facts.AsNamed()[factByHand].AsFlag())

@@ -36,8 +36,9 @@ const (
 	leaveTimeout  = 20 * time.Second
 )
 
-// AskToLeave asks the node at an address to let this one leave. stopped is true once this node has stopped taking part in the log. It
-// returns the leader's address if that node must be asked instead. Errors are the leader's reason for refusing, or those of dialling.
+// AskToLeave asks the node at an address to let this one leave the Raft cluster. stopped is true once this node has stopped taking part in
+// the log; the leader then removes it. It returns the leader's address if that node must be asked instead, and "" if the request was
+// granted. Errors are the leader's reason for refusing, or those of the connection.
 func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, stopped bool) (leader string, err error) {
 	const op = "node.AskToLeave"
 	conn, err := dialer.Dial(ctx, address, transport.Leave, record.DeviceID{})

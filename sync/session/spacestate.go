@@ -171,7 +171,7 @@ func (st *spaceState) markSetAside(tails []store.Tail, heldSequence func(record.
 	}
 }
 
-// notePeerFrontier records the peer's frontier, unless a later one is already known.
+// notePeerFrontier records the peer's frontier and counts the commits up to it as sent, unless a later frontier is already known.
 func (st *spaceState) notePeerFrontier(frontier record.Frontier) {
 	if frontier.Commit < st.peerFrontier.Commit {
 		return

@@ -179,8 +179,8 @@ func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addre
 	}
 }
 
-// recordVerifiedPeer records a peer's details from its certificate, and the address at which it was reached ("" for an incoming
-// connection).
+// recordVerifiedPeer adds or updates a peer with the details from its certificate, clears its failures and returns it. The address at
+// which it was reached ("" for an incoming connection) becomes the first to dial. The caller holds mu.
 func (s *Syncer) recordVerifiedPeer(remote transport.Peer, address string) *peer {
 	s.evictUnverifiedPeer(remote.Device)
 	s.addPeerAddresses(remote.Device, remote.Role)

@@ -34,8 +34,8 @@ type Dialer struct {
 	Connect func(ctx context.Context, address string) (net.Conn, error)
 }
 
-// Dial connects to address for Session or Raft. The peer must be the expected device, or any of the cluster when none is named. ctx and
-// limit.HandshakeTime bound the dialling, not the connection. Errors: fault.Unavailable (may work later), WrongPeer, OwnDevice,
+// Dial connects to address for Session, Raft or Leave. The peer must be the expected device, or any of the cluster when none is named.
+// ctx and limit.HandshakeTime bound the dialling, not the connection. Errors: fault.Unavailable (may work later), WrongPeer, OwnDevice,
 // fault.ClockSkewed, and enrol's NotEnrolled, OtherCluster, DeviceRevoked and CertificateExpired.
 func (d *Dialer) Dial(ctx context.Context, address, protocol string, expect record.DeviceID) (*Conn, error) {
 	if isNodesOnly(protocol) && d.Credentials.Identity().Role != enrol.Node {

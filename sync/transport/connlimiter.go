@@ -77,8 +77,8 @@ func hostOf(address net.Addr) string {
 	return tcp.IP.String()
 }
 
-// identify ends the handshake and records the connection's device. A zero device means a browser. It fails if the connection is closed, or
-// if it is a browser's and browsers already hold half of the allowed connections.
+// identify ends the handshake and records the connection's device, which is zero for an anonymous connection (HTTP or enrolment). It
+// fails if the connection is closed, or if it is anonymous and such connections already make up half of those allowed.
 func (t *trackedConn) identify(device record.DeviceID) error {
 	c := t.limiter
 	c.mu.Lock()

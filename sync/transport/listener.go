@@ -110,8 +110,8 @@ func listenerKey(protocol string) string {
 	return protocol
 }
 
-// Protocol returns the listener of an offered protocol, or nil for any other. Session and Raft connections are *Conn and the others
-// *tls.Conn; HTTP1 and HTTP2 share one listener. Closing it stops offering that protocol only.
+// Protocol returns the listener of an offered protocol, or nil for any other. Session, Raft and Leave connections are *Conn and the
+// others *tls.Conn; HTTP1 and HTTP2 share one listener. Closing it stops offering that protocol only.
 func (l *Listener) Protocol(name string) net.Listener {
 	if d := l.protocols[listenerKey(name)]; d != nil {
 		return d

@@ -20,7 +20,8 @@ func Rename(from, to string) error {
 // pauseMax is the longest pause between two attempts. All pauses together take twice as long.
 const pauseMax = 1024 * time.Millisecond
 
-// retryWhileLocked retries try with exponential backoff for as long as another Windows process has the file locked.
+// retryWhileLocked retries try with exponential backoff while another Windows process has the file locked. It gives up after about two
+// seconds and returns the last error.
 func retryWhileLocked(wait func(time.Duration), try func() error) error {
 	for pause := time.Millisecond; ; pause *= 2 {
 		err := try()

@@ -52,6 +52,7 @@ func Languages() []Language {
 	return all
 }
 
+// readCatalogues returns a catalogue for each folder that has a language.json, English first. Messages and terms are read on first use.
 func readCatalogues(files fs.FS) []*catalogue {
 	var all []*catalogue
 	for _, file := range glob(files, "*/language.json") {
@@ -79,6 +80,7 @@ func readMessages(files fs.FS, folder string) *goi18n.Localizer {
 	return goi18n.NewLocalizer(bundle, folder)
 }
 
+// readTerms loads a language's labels by id, and the ids by label, including the labels of earlier releases.
 func readTerms(files fs.FS, folder string) *termTable {
 	table := &termTable{labels: map[string]string{}, ids: map[string]string{}}
 	for _, file := range glob(files, folder+"/terms/*.json") {
@@ -100,6 +102,7 @@ func glob(files fs.FS, pattern string) []string {
 	return names
 }
 
+// readJSON decodes an embedded JSON file, and panics if it is missing or invalid.
 func readJSON[Value any](files fs.FS, file string) (value Value) {
 	content, err := fs.ReadFile(files, file)
 	mustRead(file, err)

@@ -50,6 +50,7 @@ func match(tag language.Tag, all []*catalogue) (locale Locale, found bool) {
 	return locale, found
 }
 
+// catalogue returns the translations of the locale's language, or the English ones for the zero Locale.
 func (l Locale) catalogue() *catalogue { return cmp.Or(l.chosen, catalogues()[0]) }
 
 // IsZero reports whether no language was chosen.
@@ -96,6 +97,7 @@ var placeholder = regexp.MustCompile(`\{\{\.\w+\}\}`)
 // strictTemplates makes a translation fail if it refers to a missing argument, as one for a message from another release may.
 var strictTemplates = &template.TextParser{Option: "missingkey=error"}
 
+// message renders a message or plural message with its arguments filled in, falling back to English if it cannot be translated.
 func (l Locale) message(t Text) string {
 	values := make(map[string]string, len(t.arguments)+1)
 	for _, a := range t.arguments {

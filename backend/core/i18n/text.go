@@ -117,6 +117,7 @@ func pair(list []any) []argument {
 	return arguments
 }
 
+// textOf converts a message argument to a Text. Times and durations are formatted later for the reader; other values become verbatim text.
 func textOf(value any) Text {
 	switch v := value.(type) {
 	case Text:

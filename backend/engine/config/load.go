@@ -334,7 +334,7 @@ func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 	}
 }
 
-// checkRole reports a problem at path if the role is not defined.
+// checkRole reports a problem at path if the role is not defined, unless the roles file itself could not be read.
 func (l *Loader) checkRole(d *Document, path, role string) {
 	if len(l.roleKeys) > 0 {
 		d.CheckAllowed(path, role, l.roleKeys, UnknownRole)

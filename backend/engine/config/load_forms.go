@@ -144,7 +144,7 @@ func (l *Loader) loadForm(file string) {
 	l.config.Forms = append(l.config.Forms, loaded)
 }
 
-// parsePrice parses a one-off and a monthly price.
+// parsePrice parses a one-off and a monthly price, such as "900" or "12.50". It reports a problem at path if either is invalid.
 func (d *Document) parsePrice(path, price, eachMonth string) form.Price {
 	once, onceOK := form.ParseMoney(price)
 	monthly, monthlyOK := form.ParseMoney(eachMonth)

@@ -96,7 +96,8 @@ func (d *Document) parseYearDay(path, text string) sla.YearDay {
 	return sla.YearDay{Month: day.Month(), Day: day.Day()}
 }
 
-// parseWindows parses opening hours such as "08:00-18:00". A window that ends before it starts ends on the next day.
+// parseWindows parses opening hours such as "08:00-18:00". A window that ends before it starts ends on the next day. An invalid range is
+// reported as a problem and left out.
 func (d *Document) parseWindows(path string, texts []string) []sla.Window {
 	var windows []sla.Window
 	for i, text := range texts {
@@ -227,7 +228,8 @@ func (l *Loader) checkPriority(d *Document, path, key string) {
 	d.CheckAllowed(path, key, keys, UnknownPriority)
 }
 
-// parseTarget parses a duration such as "4 hours". An empty text means no target.
+// parseTarget parses a duration such as "4 hours" as an SLA target. An empty text means no target. For an invalid text it reports a
+// problem at path and returns no target.
 func (d *Document) parseTarget(path, text string) sla.Target {
 	if text == "" {
 		return sla.Target{}

@@ -176,7 +176,8 @@ func dateLayout(format string) (string, bool) {
 	return strings.NewReplacer("YYYY", "2006", "MM", "01", "DD", "02", "hh", "15", "mm", "04", "ss", "05").Replace(format), true
 }
 
-// loadRunbook loads a Markdown file with YAML front matter.
+// loadRunbook adds one runbook, a Markdown file with YAML front matter, to the configuration. It reports missing front matter, unknown
+// roles, an invalid review date, a negative duration and an empty body.
 func (l *Loader) loadRunbook(file string) {
 	const fence = "---\n"
 	content := l.tree[file]

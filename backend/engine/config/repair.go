@@ -144,8 +144,8 @@ func (r *Repository) NewestRootTree() Hash {
 	return ""
 }
 
-// SalvageTree returns the files of a root tree, taking unreadable ones from the commit published. It returns nil if the tree belongs to
-// a commit in the history of published.
+// SalvageTree recovers unpublished edits from a damaged repository. It returns the files of the root tree folder, taking unreadable ones
+// from the commit published, or nil if that tree belongs to a commit in the history of published.
 func (r *Repository) SalvageTree(ctx context.Context, folder, published Hash) (Tree, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -74,7 +74,7 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 
 type rewriter struct{ lines []string }
 
-// blockEntries returns the entries of a mapping, and reports whether it is a mapping in block style.
+// blockEntries returns the entries of a YAML node that is a mapping. The boolean is false for other nodes and for flow style ({…}).
 func blockEntries(node ast.Node) ([]*ast.MappingValueNode, bool) {
 	switch n := node.(type) {
 	case *ast.MappingNode:

@@ -25,7 +25,8 @@ func SimilarNames(a, b string) bool {
 	return false
 }
 
-// exactWords returns the words of a name in which a single character distinguishes people: initials and numbers.
+// exactWords returns the words of a name that must match exactly for two names to be similar: those of at most two bytes, such as
+// initials, and those that contain a digit.
 func exactWords(name string) []string {
 	return slices.DeleteFunc(strings.Fields(name), func(word string) bool {
 		return len(word) > 2 && !strings.ContainsAny(word, "0123456789")

@@ -88,7 +88,7 @@ func (t *Table) clearWithLock() {
 	t.clear()
 }
 
-// save writes the table's current state. Packed rows and keys are immutable, so only the slices of them are copied under the lock.
+// save writes the table's dictionaries and rows to a snapshot. It holds the read lock only while it collects them, not while it writes.
 func (t *Table) save(w *blockWriter) {
 	t.mu.RLock()
 	names := [][]string{t.kinds.keys, t.spaces.keys}

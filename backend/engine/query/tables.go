@@ -167,7 +167,8 @@ func (t *Tables) Remove(ids ...record.ID) []string {
 	return kinds
 }
 
-// buildSources builds the sources in parallel, because computing a ticket's SLA deadline costs more than reading the ticket.
+// buildSources returns the input for the list row of each record; see buildSource. It works in parallel, because computing a ticket's SLA
+// deadline costs more than reading the ticket.
 func (t *Tables) buildSources(states []*record.State) []Source {
 	sources := make([]Source, len(states))
 	parallelFor(len(states), func(i int) { sources[i] = t.buildSource(states[i]) })

@@ -22,7 +22,8 @@ func (e *editMerger) addElement(f *Field, at fieldKey, value Value) {
 	f.Elements = withAdd(f.Elements, value, id)
 }
 
-// removeElement undoes the adds of value that the author saw, and remembers those that have not arrived yet.
+// removeElement removes a value from a set by undoing the adds that the author saw, so a concurrent add keeps it in the set. Seen adds
+// that have not arrived yet are remembered and have no effect when they do.
 func (e *editMerger) removeElement(f *Field, value Value, seen []EditID) {
 	self := e.edit.ID
 	var missing []EditID

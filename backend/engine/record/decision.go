@@ -125,8 +125,8 @@ func (f *Field) hasConflict() bool {
 	return false
 }
 
-// park returns the outcome for an edit that a guard rejected. Nothing is applied except comments, and text entered in a rejected
-// transition is kept as a note.
+// park returns the outcome for a rejected edit, and the records as that outcome leaves them. Nothing is applied except appended list
+// entries such as comments, and text entered in a rejected transition is kept as a note.
 func (e *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 	p := newEvaluation(e.reader, e.rules, e.kinds, e.edit, e.received)
 	for i := range e.edit.Mutations {

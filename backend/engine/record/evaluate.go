@@ -208,7 +208,8 @@ func (e *evaluation) checkAccessible(s *State) *Reason {
 	return nil
 }
 
-// checkGuard checks the operations that cannot be merged and need the leader's decision: transitions and claims.
+// checkGuard returns the reason for rejecting a transition that the workflow forbids, or a claim on a field whose value has changed. It
+// returns nil otherwise, and for all other operations, which can be merged.
 func (e *evaluation) checkGuard(s *State, m *Mutation) *Reason {
 	switch m.Op {
 	case OpTransition:
@@ -221,7 +222,8 @@ func (e *evaluation) checkGuard(s *State, m *Mutation) *Reason {
 	return nil
 }
 
-// applyCreate applies an OpCreate mutation, unless the record exists or its kind is unknown.
+// applyCreate adds the working copy of a new record for an OpCreate mutation. It returns a Reason instead if the record exists or its
+// kind is unknown or internal.
 func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 	existing, err := e.workingCopy(m.Record)
 	if err != nil {

@@ -21,7 +21,8 @@ func (e *evaluation) enforceUniqueness() error {
 	return nil
 }
 
-// updateUniqueField releases the values that a unique field no longer has and acquires its current ones.
+// updateUniqueField releases the values that a unique field no longer has and acquires its current ones. A value that another record
+// holds is marked as a duplicate of that record.
 func (e *evaluation) updateUniqueField(s *State, name string) error {
 	var before []Held
 	if old := e.before[s.ID]; old != nil {
@@ -56,7 +57,7 @@ func containsValue(values []Held, value Value) bool {
 	return slices.ContainsFunc(values, func(h Held) bool { return h.Value.Equal(value) })
 }
 
-// holderRecord returns the internal record that tracks who holds a unique value.
+// holderRecord returns the working copy of the internal record that tracks who holds a unique value, creating it if necessary.
 func (e *evaluation) holderRecord(s *State, field string, value Value) (*State, error) {
 	return e.internalRecord(kindHolder, internalID(kindHolder, string(s.Space), s.Kind, field, string(value)))
 }
@@ -91,7 +92,8 @@ func (e *evaluation) setHolder(holder *State, id ID) {
 	e.markModified(holder.ID, fieldRecord)
 }
 
-// releaseUniqueValue releases a value. If other records are queued for it, one becomes the holder and stops being a duplicate.
+// releaseUniqueValue gives up a record's hold on a unique value, or its place in the queue for it. If the record was the holder, a queued
+// record takes the value over and stops being a duplicate.
 func (e *evaluation) releaseUniqueValue(s *State, field string, value Value) error {
 	holder, err := e.holderRecord(s, field, value)
 	if err != nil {

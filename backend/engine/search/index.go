@@ -119,7 +119,8 @@ func (in *Index) SetCheckpoint(checkpoint string) {
 // putBatch is the number of documents that are added under one lock, while searches wait.
 const putBatch = 32
 
-// Put makes documents searchable. It blocks only while documents arrive faster than they can be flushed.
+// Put makes documents searchable in place of their earlier versions, and schedules a flush. A document that is Gone removes its record
+// from the index. Put blocks only while documents arrive faster than they can be flushed.
 func (in *Index) Put(documents ...Document) {
 	for len(documents) > 0 {
 		n := min(len(documents), putBatch)

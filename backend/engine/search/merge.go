@@ -114,7 +114,8 @@ func (m *merger) appendPostings(i int, e postingsRef) (err error) {
 	return nil
 }
 
-// mergeSegments writes several segments as one, leaving out the documents flagged in deleted.
+// mergeSegments writes several segments as one new file and returns it, leaving out the documents flagged in deleted. If oldest is set,
+// no older segment exists, so tombstones are dropped too. The source files are not removed.
 func mergeSegments(
 	ctx context.Context, dir string, number uint64, key []byte, from []*segment, deleted [][]bool, oldest bool,
 ) (*segment, error) {

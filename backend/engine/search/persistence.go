@@ -289,7 +289,8 @@ func (in *Index) deleteFiles() error {
 	return err
 }
 
-// startRebuild empties the index, including its memtables, so that all records can be added again.
+// startRebuild deletes the index's files and memtables, so that all records can be added again. It sets the checkpoint, which is not
+// stored until the rebuild has succeeded.
 func (in *Index) startRebuild(checkpoint string) error {
 	in.manifestMu.Lock()
 	defer in.manifestMu.Unlock()
@@ -318,7 +319,7 @@ func (in *Index) Flush(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Purge rewrites the files on disk without the terms that only deleted documents had.
+// Purge flushes the index and merges all segments into one, so that the terms that only deleted documents had are gone from the disk.
 func (in *Index) Purge(ctx context.Context) error {
 	if err := in.Flush(ctx); err != nil {
 		return err
@@ -326,7 +327,7 @@ func (in *Index) Purge(ctx context.Context) error {
 	return in.merge(ctx, 0, math.MaxInt)
 }
 
-// Close flushes what is not on disk yet and closes the files.
+// Close stops the background work, flushes what is not on disk yet and closes the files.
 func (in *Index) Close() error {
 	in.stop()
 	in.mu.Lock()

@@ -196,7 +196,8 @@ func (s *Store) writeJournal(saves []save, written func()) error {
 	return s.journal.append(saves, written)
 }
 
-// sealDrafts seals the drafts of one request, chaining and signing them in batches per space. staged is updated only on success.
+// sealDrafts turns the drafts of a request into edits, chained and signed in batches per space, and stores them in the request. staged
+// holds this device's newest unwritten edit in each space, and is updated only on success.
 func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) error {
 	updated := maps.Clone(staged)
 	remaining := map[record.Space]int{}
@@ -244,8 +245,8 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 // unsignedBatch counts the edits and bytes sealed since the last signature.
 type unsignedBatch struct{ edits, bytes int }
 
-// sealDraft seals the draft at index at as the successor of tail and returns the new tail. It signs the edit if it is the last one or
-// fills the batch.
+// sealDraft seals the draft at index at as the successor of tail, adds the edit to the request and returns the new tail. It signs the edit
+// if it is the last one or fills the batch.
 func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBatch, last bool) (ownTail, error) {
 	d := &r.drafts[at]
 	h := record.Header{
@@ -312,8 +313,8 @@ func (s *Store) now() clock.Stamp {
 	return at
 }
 
-// resetSkewedClock moves the hybrid clock back to the wall clock after a wrong wall clock was corrected. It waits until none of the
-// edits written with the wrong time is tentative, because later edits must sort after those. Other replicas may still hold them as
+// resetSkewedClock moves the hybrid clock back to the wall clock after a wrong wall clock was corrected. It does nothing while an edit
+// written with the wrong time is still tentative, because later edits must sort after it. Other replicas may still hold such edits as
 // tentative, and stamps must increase within an incarnation, so new incarnations are started.
 func (s *Store) resetSkewedClock() {
 	if !s.hybrid.Load().IsFarAhead() {

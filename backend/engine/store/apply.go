@@ -65,7 +65,8 @@ func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPos
 	return true, nil
 }
 
-// decodeEntries decodes the outcomes of all entries, in order, and performs the checks that do not depend on the space's state.
+// decodeEntries decodes the outcomes of all entries, in order, and pairs each with its sealed edit. It fails if an entry has a newer
+// format or its outcomes do not match its edits.
 func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, error) {
 	var decoded []decision
 	for i := range entries {

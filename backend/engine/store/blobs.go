@@ -44,7 +44,7 @@ type partialFile struct {
 
 const partialName = "partial"
 
-// initialize creates the blob folders, removes abandoned temporary files and encrypts any leftover plaintext blobs.
+// initialize creates the blob folders, removes abandoned temporary files and old uploads, and encrypts any leftover plaintext blobs.
 func (b *Blobs) initialize() error {
 	var err error
 	if b.folder, b.storage, err = newBlobStorage(&b.store.cfg); err != nil {
@@ -155,8 +155,8 @@ func (r diskGuardReader) Read(p []byte) (int, error) {
 	return r.r.Read(p)
 }
 
-// install durably moves a synced file of size bytes to the blob's final name. If the blob was erased in the meantime it is deleted
-// again, because the purge may already have looked for it.
+// install durably moves a synced file of size bytes to the blob's final name, and stops listing the blob as missing or damaged. If the
+// blob was erased in the meantime, it is deleted again and install fails, because the purge may already have looked for it.
 func (b *Blobs) install(from string, h record.Hash, size int64) error {
 	to := b.path(h)
 	err := b.storage.finish(from, h, size)
@@ -320,7 +320,8 @@ func (b *Blobs) resetCorruptDownload(op string, h record.Hash) error {
 		os.Truncate(b.partialPath(h), 0))
 }
 
-// beginDownload is findDownload for writers: it registers the entry so that concurrent writers share its lock.
+// beginDownload returns the state of a blob's download, resuming it from disk or starting an empty one. Unlike findDownload, it always
+// registers the state, so that concurrent writers share its lock.
 func (b *Blobs) beginDownload(h record.Hash) *partialFile {
 	d := b.findDownload(h)
 	b.mu.Lock()

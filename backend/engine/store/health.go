@@ -191,7 +191,8 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	return found, s.blobs.verify(ctx, func(what i18n.Text) { report("", what) })
 }
 
-// CheckTables verifies the checksums of the open database's tables and records the result for Health. It is meant for idle hours.
+// CheckTables verifies the checksums of the open database's tables. Damage is logged and shown in Health.TablesDamaged, not returned as
+// an error. It is meant for idle hours.
 func (s *Store) CheckTables() error {
 	r, err := s.reader()
 	if err != nil {

@@ -31,8 +31,8 @@ func (s *Store) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	return nil, false
 }
 
-// Outcome returns the leader's decision on an edit. It returns false if there is none yet, or if the commit was trimmed from the log
-// and the edit is not parked.
+// Outcome returns the leader's decision on an edit, or false if there is none yet or it cannot be read. After the log is trimmed, only
+// the outcomes of parked edits and of this device's own edits remain.
 func (s *Store) Outcome(edit record.EditID) (*record.Outcome, bool) {
 	c, err := s.findCommit(edit)
 	if err != nil || c == nil {
@@ -45,7 +45,8 @@ func (s *Store) Outcome(edit record.EditID) (*record.Outcome, bool) {
 	return o, true
 }
 
-// Edit returns a tentative edit or a committed one that is still in the log; otherwise nil, nil.
+// Edit returns a tentative or committed edit by id, or nil, nil if this device does not have it. Of the commits trimmed from the log,
+// only parked edits and this device's own remain.
 func (s *Store) Edit(id record.EditID) (*record.Edit, error) {
 	if e, found := s.PendingEdit(id); found {
 		return e, nil

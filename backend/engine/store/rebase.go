@@ -6,9 +6,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// rebase re-examines a space's tentative edits after its committed state was replaced: committed edits leave the set, and edits that
-// lost their ids are quarantined. r reads the new state. lost reports that an edit of this device lost its id. The caller holds
-// writing.
+// rebase re-examines a space's tentative edits after its committed state was replaced, and adds the result to c for the caller to write:
+// committed edits leave the set, and edits that lost their ids are quarantined. r reads the new state. lost reports that an edit of this
+// device lost its id. The caller holds writing.
 func (s *Store) rebase(r *reader, c *storeUpdate, space record.Space) (lost bool, err error) {
 	for key, tail := range s.pending.tails {
 		if key.space != space {

@@ -131,7 +131,8 @@ func (s *Store) copyRows(ctx context.Context, op string, w *rowCopier, mapKey fu
 	})
 }
 
-// replace replaces the space's committed state with the staged rows and rebases the tentative edits. The caller holds writing.
+// replace rebuilds the database with the staged rows in place of the space's committed state, and rebases the tentative edits. If the
+// import is not ahead of the local state or belongs to another history, it discards the import and fails. The caller holds writing.
 func (i *SpaceImport) replace(ctx context.Context) error {
 	const op = "store.ImportSpace"
 	s, space := i.store, i.frontier.Space

@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-// Settle waits until the appender has finished the background work that is pending: reissuing lost edits, trimming the journal and
-// copying acknowledged saves to the database.
+// Settle waits until the appender has finished its current write and its pending background work: reissuing lost edits and trimming the
+// journal. It does not flush the deferred rows of saved edits to the database.
 func (s *Store) Settle(ctx context.Context) error {
 	done := make(chan struct{})
 	select {

@@ -41,7 +41,7 @@ type Snapshot struct {
 }
 
 // Snapshot opens a consistent view of all spaces and the Raft position, which the caller must close. It copies nothing; WriteTo streams
-// the content.
+// the content. It lacks saved edits that are so far only in the journal; FullSnapshot includes them.
 func (s *Store) Snapshot(ctx context.Context) (*Snapshot, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -78,7 +78,7 @@ func (s *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	)
 }
 
-// writeFamily streams all rows of one key family, except the committed rows of spaces that are only partly imported.
+// writeFamily streams all rows of one key family, except the committed rows of spaces that have an unfinished import.
 func (s *Snapshot) writeFamily(out *frameWriter, family byte) error {
 	importing := map[record.Space]bool{}
 	err := scanKeys(s.reader.txn, []byte{famImport}, func(key []byte) error {

@@ -301,8 +301,8 @@ func (i *SpaceImport) Finish(ctx context.Context) error {
 	return nil
 }
 
-// AbandonImport discards an interrupted import so that the space's commits can be applied one by one. No import of the space may be
-// running.
+// AbandonImport discards an interrupted first import of a space, so that its commits can be applied one by one. It does nothing for a
+// space that already has commits. No import of the space may be running.
 func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -337,7 +337,8 @@ func (s *Store) AbandonImports(ctx context.Context) error {
 	return nil
 }
 
-// dropSpace deletes a space's committed rows, starting with its import marker. The caller holds writing.
+// dropSpace deletes a space's committed rows, starting with its import marker, and ends its import. If readers could see any of its
+// records, subscribers are told to read everything again. The caller holds writing.
 func (s *Store) dropSpace(ctx context.Context, space record.Space) error {
 	rows := []Row{{Key: spaceKey(famImport, space)}}
 	err := s.db.view("store.ImportSpace", func(txn *badger.Txn) error {

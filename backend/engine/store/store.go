@@ -248,8 +248,9 @@ func (s *Store) openWithKey(folder string) error {
 	return classifyKeyFault(err, keyVerified, folder)
 }
 
-// replaceDamaged renames the database called name, unless that already happened, and creates a new one with the salvaged local rows. A
-// replacement left by an earlier attempt is deleted.
+// replaceDamaged renames the database called name to asideName, unless that already happened, and switches to a new one with the salvaged
+// local rows. A replacement left by an earlier attempt is deleted. It returns the damaged database for further salvaging, or nil if that
+// cannot be opened.
 func (s *Store) replaceDamaged(name, asideName string) (*salvage, error) {
 	aside := filepath.Join(s.cfg.Dir, databasesName, asideName)
 	if _, err := os.Stat(aside); errors.Is(err, fs.ErrNotExist) {

@@ -111,7 +111,8 @@ func CandidateKeys(field, word string) []string {
 
 var rank = regexp.MustCompile(`^\d{1,2}\s*[-–.:)]?\s+`)
 
-// WithoutRank returns "High" for "2 - High". Only the word is reliable, because tools number from either end.
+// WithoutRank removes a leading rank number from a word, so that "2 - High" becomes "High", and returns any other word unchanged. Only the
+// word is reliable, because tools number from either end.
 func WithoutRank(word string) string {
 	if at := rank.FindStringIndex(word); at != nil && at[1] < len(word) {
 		return word[at[1]:]

@@ -10,8 +10,9 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ReadTimes returns every occurrence that starts before an instant, sorted and without duplicates. Occurrences end by the local clock.
-// All-day events, and times whose zone is not known, are read in zone; unknownZone names such a zone. Errors are fault.Invalid.
+// ReadTimes returns the time spans of a calendar's occurrences that start before an instant, sorted and without duplicates or empty spans.
+// Occurrences end by the local clock. All-day events, and times whose zone is not known, are read in zone; unknownZone names such a zone.
+// The error is fault.Invalid if the calendar cannot be read or has no such occurrence.
 func ReadTimes(text string, zone *time.Location, before time.Time) (times []sla.Span, unknownZone string, err error) {
 	f, err := parse(text, zone)
 	if err != nil {

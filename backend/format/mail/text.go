@@ -17,7 +17,8 @@ func isText(part *enmime.Part) bool {
 	return text && part.Disposition != "attachment"
 }
 
-// textOf returns the Markdown of all text in a part. Clients split a text into several parts around a file or a picture.
+// textOf returns the text of a MIME part as Markdown, joining the pieces into which clients split it around a file or a picture. Of plain
+// and HTML alternatives it takes only the plain one, unless that is a stub or the HTML has embedded pictures.
 func textOf(part *enmime.Part, placeholders map[string]string) string {
 	switch {
 	case isText(part) && part.ContentType == "text/html":

@@ -75,7 +75,8 @@ var (
 	compoundFileMagic = []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 )
 
-// Open detects how the file is written and reads up to its headings.
+// Open detects how the file is written and reads up to its headings. If the encoding, separator or sheet is ambiguous, the table has a
+// Question instead of rows. A file that is too large or is not a table fails with fault.Invalid.
 func Open(from io.ReadSeeker, options Options) (*Table, error) {
 	size, err := from.Seek(0, io.SeekEnd)
 	if err != nil {
@@ -148,8 +149,8 @@ func cleanCell(cell string) string {
 	return norm.NFC.String(strings.Map(seen, colourCodes.ReplaceAllString(cell, "")))
 }
 
-// fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem, as does a short one, because
-// missing cells cannot be distinguished from an unquoted line break.
+// fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem instead. So does a short row with
+// several values, unless it is Ragged, because missing cells cannot be distinguished from an unquoted line break.
 func fitToWidth(row Row, width int) Row {
 	filled := trimmedWidth(row.Cells)
 	switch {

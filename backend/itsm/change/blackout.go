@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ScheduleOf returns the schedule of a change. value returns its fields, which may differ from the saved ones.
+// ScheduleOf returns the times, implementer, assets and emergency flag of a change, for conflict detection. The assets come from the saved
+// state; the rest comes from value, which may return unsaved field values.
 func ScheduleOf(state *record.State, value func(field string) record.Value) *Planned {
 	instant := func(field string) time.Time {
 		if at := value(field).AsInstant(); at != 0 {

@@ -56,8 +56,8 @@ type Notice struct {
 	Contact          string
 }
 
-// Text drafts the notice about a change, saying whether it is planned, under way, cancelled or finished, and with what result. It adds what
-// is affected, the reason for a scheduled change, and whom to contact. translate returns a sentence in the reader's language.
+// Text drafts the translatable notice about a change, saying whether it is planned, under way, cancelled or finished, and with what result.
+// It adds what is affected, the reason for a scheduled change, and whom to contact.
 func (n *Notice) Text() i18n.Text {
 	var lines []i18n.Text
 	add := func(line i18n.Text) { lines = append(lines, line) }

@@ -66,7 +66,8 @@ func IsEmergency(value func(field string) record.Value) bool {
 	return value(FieldType).AsText() == Emergency
 }
 
-// MissingFields requires a closure code before a retrospectively recorded change is submitted for approval.
+// MissingFields returns the fields that a change still needs to enter the state to, beyond those that its workflow requires. The only case
+// is the closure code of a retrospectively recorded change that is submitted for approval.
 func MissingFields(to string, value func(field string) record.Value) []string {
 	if to == Authorize && value(FieldRecorded).AsText() == Afterwards && len(value(FieldClosureCode)) == 0 {
 		return []string{FieldClosureCode}

@@ -15,8 +15,8 @@ func periodMonths(period contract.Period) int {
 	return map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}[period]
 }
 
-// Instalments repeats a contract's price for each billing period until the contract ends, but not beyond until. A final partial period
-// is prorated by month.
+// Instalments repeats a contract's price for each billing period until the contract ends, but not beyond until. Automatic renewals count,
+// and a final partial period is prorated by month. A one-off price is returned unchanged as a single payment.
 func Instalments(whole Payment, period contract.Period, until sla.Date, zone *time.Location) (payments []Payment) {
 	state, months := whole.Record, whole.Months
 	each := periodMonths(period)

@@ -44,7 +44,8 @@ func tagOverdueLoans(ctx context.Context, env *scheduler.Env) error {
 	return errors.Join(records.Err(), proposals.Send(ctx))
 }
 
-// isOverdueTagObsolete drops the job's edit if the loan was returned, or another leader tagged it, before the edit was decided.
+// isOverdueTagObsolete reports whether the job's edit is no longer needed, for example because the loan was returned or another leader
+// tagged it before the edit was decided.
 func isOverdueTagObsolete(c *desk.ProposalContext) (bool, error) {
 	return c.State == nil || !needsOverdueTag(c.State, c.Edit.Time.Time()), nil
 }

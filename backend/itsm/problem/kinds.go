@@ -132,7 +132,8 @@ func MissingFields(to string, value func(field string) record.Value) []string {
 	return missing
 }
 
-// DerivedFields marks a problem as a known error as soon as it has both a cause and a workaround.
+// DerivedFields computes a problem's known error flag: it is set while the problem has both a cause and a workaround, and cleared when
+// either is removed.
 func DerivedFields(value func(field string) record.Value) map[string]record.Value {
 	known := value(FieldCause).AsText() != "" && value(FieldWorkaround).AsText() != ""
 	if !known && len(value(FieldKnownError)) == 0 {

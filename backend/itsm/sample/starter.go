@@ -27,7 +27,7 @@ import (
 //go:embed starter/*.yaml starter/articles/*.md starter/de/*.yaml starter/de/articles/*.md
 var starterFiles embed.FS
 
-// hasStarterPack reports whether a language has a folder with a translation of the starter pack, which is English itself.
+// hasStarterPack reports whether the starter pack has a translation into a language. It is false for English, the pack's own language.
 func hasStarterPack(language string) bool {
 	_, err := fs.Stat(starterFiles, "starter/"+language+"/services.yaml")
 	return err == nil

@@ -16,9 +16,9 @@ type Substitutes struct {
 	Fallback func() []record.ID
 }
 
-// Reroute returns a round's groups with the inactive approvers who have not voted replaced by others, and reports whether there were
-// any. Votes already cast still count. A group needs as many approvals as before, unless nobody is left who could give them. No groups
-// remain if nobody is left to decide.
+// Reroute returns a round's groups with substitutes in place of the inactive approvers whose votes are awaited, and reports whether there
+// were such approvers. Votes already cast still count. A group needs as many approvals as before, unless nobody is left who could give
+// them. No groups remain if nobody is left to decide.
 func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, changed bool) {
 	open := result.PendingSeats()
 	vacant := func(seat record.ID) bool { return slices.Contains(open, seat) && s.Inactive(seat) }

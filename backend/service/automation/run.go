@@ -34,8 +34,8 @@ type Run struct {
 	message   string    // Failure in the form of [i18n.Text.Encode]; empty in the entries of earlier releases
 }
 
-// NewRun returns the entry that schedules a rule on a record because of an edit. Its id is deterministic, so the rule runs once whoever
-// schedules it. A rule that is already in the chain would loop forever, so its entry records a failure instead.
+// NewRun returns the log entry that schedules a rule on a record. Its id derives from the record, the rule and cause, so the rule runs
+// once for each cause, whoever schedules it. A rule that is already in the chain would loop forever, so its entry records a failure.
 func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {

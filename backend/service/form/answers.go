@@ -87,7 +87,8 @@ func (f *Form) Fill(answers map[string]string) Submission {
 	return submission
 }
 
-// expand replaces each {key} in a line with the answer to that question.
+// expand replaces each {key} in a text with the displayed answer to that question, and {caller} with the requester's name. It collapses
+// all white space, including line breaks, into single spaces.
 func (s *Submission) expand(line string) string {
 	for i := range s.form.Questions {
 		q := &s.form.Questions[i]

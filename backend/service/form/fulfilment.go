@@ -31,8 +31,8 @@ func (s *Submission) ApproversSoFar() *approval.Policy {
 	return &policy
 }
 
-// FulfilmentTasks returns the tasks that the answers call for. The dependants of an omitted task inherit its prerequisites. If the
-// answers are invalid or unknown, it returns all tasks.
+// FulfilmentTasks returns the tasks that the answers call for, with the answers filled into their labels and descriptions. The dependants
+// of an omitted task inherit its prerequisites. If any answer is invalid or a required one is missing, it returns all tasks.
 func (s *Submission) FulfilmentTasks() []Task {
 	var work []Task
 	instead := map[string][]string{} // the prerequisites that replace each omitted task

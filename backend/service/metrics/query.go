@@ -238,7 +238,8 @@ func EarliestEvent(facts *Facts, of Event, fallback time.Time) time.Time {
 	return time.UnixMilli(first).In(fallback.Location())
 }
 
-// Keys returns all values that occur in a dimension, in any period. It returns none for Customer, because customers are records.
+// Keys returns all values that occur in a dimension, in any period and regardless of the query's filters. For Age and Rating, it returns
+// all possible values. It returns none for Customer, because customers are records.
 func (q *Query) Keys(facts *Facts, d Dimension) []string {
 	seen := map[string]bool{}
 	for i := range facts.Packed {

@@ -303,7 +303,8 @@ func (ti *timeline) withdraw(at time.Time) {
 	}
 }
 
-// reopen resumes the resolution clock with the time that was left, or restarts it if the policy says so.
+// reopen resumes the resolution clock with the time that was left, or restarts it if the policy says so. It also resumes a cancelled
+// first response clock, and starts new next update and agreement clocks where they apply.
 func (ti *timeline) reopen(at time.Time) {
 	ti.done, ti.withdrawn = false, false
 	if i, exists := ti.openCycles[FirstResponse]; exists && ti.cycles[i].unmet {

@@ -100,7 +100,8 @@ func normalizePauses(start time.Time, pauses []Span) []Span {
 	return out
 }
 
-// advance walks forward from an instant until need of unpaused open time is used up.
+// advance returns the deadline at which need of unpaused open time since from is used up, and records the spans in the explanation.
+// The deadline is Paused if an ongoing pause begins before then.
 func (c *dueCalculator) advance(from time.Time, need time.Duration) (Deadline, error) {
 	for span := range c.calendar.openSpans(from, c.explanation.addSkipped) {
 		for _, part := range c.subtractPauses(span) {

@@ -72,7 +72,7 @@ type Reached struct {
 }
 
 // Reminders returns the steps that running clocks have reached by now, and when the next one is due (zero if never). It returns nothing
-// while the ticket's clocks are paused. Offsets are in elapsed time, not business hours, because that is how people plan.
+// while the ticket's clocks are paused. Offsets are in wall-clock time, not business hours, because that is how people plan.
 func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time, err error) {
 	s := newTimeline(events, now)
 	s.deadlinesOnly = true
@@ -107,7 +107,7 @@ func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time
 }
 
 // reminderTime returns when a clock reaches a reminder step: at an offset from its due time, or when a percentage of its target is used
-// up. With a manual due time, the percentage is of calendar time and not of open time.
+// up. With a manual due time, the percentage is of the wall-clock time from the start to that due time, regardless of business hours.
 func (ti *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) {
 	if step.Percent == 0 {
 		return clock.Deadline.Due.Add(step.Offset), nil

@@ -2,8 +2,8 @@ package sla
 
 import "time"
 
-// workingDays computes a target in working days. It is due that many working days after the day on which the clock starts, either at
-// the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover.
+// workingDays computes the deadline of a target in working days. It is that many working days after the first open instant from the
+// start, at the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover.
 func (c *dueCalculator) workingDays(target Target) (Deadline, error) {
 	start, err := c.calendar.NextOpen(c.explanation.Start)
 	if err != nil {

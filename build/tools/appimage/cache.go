@@ -13,8 +13,8 @@ import (
 // cacheEntryName matches the folders that the runtime creates in its cache: unpacked versions, and leftovers of interrupted unpacking.
 var cacheEntryName = regexp.MustCompile(`^([0-9a-f]{16}|\.unpacking-\d+)$`)
 
-// ensureUnpacked returns the cache folder that holds the image's files, unpacking them if necessary. It locks the folder so that other
-// versions do not delete it while this process runs.
+// ensureUnpacked returns the cache folder that holds the image's files. If they are missing, it deletes unused versions and unpacks them.
+// It locks the folder so that other versions do not delete it while this process runs.
 func ensureUnpacked(img *image) (string, error) {
 	cache, err := openCache()
 	if err != nil {

@@ -70,6 +70,7 @@ func (i *image) verify() error {
 	return nil
 }
 
+// files opens the image as a read-only squashfs file system.
 func (i *image) files() (*squashfs.FileSystem, error) {
 	return squashfs.Read(file.New(i.file, true), i.size, i.offset, 0)
 }

@@ -76,7 +76,8 @@ func packageOf(file string) string {
 	return "./" + dir
 }
 
-// checkGo returns the findings for one Go file. In generated files, only imports, package name and location are checked.
+// checkGo checks one Go file's imports, package name, location, line widths, init functions and use of the clock, and returns the
+// findings. In generated files, only the first three are checked.
 func checkGo(module, file string, source []byte) []finding {
 	fset := token.NewFileSet()
 	tree, err := parser.ParseFile(fset, file, source, parser.ParseComments|parser.SkipObjectResolution)

@@ -31,6 +31,8 @@ func (w *wording) UnmarshalJSON(content []byte) error {
 	return json.Unmarshal(content, (*map[string]string)(w))
 }
 
+// readLanguage loads the server messages, terms and former terms of one language from build/locales. It adds duplicate keys, and a
+// language.json without a name, date format or time format, to problems.
 func readLanguage(repository fs.FS, tag string, problems *report) (*language, error) {
 	l := &language{folder: path.Join(localesFolder, tag)}
 	formats, formatsErr := readEntries[string](repository, l.folder+"/language.json", problems)

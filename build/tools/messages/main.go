@@ -27,6 +27,8 @@ func main() {
 	}
 }
 
+// run creates the folder of the language newTag, if one is given. Otherwise it checks the translations, prints each problem to out, and
+// fails if there is any.
 func run(root, newTag string, out io.Writer) error {
 	if newTag != "" {
 		return createLanguage(root, newTag)

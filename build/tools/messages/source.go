@@ -54,7 +54,8 @@ type message struct {
 
 var messageID = regexp.MustCompile(`^\w+(\.\w+)+$`)
 
-// readSource returns the messages of all Go files other than tests, by id.
+// readSource returns the messages of the i18n.T and i18n.N calls in all Go files other than tests, by id. It adds malformed calls to
+// problems.
 func readSource(repository fs.FS, problems *report) (map[string]message, error) {
 	messages, positions := map[string]message{}, token.NewFileSet()
 	err := fs.WalkDir(repository, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -80,6 +81,8 @@ func readSource(repository fs.FS, problems *report) (map[string]message, error) 
 	return messages, err
 }
 
+// collectMessages adds the message of each i18n.T and i18n.N call in a file to messages. It adds malformed calls, and ids that are used
+// with different English texts, to problems.
 func collectMessages(positions *token.FileSet, file *ast.File, messages map[string]message, problems *report) {
 	for node := range ast.Preorder(file) {
 		call, isCall := node.(*ast.CallExpr)

@@ -55,7 +55,8 @@ func parseFlags() options {
 	return p
 }
 
-// runSmokeTest runs the test. It stops every process that it started before it returns, even on failure.
+// runSmokeTest starts a virtual display and the desktop program, and checks the first screen and that the program exits cleanly. It stops
+// every process that it started before it returns, even on failure.
 func runSmokeTest(ctx context.Context, p options) (err error) {
 	dir, err := os.MkdirTemp("", "holdfast-screen-")
 	if err != nil {

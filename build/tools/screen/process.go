@@ -29,7 +29,7 @@ type display struct {
 	cmd  *exec.Cmd
 }
 
-// startDisplay lets Xvfb choose a free number, which it writes to a pipe when it is ready.
+// startDisplay starts a private Xvfb server on a free display number and waits until it is ready.
 func startDisplay() (*display, error) {
 	read, write, err := os.Pipe()
 	if err != nil {

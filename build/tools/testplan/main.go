@@ -56,6 +56,7 @@ func run(root, command string, input io.Reader) ([]string, error) {
 	return nil, errors.New("name one of the commands slow-tests, with-slow-tests, without-race and affected")
 }
 
+// matchingFolders returns the folders of the wanted packages as arguments for go test, such as ./app/api.
 func matchingFolders(packages []*goPackage, wanted func(*goPackage) bool) (found []string) {
 	for _, p := range packages {
 		if wanted(p) {

@@ -89,8 +89,8 @@ const deviceStateQuery = queryOptions({
 });
 
 /**
- * Shows the unlock, first-run or recovery secrets screen until the device is ready, then the app. It also loads the drafts and subscribes
- * to the change events that refetch queries.
+ * Shows the unlock, first-run or recovery secrets screen until the device is ready, then the app. It also loads the drafts and saves them
+ * on exit, refetches queries on change events, and reports the first painted screen to the native window.
  */
 function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
   const client = useQueryClient();

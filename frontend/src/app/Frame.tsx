@@ -161,7 +161,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   }, []);
 }
 
-/** Handles the commands of the native window's menu, which mirror the keyboard shortcuts. */
+/** Handles the commands of the native window's menu: they open a screen, the palette or the shortcut overview, zoom, or toggle sync. */
 function useNativeMenu(open: (overlay: Overlay) => void): void {
   const navigate = useNavigate();
   const toggleOffline = useToggleOffline();

@@ -81,6 +81,7 @@ function isInitialSync(status: SyncStatus): status is SyncStatus & { arriving: I
   return status.state === 'sharing' && status.arriving !== undefined && status.arriving.records < status.arriving.of;
 }
 
+/** Reports whether a notice says that no record numbers are being assigned because the data was restored. */
 const isNumberingStopped = (status: SyncStatus): boolean =>
   (status.notices ?? []).some(({ name }) => name === 'restored_recovering' || name === 'restored_stopped');
 

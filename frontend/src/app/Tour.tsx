@@ -42,7 +42,10 @@ const stops: readonly { to: string; text: Message }[] = [
   },
 ];
 
-/** A guided tour of the main screens. It is a banner that covers nothing, so that users can try what it describes. */
+/**
+ * A guided tour that navigates to each main screen in turn, with buttons to go back, continue and end it. It is a banner that covers
+ * nothing, so that users can try what it describes. It renders nothing until `tourStep` is set.
+ */
 export function Tour() {
   const t = useText();
   const navigate = useNavigate();

@@ -11,8 +11,8 @@ import { takeUndelivered } from './slaNotifications';
 const dayMs = 86_400_000;
 
 /**
- * Delivers each notification once, on the channels that the user chose. Those held back during quiet hours are combined when the quiet
- * hours end.
+ * Delivers new notifications once, as a toast and as a system notification unless the user turned those off. Several are combined into
+ * one. During quiet hours, all but on-call pages are held back until the quiet hours end.
  */
 export function useNotifications(): void {
   const messages = useText().notifications;

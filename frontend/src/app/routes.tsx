@@ -52,7 +52,7 @@ const byNumber = createScreenRoute({ path: '/open/$number', show: NumberRedirect
 
 const tree = root.addChildren([home, indexHtml, byNumber, ...screens.map(createScreenRoute)]);
 
-/** Creates the app's router. */
+/** Creates the app's router. It tracks each navigation, and dismisses error toasts when the user moves to another screen. */
 export function newRouter() {
   const router = createRouter({
     routeTree: tree,

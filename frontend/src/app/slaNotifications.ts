@@ -29,7 +29,10 @@ export function takeUndelivered<T extends Pick<SLANotice, 'id' | 'at'>>(
   return fresh;
 }
 
-/** Notifies the user once, on any screen, when the SLA of one of their tickets reaches a threshold. My work keeps showing it. */
+/**
+ * Shows a toast and a system notification once when the SLA of one of the user's tickets reaches a threshold, unless the user turned them
+ * off or quiet hours apply. Several are combined into one.
+ */
 export function useSlaNotifications(): void {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data;

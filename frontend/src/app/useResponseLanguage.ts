@@ -4,7 +4,10 @@ import { setResponseLanguage } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import type { Language } from '@/lib/i18n';
 
-/** The settings are left alone, because a refetch could overtake the request that saves the new language. */
+/**
+ * Reports whether a query must be refetched when the language changes, which is true of all but the settings and the drafts. A refetch of
+ * the settings could overtake the request that saves the new language.
+ */
 const holdsMessages = ({ queryKey }: Query) => queryKey[0] !== keys.prefs[0] && queryKey[0] !== keys.kept[0];
 
 /** Asks the program for messages in the interface's language, and fetches them again when it changes. */

@@ -6,4 +6,5 @@ export const monitoringQueries = {
   alertsOf: (incident: string) => liveQuery('/tickets/{id}/alerts', { path: { id: incident } }),
 };
 
+/** Asks the program to create the token with which an alert source authenticates. */
 export const createSourceToken = (id: string) => post('/alert-sources/{id}/token', { path: { id } });

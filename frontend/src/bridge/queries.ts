@@ -15,7 +15,7 @@ const attachmentPollMs = 1000;
 /** How many tentative edits are loaded at first. */
 const tentativeEditsLimit = 100;
 
-/** Lists ignore a saved view's obsolete filters, and interpret days in the site's time zone. */
+/** Returns the default parameters of list requests: ignore a saved view's obsolete filters, and interpret days in the site's time zone. */
 const listDefaults = () => ({ loose: true, zone: siteZone() });
 
 /** React Query options for everything that screens read. */

@@ -11,7 +11,10 @@ export type ReportQuery = { figure: string; where?: string[]; statistic?: string
 
 type ReportParameters = QueryOf<'/reports/{name}'>;
 
-/** The statistic may come from the address bar. It is passed on as it is, because the program explains why it refuses one. */
+/**
+ * Returns a report's query parameters, which are all its options except the metric's name. The statistic may come from the address bar and
+ * is passed on unchecked, because the program explains why it refuses one.
+ */
 const parametersOf = ({ figure: _figure, statistic, ...reportQuery }: ReportQuery) => ({
   ...reportQuery,
   statistic: statistic as ReportParameters['statistic'],

@@ -26,7 +26,10 @@ const retryMs = 3000;
 
 const closedState = 2;
 
-/** Opens a stream. `refused` is called when the browser will not reconnect by itself. */
+/**
+ * Opens a server-sent event stream, forwards its events to `handlers` and returns a function that closes it. `refused` is called when the
+ * browser will not reconnect by itself.
+ */
 function listen(open: () => EventSource, handlers: StreamHandlers, refused: () => void): () => void {
   const source = open();
   const forward = (event: MessageEvent) => {
@@ -60,7 +63,7 @@ export function openOwnStream(open: () => EventSource, handlers: StreamHandlers)
   };
 }
 
-/** Returns null when the browser lacks Web Locks or BroadcastChannel. */
+/** Returns the lock manager and broadcast channel through which tabs share one event stream, or null if the browser lacks either. */
 export function browserTabs(): Tabs | null {
   if (!('locks' in navigator) || typeof BroadcastChannel === 'undefined') return null;
   return { locks: navigator.locks, channel: () => new BroadcastChannel(sharedName) };

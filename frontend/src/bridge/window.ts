@@ -165,7 +165,7 @@ export async function saveDownloads(options: FileDialogOptions, addresses: strin
   return options.name;
 }
 
-/** A failed window call carries its error as JSON in the message. */
+/** Converts the error of a failed call to the native window, whose message holds a code and a sentence as JSON, to an ApiError. */
 function toApiError(cause: unknown): ApiError {
   const message = cause instanceof Error ? cause.message : String(cause);
   try {

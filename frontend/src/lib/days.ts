@@ -8,6 +8,7 @@ const dayMs = 86_400_000;
 const asUtc = (day: string): Date => new Date(`${day}T00:00:00Z`);
 const toDay = (at: Date): string => at.toISOString().slice(0, 10);
 
+/** Reports whether the text is an existing calendar date in the form YYYY-MM-DD. */
 export const isDay = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(asUtc(text).getTime()) && toDay(asUtc(text)) === text;
 

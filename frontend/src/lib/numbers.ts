@@ -35,7 +35,7 @@ export function parseNumber(typed: string, language: string, decimals: number): 
   return minus === undefined ? Number(digits) : 0 - Number(digits);
 }
 
-/** Writes what parseNumber returns, so that it reads back the same. */
+/** Formats an integer scaled by 10^decimals as a localised number without grouping, so that `parseNumber` reads it back the same. */
 export const formatNumber = (count: number, language: string, decimals: number): string =>
   (count / 10 ** decimals).toLocaleString(formatLocale(language), {
     maximumFractionDigits: decimals,

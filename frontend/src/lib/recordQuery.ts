@@ -160,4 +160,5 @@ export function withFilter<Q extends Pick<RecordQuery, 'filters'>>(query: Q, fie
   return { ...query, filters: keys.length === 0 ? others : { ...others, [field]: keys } };
 }
 
+/** Reports whether a query has search text or a field filter. The choice of view does not count. */
 export const isFiltered = (query: RecordQuery): boolean => query.q !== '' || Object.keys(query.filters).length > 0;

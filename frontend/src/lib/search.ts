@@ -1,7 +1,7 @@
 /** Query string parameters. A repeated parameter is an array. */
 export type SearchParams = Record<string, string | string[]>;
 
-/** Reads `?status=new&status=held&q=vpn`. */
+/** Parses a query string such as `?status=new&status=held&q=vpn`. A repeated parameter becomes an array. */
 export function parseSearch(text: string): SearchParams {
   const found: SearchParams = {};
   for (const [name, value] of new URLSearchParams(text)) {
@@ -12,7 +12,7 @@ export function parseSearch(text: string): SearchParams {
   return found;
 }
 
-/** Writes parameters; empty ones are left out. The result begins with "?" unless it is empty. */
+/** Formats parameters as a query string, leaving out empty ones. The result begins with "?" unless it is empty. */
 export function formatSearch(params: Record<string, unknown>): string {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(params)) {

@@ -53,6 +53,7 @@ const join = (words: readonly Word[]): string => words.map((word) => word.whole)
 /** Of two equal words, returns the one with more trailing whitespace, because the other may end its text. */
 const longer = (one: Word | undefined, other: Word | undefined): string =>
   [one?.whole ?? '', other?.whole ?? ''].reduce((a, b) => (b.length > a.length ? b : a));
+/** Reports whether two lists hold the same words in the same order, ignoring trailing whitespace. */
 const same = (a: readonly Word[], b: readonly Word[]): boolean =>
   a.length === b.length && a.every((word, i) => word.key === b[i]?.key);
 

@@ -9,7 +9,7 @@ export const displayZone = createStore(browserZone());
 
 export const siteZone = (): string => displayZone.get();
 
-/** Switches to the site's zone, unless the browser's time zone database is too old to know it. */
+/** Sets the display time zone to the site's. It uses the browser's zone if none is given or the browser does not know the site's. */
 export function adoptZone(zone: string | undefined): void {
   try {
     if (zone !== undefined) new Intl.DateTimeFormat('en', { timeZone: zone }).format();

@@ -52,6 +52,7 @@ const assetIcons: Readonly<Record<string, Icon>> = {
   'virtual-machine': IconBox,
 };
 
+/** Reports whether the name is one of the icons that asset classes can use. */
 export const hasAssetIcon = (name: string | undefined): boolean => name !== undefined && name in assetIcons;
 
 /** Shows the icon of an asset's class, or else the icon of the record's kind. */

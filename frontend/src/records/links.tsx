@@ -43,8 +43,8 @@ export function RowLink({
 }
 
 /**
- * Returns whether a click on a row should open its record here or in a new tab. Returns null if the click targeted a control in the row or
- * ended a text selection.
+ * Returns whether a click on a row should open its record here or in a new tab, and cancels the browser's default action. Returns null and
+ * leaves the click alone if it hit a control, ended a text selection, used Shift or Alt, or will open a tab through the row's own link.
  */
 export function rowClickTarget(event: MouseEvent): 'here' | 'tab' | null {
   const inner = (event.target as Element).closest('a, button, input, label');

@@ -100,8 +100,8 @@ const bodyOf = (key: string, draft: LocalDraft) => ({
 });
 
 /**
- * Sends unsent drafts when the page closes. If one is too large for a keepalive request, the browser asks the user
- * before leaving.
+ * Installs listeners that send unsent drafts when the page or window closes, and returns a function that removes them. If a draft is too
+ * large for a keepalive request, the browser asks the user before leaving.
  */
 export function flushDraftsOnExit(): () => void {
   const leave = (event: Event) => {

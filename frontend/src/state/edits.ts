@@ -40,7 +40,10 @@ export function updateCachedRecord(client: QueryClient, record: RecordView): voi
     void client.invalidateQueries({ queryKey: key });
 }
 
-/** Saves one edit with an optimistic update, which is rolled back if the request fails. */
+/**
+ * Saves one edit with an optimistic update, puts it on the undo stack and returns whether it succeeded. A failure rolls the update back
+ * and is shown as a toast.
+ */
 export function saveEdit(
   client: QueryClient,
   id: string,

@@ -53,7 +53,7 @@ export function rememberImport(id: string): void {
   writeStored('import', id === '' ? null : id);
 }
 
-/** Uploads a file and makes its import the current one. Throws if a request fails. */
+/** Uploads a file with progress in `importUpload`, starts its dry run and makes the import the current one. Throws if a request fails. */
 export async function beginImport(request: ImportRequest): Promise<void> {
   const stop = new AbortController();
   const startedAt = performance.now();

@@ -73,7 +73,7 @@ interface PageResult {
   data: RecordPage | undefined;
 }
 
-/** Defined outside the hook so that React Query keeps the result stable, and moving the cursor rerenders no row. */
+/** Returns each query's page. It is defined outside the hook so that the result is stable and moving the cursor rerenders no row. */
 const recordsOf = (results: readonly PageResult[]): (RecordPage | undefined)[] => results.map((result) => result.data);
 const none: readonly never[] = [];
 const noFacets: Record<string, FacetCount[]> = {};

@@ -58,7 +58,7 @@ interface ParkedActions {
   busy: boolean;
 }
 
-/** The actions for a parked edit. */
+/** Returns functions that retry a parked edit, or save its text as a note and dismiss it. Each shows its result as a toast. */
 export function useParkedActions(parked: ParkedEdit): ParkedActions {
   const t = useText();
   const client = useQueryClient();

@@ -162,7 +162,10 @@ export interface UndoResult {
   skipped: { record: Ref; field: FieldView }[];
 }
 
-/** Undoes an entry by saving ordinary edits against each record's current state. */
+/**
+ * Undoes an entry by saving ordinary edits against each record's current state. A record is skipped, and listed in the result, if undoing
+ * would overwrite a later edit.
+ */
 export async function applyUndo(
   client: QueryClient,
   entry: Undoable,

@@ -22,7 +22,7 @@ interface PageProps {
   children: ReactNode;
 }
 
-/** The layout of a screen: a header with title, count and actions above the content. */
+/** The layout of a screen: a header with title, count and actions above the content. It also sets the window title. */
 export function Page({ title, count, tools, actions, nav, bare = false, narrow = false, children }: PageProps) {
   const setWindowTitle = use(WindowTitleContext);
   useEffect(() => {

@@ -32,7 +32,7 @@ func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
 	return prorate(p.Price-p.ResidualValue, int64(max(0, min(months, p.Months))), int64(p.Months))
 }
 
-// BookValue returns the value at the end of the month that contains day, even if the asset has been disposed of.
+// BookValue returns the value at the end of the month that contains day. After a disposal it returns the value at disposal, not 0.
 func (p Plan) BookValue(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
 
 // prorate returns sum × months / totalMonths, rounded half up. Because it always starts from the whole sum, the monthly amounts add up

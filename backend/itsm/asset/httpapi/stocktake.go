@@ -407,7 +407,8 @@ func (t *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 	return begun.ID, nil
 }
 
-// recordScan records an asset or an unknown code in a round, unless the stock-take has it already.
+// recordScan saves that the asset seen was found in a round or, if seen is the zero id, adds code to the round's unknown codes. It returns
+// the scan's outcome, and saves nothing if the stock-take already has that asset or code.
 func (t *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
 	scanned := ScanResult{Outcome: "unknown", Code: code, Round: round.String()}
 	intent := desk.Intent{

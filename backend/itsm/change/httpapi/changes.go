@@ -148,7 +148,7 @@ func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Bod
 	return api.Respond(list, nil)
 }
 
-// conflictView converts a schedule conflict to its view, with a one-sentence description in English.
+// conflictView converts a schedule conflict to its view, with a translatable description and whether it blocks the change.
 func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 	view := ScheduleConflict{
 		Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset),

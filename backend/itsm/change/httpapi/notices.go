@@ -108,7 +108,8 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 	return notice
 }
 
-// noticeRecipients returns the people to notify of a change, except the actor and inactive people.
+// noticeRecipients returns the people to notify of a change: its watchers, and the users, owners and deputies of the impacted assets and
+// services. The actor and inactive people are left out.
 func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, error) {
 	ids := state.Refs(trait.FieldWatchers)
 	for _, id := range impactedRecords(v, state) {

@@ -75,8 +75,9 @@ func (s routes) registerOutcomes(router huma.API) {
 	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "Get the change success rate", s.getSuccessRate)
 }
 
-// implementationPeriod returns when the implementation of a change began and ended, according to its history. For a change that was
-// implemented outside Holdfast, it uses the planned times. Both are zero if it has not begun.
+// implementationPeriod returns when the implementation of a change began and ended, according to its history. An earlier planned start
+// counts as the beginning, and an ongoing implementation ends now. For a change that was implemented outside Holdfast, it uses the planned
+// times. Both are zero if it has not begun.
 func implementationPeriod(ctx context.Context, v *api.Services, state *record.State) (began, ended clock.Stamp, err error) {
 	rows, err := v.Store.History(ctx, state.ID)
 	for _, row := range rows {

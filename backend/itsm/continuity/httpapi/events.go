@@ -150,7 +150,8 @@ func updateStep(ctx context.Context, r *api.ReadContext, in *stepUpdateInput) (E
 	return getEvent(ctx, r, &in.ByID)
 }
 
-// eventView returns an event without its timeline and rendered instructions.
+// eventView returns a continuity event's progress: the actual or forecast times of its steps and services, its data loss and the idle role
+// holders. It leaves out the timeline and the rendered instructions.
 func eventView(r *api.ReadContext, event *plan.Event) EventView {
 	roles := plan.RolesOf(r.Cache, event.Steps)
 	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.AsOf))

@@ -54,7 +54,8 @@ func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (P
 	return issuer, nil
 }
 
-// printPaperNumbers prints each number on three labels: for the requester, for the paper slip and for the faulty device.
+// printPaperNumbers generates a new random batch of paper ticket numbers and returns them as a PDF of label sheets. Each number is on three
+// labels: for the requester, for the paper form and for the faulty device. Nothing is saved.
 func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte

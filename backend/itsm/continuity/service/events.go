@@ -118,7 +118,8 @@ func eventRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return plan.RecordsOf(d.Records(), state), nil
 }
 
-// eventPermission lets everybody who may create a ticket add to the timeline and the files of an event.
+// eventPermission returns policy.TicketCreate as the permission needed to add to an event's timeline or files, so that every participant
+// may do so. It returns "" for any other mutation.
 func eventPermission(m *record.Mutation) string {
 	if plan.IsParticipantMutation(plan.KindEvent, m) {
 		return policy.TicketCreate

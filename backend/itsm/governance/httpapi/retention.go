@@ -54,7 +54,8 @@ func (s routes) registerRetention(router huma.API) {
 	)
 }
 
-// retentionStart returns when a record went out of use, or the zero time if it is still in use.
+// retentionStart returns when a record's retention period begins: when it was closed, when a person was deactivated, or when a visit or
+// mail was created. It is zero for a record that is still in use.
 func retentionStart(r *api.ReadContext, state *record.State) time.Time {
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):

@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// exportSubjectAccess writes the response to a subject access request: the purposes and retention periods, then every match.
+// exportSubjectAccess searches for a person's data and returns it as an HTML download that answers a subject access request: the purposes
+// and retention periods, then every match, with the matched files enclosed.
 func exportSubjectAccess(
 	ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer,
 ) (*huma.StreamResponse, error) {

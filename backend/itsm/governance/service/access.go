@@ -31,8 +31,9 @@ func HasConflictingRight(s *desk.RecordCache, holder, right record.ID) bool {
 	)
 }
 
-// AccessEdits returns the system edits that end expired access grants, add grants to running review campaigns, and create and finish
-// their tasks. site takes the tasks for people who have no site.
+// AccessEdits returns the system edits that keep access grants current. They end grants that expired, whose holder left or that a review
+// did not confirm, restore those that a later review answer keeps, add grants to running review campaigns, and create and finish their
+// tasks. site takes the tasks for people who have no site.
 func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draft, err error) {
 	records := d.CommittedRecords()
 	campaigns := records.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})

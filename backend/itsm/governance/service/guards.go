@@ -164,7 +164,8 @@ func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldV
 	return nil, governance.BreachTransitionRefusal(to, value, d.Now())
 }
 
-// participantPermission lets everybody who may create a ticket answer an access review or confirm that they have read a policy.
+// participantPermission returns a kind's permission rule, under which answering an access review or confirming that a policy was read needs
+// only policy.TicketCreate. The rule returns "" for any other mutation.
 func participantPermission(kind string) func(*record.Mutation) string {
 	return func(m *record.Mutation) string {
 		if governance.IsParticipantMutation(kind, m) {

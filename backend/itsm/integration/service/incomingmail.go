@@ -154,7 +154,7 @@ func (r *mailRouter) personID(who mail.Address) record.ID {
 	return id
 }
 
-// markBounced records on a person the address whose mail bounced. An empty address clears it.
+// markBounced queues the edit that records on a person the address whose mail bounced. An empty address clears it.
 func (r *mailRouter) markBounced(person *record.State, address string) {
 	if person != nil {
 		r.addPersonEdits(r.desk.UpsertDrafts(desk.Creation{

@@ -95,7 +95,7 @@ func (r *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.
 	return nil
 }
 
-// clearAll clears the firing alerts that started no later than at.
+// clearAll collects the edits that clear the firing alerts which started no later than at, with at as their end time.
 func (r *signalRecorder) clearAll(firing []*record.State, at time.Time) {
 	for _, state := range firing {
 		if !state.Time(trait.FieldStart).Truncate(time.Second).After(at) {

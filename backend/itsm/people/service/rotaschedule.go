@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/itsm/people/rota"
 )
 
-// recordSchedules records what an edit of a rota, or the deactivation or return of a member, means for the schedule. It counts from the
-// instant at which the leader received the edit, so one made offline changes no shift that has been worked since.
+// recordSchedules returns the mutations that append new schedule versions to rotas after an edit of a rota, or the deactivation or return
+// of a member. They count from when the leader received the edit, so an edit made offline changes no shift that has been worked since.
 func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
 	d, r, e, touched, received := c.Desk, c.Reader, c.Edit, c.Touched, c.Received
 	ids := affectedRotas(d, r, touched)

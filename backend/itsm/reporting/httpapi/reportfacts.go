@@ -28,7 +28,8 @@ func (b *reportBuilder) factsFor(q *metrics.Query, cached *metrics.Facts) *metri
 	return cached
 }
 
-// availabilityFacts returns the uptime of each service. It omits the months before the service was created or first failed.
+// availabilityFacts returns the uptime of each service that is live or had an outage. It omits the months before the service was created
+// or first failed, and stores in b.recordedSince when each service's data begins.
 func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fact) {
 	outages, parts := continuityapi.FillOutages(b.ReadContext, &continuityapi.StatusBoard{At: b.AsOf}, q.From), q.Buckets
 	if parts == nil {
@@ -60,7 +61,8 @@ func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 	return facts
 }
 
-// ledgerEntries returns the ledger entries whose day begins within the query's period and not in the future.
+// ledgerEntries returns the ledger entries whose day begins within the query's period and not in the future. For the report's own query,
+// it also sets the report's notes to those about costs that were left out.
 func (b *reportBuilder) ledgerEntries(q *metrics.Query) []finance.Entry {
 	after := func(at time.Time) sla.Date {
 		return sla.DateOf(at.Add(-time.Millisecond).In(b.localizer.Location)).Add(1)

@@ -61,7 +61,8 @@ func (s routes) registerSLAPreview(router huma.API) {
 		"Preview how the draft configuration, with one unsaved file, would affect open tickets", s.previewSLAImpact)
 }
 
-// previewSLAImpact returns how an unsaved configuration file would change the SLA targets of existing tickets.
+// previewSLAImpact returns how the draft configuration, with one unsaved file, would change the due times of open tickets and the SLA
+// compliance of finished ones. Nothing is saved.
 func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {
 	v, err := s.Services("api.configEffects")
 	if err != nil {

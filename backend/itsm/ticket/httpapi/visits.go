@@ -164,8 +164,8 @@ func jobsForDay(v *api.Services, now time.Time) (DayOfJobs, error) {
 	return day, nil
 }
 
-// isJobForDay reports whether a job belongs to a day: it is planned or due by the end of the day, or a visit is under way or ended that
-// day.
+// isJobForDay reports whether a job belongs to a day. A job with a planned start does if that is before the day's end. Any other job does
+// if it is due by then, or if the user's visit is under way or ended that day.
 func isJobForDay(job *JobView, midnight, tomorrow time.Time) bool {
 	by := func(at *time.Time) bool { return at != nil && at.Before(tomorrow) }
 	if job.Start != nil {

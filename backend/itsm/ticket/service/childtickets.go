@@ -86,7 +86,7 @@ func ReplyToChildren(
 }
 
 // ResolveChild returns the transition that resolves a child ticket with a reply's code and text. A child without a service gets its
-// parent's.
+// parent's. It saves nothing, and returns false if the reply has no resolution code or the child's workflow has no resolved state.
 func ResolveChild(d *desk.Desk, parent, child *record.State, answer ChildReply) (record.Mutation, bool) {
 	machine, ok := d.WorkflowOf(child)
 	if !ok || answer.Resolve == "" {

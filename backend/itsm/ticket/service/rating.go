@@ -67,7 +67,8 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 	return draft, cmp.Or(err, records.Err())
 }
 
-// Rate records a rating that the requester gives on an agent's screen. The history names the agent.
+// Rate saves a rating that the requester gives on an agent's screen; the history names the agent. A rating that turns poor also creates a
+// follow-up task. It fails with fault.Invalid unless the ticket is resolved and the rating is valid.
 func Rate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, rating *ticket.Rating) error {
 	item, err := d.NewID()
 	if err != nil {

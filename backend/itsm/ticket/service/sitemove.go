@@ -41,8 +41,8 @@ func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	return here == nil, err
 }
 
-// MoveTicket moves a ticket to another site. The leader decides whether that is allowed, because it knows which sites the device
-// serves.
+// MoveTicket saves the edit that marks a ticket as moved to another site, and returns the ticket at its old site. The leader decides
+// whether the move is allowed, because it knows which sites the device serves, and then creates the ticket at the new site.
 func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, site string) (*record.State, error) {
 	const op = "desk.Move"
 	state, err := d.Find(op, id)

@@ -124,8 +124,8 @@ func withDerivedPriority(state *record.State, derived []record.Mutation) *record
 	return state
 }
 
-// recordImportedBreaches records the SLA targets that an imported ticket has already missed. An import may bring thousands of tickets, and
-// none of them should need an edit of its own for that.
+// recordImportedBreaches returns the mutations that record the SLA targets which an imported ticket has already missed. They join the
+// import's own edit, so that thousands of imported tickets do not each need another one.
 func recordImportedBreaches(c *desk.EffectContext) []record.Mutation {
 	breached, _, _ := breachEntries(c.Desk, c.Reader, withDerivedPriority(c.State, c.Derived), min(c.Edit.Time, c.Received).Time())
 	return breached

@@ -55,8 +55,8 @@ func SumParts(reports []Report) []Part {
 	return parts
 }
 
-// AdjustPart adds amount, which may be negative, to the named part, which the list holds only once. It returns the entries to remove
-// and the entry to add; that is empty if nothing is left.
+// AdjustPart computes how a visit's parts list changes when amount, which may be negative, is added to the named part. It returns the
+// part's existing entries, which are to be removed, and one entry with the new total to add, or "" if nothing is left.
 func AdjustPart(parts []string, name string, amount int64) (removed []string, added string) {
 	sum := new(big.Rat).SetInt64(amount)
 	for _, text := range parts {

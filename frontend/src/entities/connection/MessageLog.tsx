@@ -71,7 +71,10 @@ export function MessageLog({ record }: { record: { id: string } }) {
   );
 }
 
-/** Shows a calendar invitation received by email, with a button to plan it as a change. */
+/**
+ * Shows a calendar invitation received by email, with a button that opens the form for a new change. The invitation's title and times are
+ * saved as that form's draft, unless there already is one.
+ */
 export function Invitation({ line: { record, start, end } }: { line: TrafficLine }) {
   const t = useText();
   const language = useLanguage();

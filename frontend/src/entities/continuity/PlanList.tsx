@@ -12,7 +12,7 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from '@/ui/area.module.css';
 import { ActivatePlanButtons } from './StartButtons';
 
-/** Lists the continuity plans that can be activated, with the readiness of each. */
+/** Lists continuity plans with the readiness of each and, for those that have steps, buttons to activate or exercise them. */
 export function PlanList({
   thisSiteOnly = false,
   major,

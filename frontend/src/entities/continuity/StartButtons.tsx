@@ -18,7 +18,10 @@ interface ActivatePlanButtonsProps {
   keyboard?: boolean;
 }
 
-/** Buttons to activate or exercise a plan. There is no confirmation, because a mistaken event can be cancelled. */
+/**
+ * Buttons to activate or exercise a plan, which create a continuity event and open it. There is no confirmation, because a mistaken event
+ * can be cancelled. With `keyboard`, the keys ! and x do the same.
+ */
 export function ActivatePlanButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {
   const t = useText();
   const start = useCreateAndOpen((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));

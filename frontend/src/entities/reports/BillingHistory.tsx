@@ -8,7 +8,10 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { MetricTable } from './MetricTable';
 
-/** Shows a record's prices or cost shares over time, with a button that turns the latest edit into a correction. */
+/**
+ * Shows a record's prices or cost shares over time. A button turns the latest version into a correction of the previous one, by saving the
+ * previous version's effective date.
+ */
 export function BillingHistory({ record, edits }: SectionProps) {
   const t = useText();
   const messages = t.reports.billing;

@@ -14,7 +14,7 @@ export interface MetricTableRow {
   isTotal?: true;
 }
 
-/** A report table with totals at the end. */
+/** A report table whose numeric columns are right-aligned. It computes no totals; rows marked `isTotal` are styled as such. */
 export function MetricTable({
   label,
   columns,

@@ -11,7 +11,7 @@ import classes from './ShiftNotes.module.css';
 import { Html } from '@/records/Html';
 import { PendingDot } from '@/ui/PendingDot';
 
-/** Shows the handover notes of the previous shift until someone accepts them. */
+/** Shows the shift handover notes that nobody has accepted yet, each with a button that accepts it and assigns it to the user. */
 export function ShiftNotes() {
   const t = useText();
   const client = useQueryClient();

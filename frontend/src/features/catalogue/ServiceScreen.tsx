@@ -48,8 +48,8 @@ export function ServiceScreen({ id }: { id: string }) {
 }
 
 /**
- * Lays out a service with its texts, open tickets and dependencies. The sidebar links to its request forms if it is live, or else shows the
- * go-live checklist.
+ * Shows a service with its editable texts and properties, open tickets and dependencies. The sidebar has buttons that change its stage,
+ * such as going live or retiring it. It links to the request forms of a live service, and otherwise shows the go-live checklist.
  */
 function ServicePage({ service }: { service: ServiceView }) {
   const t = useText();

@@ -6,7 +6,10 @@ import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 
-/** Shows the backout plan as soon as a task fails while the change is being implemented. */
+/**
+ * Shows the backout plan as soon as a task fails while the change is being implemented. A button moves the change to review with the
+ * closure code "backed out".
+ */
 export function BackoutPlan({ record, edits }: SectionProps) {
   const t = useText();
   const isImplementing = record.fields.find((field) => field.name === 'status')?.value === 'implement';

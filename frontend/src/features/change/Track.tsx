@@ -9,6 +9,7 @@ import { type Dragged, isMovable } from './useReschedule';
 
 const laneHeight = 26;
 
+/** Formats a fraction as a CSS percentage: 0.25 becomes "25.000%". */
 export const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
 const trackHeight = (bars: readonly { lane: number }[]): number =>

@@ -30,8 +30,9 @@ export const isMovable = (candidate: ScheduledChange): boolean =>
 const dragThresholdPx = 4;
 
 /**
- * Reschedules changes by dragging or with Shift and an arrow key. The handlers belong on the whole schedule, because it may hold thousands
- * of bars. `length` (the visible range) and `step` are in milliseconds.
+ * Returns event handlers that reschedule changes by dragging or with Shift and an arrow key, and the state of the drag with its conflicts.
+ * Each move saves the new start and end at once and offers to undo it. The handlers belong on the whole schedule, because it may hold
+ * thousands of bars. `length` (the visible range) and `step` are in milliseconds.
  */
 export function useReschedule(rows: readonly ScheduleRow[], length: number, step: number) {
   const t = useText();

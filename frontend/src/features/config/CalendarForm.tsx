@@ -180,7 +180,7 @@ function RemoveItemButton({
   );
 }
 
-/** Adds an exception date to the file once both its date and its name are entered. */
+/** Asks for the date and name of a new exception. Its button requires both, passes them to `add` and clears the inputs. */
 function NewExceptionRow({ add }: { add: (date: string, name: string) => void }) {
   const t = useText();
   const [date, setDate] = useState('');

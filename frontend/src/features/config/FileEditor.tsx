@@ -34,6 +34,7 @@ function isUnsavedText(value: unknown): value is UnsavedText | null {
 }
 
 export const draftKeyPrefix = 'config/file/';
+/** Returns the key under which the unsaved text of a configuration file is stored on this device. */
 export const draftKey = (path: string): string => draftKeyPrefix + path;
 
 interface FileEditorProps {

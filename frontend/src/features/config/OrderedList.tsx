@@ -28,7 +28,10 @@ interface OrderedListProps {
   add: (label: string) => void;
 }
 
-/** Edits an ordered list in a file. Texts are edited in place, and keys never change because records refer to them. */
+/**
+ * Edits an ordered list in a configuration file: items can be added, moved and removed, and their texts edited in place. Their keys never
+ * change, because records refer to them.
+ */
 export function OrderedList({ title, hint, items, columns, addLabel, edit, move, remove, add }: OrderedListProps) {
   return (
     <section className={classes.section} aria-label={title}>

@@ -17,7 +17,10 @@ const selectableFields = (detail: KindDetail, writable: boolean): FieldMeta[] =>
       (!writable || (!field.readOnly && field.rule !== 'state' && field.rule !== 'set') || field.name === 'priority'),
   );
 
-/** A dropdown that adds a field to a list and then resets itself. */
+/**
+ * A dropdown of a kind's fields other than those in `taken`. It passes the chosen name to `add` and resets itself. With `filled`, it offers
+ * only fields that a rule can set; otherwise it offers those that a rule can test.
+ */
 export function AddField({
   detail,
   filled,

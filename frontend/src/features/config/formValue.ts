@@ -63,6 +63,7 @@ interface Target {
   endOfDay: boolean;
 }
 
+/** Parses a typed or stored SLA target, such as "4h" or "2 working days, end of day", into its parts. Returns null if it is invalid. */
 function readTarget(text: string): Target | null {
   const pattern = new RegExp(String.raw`^(\d+) *([\p{L} ]+?)\.?(, *(?:${typedNamePattern('endOfDay')}))?$`, 'u');
   const [, amount, name = '', end] = pattern.exec(text.toLowerCase()) ?? [];
@@ -71,6 +72,7 @@ function readTarget(text: string): Target | null {
   return { count: Number(amount), unit, endOfDay: end !== undefined };
 }
 
+/** Formats an SLA target as it is written in the configuration file, such as "2 working days, end of day". */
 const storedTarget = ({ count, unit, endOfDay }: Target): string =>
   `${String(count)} ${storedUnits[unit]}${count === 1 ? '' : 's'}${endOfDay ? ', end of day' : ''}`;
 

@@ -91,6 +91,7 @@ export const withoutState = (value: Mapping, key: string): Mapping => ({
 const isTransition = (from: string, to: string) => (transition: Mapping) =>
   getString(transition, 'from') === from && getString(transition, 'to') === to;
 
+/** Returns the workflow with one setting of an existing transition replaced; an empty value removes the setting. */
 export const withTransition = (value: Mapping, from: string, to: string, name: string, next: unknown): Mapping =>
   updateMatching(value, 'transitions', isTransition(from, to), (transition) => withValue(transition, name, next));
 

@@ -25,8 +25,8 @@ export function EmergencyPackScreen() {
 }
 
 /**
- * Edits the emergency pack's site, role, encryption and folder, and exports it as PDF or HTML. The HTML export is disabled while encryption
- * settings are unsaved.
+ * Edits and saves the emergency pack's site, role, encryption and folder, and exports the pack as PDF or HTML. The HTML export is disabled
+ * while encryption settings are unsaved.
  */
 function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settings: PackSettings }) {
   const t = useText();

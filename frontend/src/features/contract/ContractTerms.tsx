@@ -28,7 +28,10 @@ import classes from './contract.module.css';
 const urgentDays = 30;
 const endedStatuses = ['expired', 'terminated'];
 
-/** Shows a contract's end date, its notice deadline and its chain of renewals, and offers to renew it or give notice. */
+/**
+ * Shows a contract's end date, notice deadline, yearly cost and chain of renewals. One button renews it and opens the new contract; another
+ * records that notice was given today.
+ */
 export function ContractTerms({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -36,7 +36,10 @@ const emptyPlan: ImportPlan = {
 
 const pollMs = 400;
 
-/** Polls an import job and shows it from the dry run through to the result. */
+/**
+ * Polls an import job and shows it from the dry run through to the result, with the actions that correct, run or cancel it. If the job no
+ * longer exists, it says so in a toast and calls `startOver`.
+ */
 export function ImportProgress({ id, startOver }: { id: string; startOver: () => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -247,7 +250,10 @@ interface EditableProps {
   onTouched?: (touched: boolean) => void;
 }
 
-/** Shows the column and value mapping of a table. Other file formats have nothing to correct. */
+/**
+ * Lets the user correct the column and value mapping of an imported table, and repeats the dry run with the corrections. Renders nothing
+ * for other file formats.
+ */
 function TableLayoutSection({ job, run, onTouched }: Pick<ImportStageProps, 'job' | 'run'> & EditableProps) {
   const table = job.table ?? null;
   if (table === null) return null;

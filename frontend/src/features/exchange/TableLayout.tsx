@@ -315,4 +315,5 @@ function ValueMappings({
   );
 }
 
+/** Returns the dropdown value for a value mapping. The empty key, which means "do not import", becomes `skipOption`. */
 const toOptionValue = (key: string | null) => (key === '' ? skipOption : key);

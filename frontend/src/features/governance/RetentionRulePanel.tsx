@@ -12,7 +12,10 @@ import { RecordLines } from './RecordLines';
 import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
 import { applyRetentionInBatches } from './retentionRuns';
 
-/** Runs a retention rule. A confirmation applies only to the rule as it was, so editing its kind or period stops the erasure. */
+/**
+ * Offers a dry run of a retention rule and, after confirmation, permanently erases the records that it found. A confirmation applies only
+ * to the rule as it was, so editing its kind or period stops the erasure.
+ */
 export function RetentionRulePanel({ record }: SectionProps) {
   const ruleValues = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
   return <RetentionRun key={JSON.stringify([record.id, ruleValues])} rule={record.id} />;

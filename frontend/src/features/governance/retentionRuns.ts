@@ -20,8 +20,9 @@ async function waitUntilCommitted(signal: AbortSignal): Promise<void> {
 }
 
 /**
- * Applies a retention rule in batches. Each batch is committed before the next starts, because this device's other edits would otherwise
- * queue behind all of them. It never erases more records than the first dry run counted, and it stops when a batch makes no progress.
+ * Permanently erases the records that a retention rule selects, in batches, and calls `onRound` after each. Each batch is committed before
+ * the next starts, so that this device's other edits do not queue behind all of them. It never erases more records than the confirmed dry
+ * run counted, and it stops when `signal` is aborted or a batch makes no progress.
  */
 export async function applyRetentionInBatches({
   rule,

@@ -18,6 +18,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
 import { UpdateLog, UpdateForm } from './Updates';
 
+/** Reports whether a record's status is in the open or the paused phase. */
 const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
   statusPhase === 'open' || statusPhase === 'paused';
 

@@ -11,6 +11,7 @@ import { Vote } from '@/records/approval/Vote';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './meeting.module.css';
 
+/** Joins people's names with commas, listing each name once. */
 export const joinNames = (people: readonly Ref[]): string =>
   [...new Set(people.map((person) => person.title))].join(', ');
 

@@ -10,7 +10,10 @@ import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
 
-/** Shows the URL and creates the token that a monitoring tool needs to send alerts. */
+/**
+ * Shows the URL path to which a monitoring tool sends alerts, with a button that generates the source's token or, after confirmation,
+ * replaces it. The token is shown only once.
+ */
 export function SourceSetup({ record }: SectionProps) {
   const t = useText();
   const messages = t.monitoring;

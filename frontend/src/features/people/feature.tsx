@@ -10,6 +10,7 @@ import { NewPersonScreen, PersonScreen } from './PersonScreen';
 
 const peopleLabel = (t: Catalogue) => t.navigation.people;
 
+/** Returns the routes and list settings that people, teams and sites have in common. */
 const definePeopleKind = (kind: PeopleKind, icon: Icon) =>
   ({
     kind,

@@ -13,7 +13,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
 
-/** Lists the steps that were late in a finished event and offers to create an improvement task for each. */
+/** Lists the steps that were late in a finished event, with buttons to create an improvement task for each and to save the PDF report. */
 export function EventReview({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();

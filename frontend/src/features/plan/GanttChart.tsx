@@ -85,4 +85,5 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
   );
 }
 
+/** Reports whether a recovery step is neither done nor left out. */
 export const isOpen = ({ standing }: RecoveryStep): boolean => standing !== 'done' && standing !== 'left_out';

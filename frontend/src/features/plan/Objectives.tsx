@@ -9,6 +9,7 @@ import { RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
+/** Says by how much an actual duration meets or misses an RTO or RPO. Both are given in minutes. */
 const describeMargin = (t: Catalogue, actual: number, objective: number): string =>
   actual > objective
     ? t.plans.missed({ duration: formatDurationMinutes(t, actual - objective) })

@@ -38,7 +38,7 @@ const advancedFields = [
   'restores',
 ];
 
-/** Creates or edits a step of a plan. */
+/** A dialog that edits or archives the given step of a plan, or creates a new step if `step` is undefined. */
 export function StepDialog({ step, ...props }: StepProps & { step: string | undefined }) {
   const t = useText();
   const { data } = useQuery({ ...queries.basicRecord(step ?? ''), enabled: step !== undefined });

@@ -18,7 +18,10 @@ import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import classes from './problem.module.css';
 
-/** Offers bulk actions for a problem's open incidents. The incidents themselves are listed among its links. */
+/**
+ * Offers to send a problem's workaround to the requesters of its open incidents, or says that no incident is linked. It also registers the
+ * shortcut p, which opens the most recently viewed of the linked incidents, or else the first.
+ */
 export function IncidentActions({ record }: SectionProps) {
   const t = useText();
   const navigate = useNavigate();

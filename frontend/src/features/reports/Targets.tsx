@@ -22,6 +22,7 @@ import { Tile } from './Tile';
 import { explorerPath, ReportsNav } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
 
+/** Returns the report query for the metric of a target, improvement or saved report, grouped by time unless it has its own grouping. */
 const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQuery => ({
   figure,
   by: by || 'time',
@@ -153,7 +154,10 @@ export function RecordMetric({ record }: SectionProps) {
   );
 }
 
-/** Shows SLA compliance, satisfaction and targets for the scope of a customer or a service review. */
+/**
+ * Shows SLA compliance and satisfaction over 90 days, and the service targets, for the scope of a customer or a service review. Buttons
+ * export last month's service report and create a target.
+ */
 export function ServicePerformance({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -9,7 +9,7 @@ import { Section } from '@/ui/page';
 
 const fileName = 'holdfast-diagnostics.txt';
 
-/** Shows the diagnostics report and saves exactly the text that was shown. */
+/** A button that generates the diagnostics report and shows it in a dialog, from which the user can save exactly that text to a file. */
 export function Diagnostics() {
   const t = useText();
   const { data, mutate, reset, isPending } = useMutation({

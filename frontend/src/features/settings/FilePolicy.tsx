@@ -13,6 +13,7 @@ import { Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './files.module.css';
 
+/** Converts a control's value to an attachment retention policy, defaulting to keeping all files. */
 const parseRetention = (value: string): FileRetention => (value === 'recent' || value === 'demand' ? value : 'all');
 
 /** Sets which attachments this device stores locally. */

@@ -14,7 +14,10 @@ interface UnlockProps {
   onReady: (setup: Setup) => void;
 }
 
-/** The first screen of a device whose encrypted data cannot be unlocked automatically. */
+/**
+ * The first screen of a device whose encrypted data cannot be unlocked automatically. It explains why, and lets the user unlock with the
+ * passphrase, another try of the keyring, or the recovery code.
+ */
 export function Unlock({ setup, onReady }: UnlockProps) {
   const t = useText();
   const [byCode, setByCode] = useState(setup.locked === 'keyring_changed');

@@ -12,7 +12,7 @@ import { Page } from '@/ui/page';
 import { listLocations } from './locations';
 import classes from './stock.module.css';
 
-/** Starts a stock-take for a chosen location. */
+/** Asks for a location, suggesting those where assets are recorded, then creates a stock-take for it and opens it. */
 export function NewStocktakeScreen() {
   const t = useText();
   const client = useQueryClient();

@@ -24,7 +24,7 @@ interface Booking {
   sign: 1 | -1;
 }
 
-/** Lists the supplies in all stores, those running low first. */
+/** Lists the supplies in all stores, those running low first, with buttons to book items in or out and a link to add a supply. */
 export function Supplies() {
   const t = useText();
   const query = useQuery(queries.supplies());

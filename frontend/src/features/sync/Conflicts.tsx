@@ -71,6 +71,7 @@ export function Conflicts() {
   );
 }
 
+/** Links to a record by its number and title. Renders nothing if the record does not exist. */
 function RecordHeading({ record }: { record: Ref }) {
   if (record.kind === '') return null;
   return <RecordLink record={record}>{`${record.number ?? ''} ${record.title}`.trim()}</RecordLink>;

@@ -99,7 +99,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
   );
 }
 
-/** Names the fields that an edit set, to distinguish edits of the same record. */
+/** Names up to three fields that an edit set, as a suffix such as ": Title, Status". Returns "" if the edit holds no text. */
 function describeFields(t: Catalogue, edit: PendingEdit): string {
   const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.label)))];
   return names.length === 0

@@ -111,8 +111,8 @@ export function SyncOverview({
 }
 
 /**
- * One peer with its connection state, error, last sync and whether it has all of this device's edits. A disconnected peer gets a button to
- * retry or to open the health check.
+ * One peer with its connection state, error, last sync and whether it has all of this device's edits. Unless sync is paused, a
+ * disconnected peer gets a button that retries the connection or opens the health check.
  */
 function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
   const t = useText();

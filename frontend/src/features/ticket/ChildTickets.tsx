@@ -20,6 +20,7 @@ import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
+/** Reports whether a child ticket's status is in the open or the paused phase. */
 const isOpen = ({ statusPhase }: ChildTicket): boolean => statusPhase === 'open' || statusPhase === 'paused';
 
 /** Lists a ticket's child tickets and offers to reply to or resolve all open ones at once. */

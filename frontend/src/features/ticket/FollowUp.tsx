@@ -29,10 +29,14 @@ const copiedFields = [
   'tags',
 ];
 
+/** Reports whether a value is anything but null, empty text or an empty list. */
 const isFilled = (value: FieldValue): boolean =>
   value !== null && value !== '' && !(Array.isArray(value) && value.length === 0);
 
-/** Creates a follow-up for a closed ticket, which cannot be reopened. The new ticket copies its fields and links to it. */
+/**
+ * A button, shown only on a closed ticket, that creates a follow-up ticket and opens it. The new ticket links to the closed one and copies
+ * the fields that describe the issue and its requester.
+ */
 export function FollowUp({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const client = useQueryClient();

@@ -9,7 +9,10 @@ import { useCreateAndOpen } from '@/entities/continuity/useCreateAndOpen';
 import { numberOf, RecordLink } from '@/records/links';
 import { ToneBadge } from '@/ui/badges';
 
-/** Links an incident to its major incident, or shows why it may be one. Any incident can be proposed from the command palette. */
+/**
+ * Shows a link to an incident's major incident, or else the reasons why it may be one, with a button that proposes it as one. The command
+ * palette offers the proposal for any incident.
+ */
 export function MajorIncidentLink({ id }: { id: string }) {
   const t = useText();
   const { major, reasons = [] } = useQuery(continuityQueries.ticketMajor(id)).data ?? {};

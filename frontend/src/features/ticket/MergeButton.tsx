@@ -15,7 +15,7 @@ import { MergeForm } from '@/records/page/MergeForm';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
-/** A button that merges the ticket into another. */
+/** A button that opens the dialog for merging the ticket into another. It is hidden if the ticket is archived, moved or already merged. */
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
@@ -42,7 +42,7 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
   );
 }
 
-/** Undoes a merge. That is possible at any time, because merging copies nothing. */
+/** A button that undoes the merge of this ticket into another. That is possible at any time, because merging copies nothing. */
 function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: string } }) {
   const t = useText();
   const client = useQueryClient();

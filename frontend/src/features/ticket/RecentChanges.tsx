@@ -5,7 +5,7 @@ import { SuggestedCauses } from '@/records/page/Causes';
 
 const maxShown = 5;
 
-/** Lists the changes made to a ticket's service or assets in the days before it was reported. */
+/** Suggests up to five changes made to a ticket's service or assets shortly before it was reported. Each can be linked as its cause. */
 export function RecentChanges({ id }: { id: string }) {
   const t = useText();
   const changes = useQuery(queries.recentChanges(id)).data?.changes ?? [];

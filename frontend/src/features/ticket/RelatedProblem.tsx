@@ -20,6 +20,7 @@ interface RelatedProblemProps {
   insertReply: (workaround: string) => void;
 }
 
+/** Returns the record at the other end of the first "caused by" link, if there is one. */
 const findCause = ({ links }: LinkList) => links.find((link) => link.as === 'caused_by')?.record;
 
 /**

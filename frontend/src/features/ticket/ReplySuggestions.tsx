@@ -18,7 +18,10 @@ interface ReplySuggestionsProps {
   add: (more: string) => void;
 }
 
-/** Suggests articles and known errors for the reply or note being typed, except those that it already contains. */
+/**
+ * Suggests articles and, for an incident, known errors for the reply or note being typed, except those that it already contains. Using one
+ * appends its text and links the ticket to the article or problem.
+ */
 export function ReplySuggestions({ ticket, text, add }: ReplySuggestionsProps) {
   const link = useLinking(ticket.id);
   const words = latestWords(text);

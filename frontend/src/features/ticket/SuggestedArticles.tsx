@@ -20,7 +20,8 @@ interface SuggestedArticlesProps {
 }
 
 /**
- * Suggests knowledge articles for a ticket. An article that is used is linked to the ticket, so that its author sees how often it helps.
+ * Suggests knowledge articles for an open ticket. Each has a button that inserts its text into a reply and links it to the ticket, so that
+ * its author sees how often it helps.
  */
 export function SuggestedArticles({ ticket, searchText, replyText, insertReply }: SuggestedArticlesProps) {
   const t = useText();

@@ -50,6 +50,7 @@ export function Survey({ id, mayRecord }: { id: string; mayRecord: boolean }) {
   );
 }
 
+/** Returns the whole numbers from `from` to `to`, both included, as strings for the options of a rating. */
 const scale = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 const isText = (value: unknown) => typeof value === 'string';
 

@@ -55,7 +55,7 @@ const tickets: ListDefinition = {
 };
 const requests: ListDefinition = { ...tickets, kinds: ['request'], address: '/requests' };
 
-/** Lists all tickets on this device. */
+/** Lists the incidents and requests that match `query`, or only the requests, with an action that opens the form for a new ticket. */
 export function TicketsScreen({ query, onQuery, title, only }: TicketsScreenProps) {
   const navigate = useNavigate();
   return (

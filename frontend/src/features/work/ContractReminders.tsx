@@ -12,7 +12,7 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** Lists the user's contracts whose notice deadline is approaching. */
+/** Lists the user's contracts whose notice deadline is near or has passed, each with a button that snoozes its reminder. */
 export function ContractReminders() {
   const t = useText();
   const language = useLanguage();

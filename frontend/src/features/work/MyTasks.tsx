@@ -16,7 +16,7 @@ import classes from './work.module.css';
 
 const maxShown = 12;
 
-/** Lists the user's open tasks and their team's unassigned tasks. */
+/** Lists the user's open tasks and their team's unassigned tasks, each with a checkbox that completes it. */
 export function MyTasks() {
   const t = useText();
   return (

@@ -8,7 +8,7 @@ import { TicketLines } from '@/entities/ticket/TicketLines';
 
 const maxShown = 12;
 
-/** Lists the tickets that the user watches, most recently updated first. Renders nothing if there are none. */
+/** Lists up to 12 open, paused or resolved tickets that the user watches, last updated first. Renders nothing if there are none. */
 export function WatchedTickets() {
   const t = useText();
   const me = useMyself()?.id ?? '';

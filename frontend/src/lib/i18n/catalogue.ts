@@ -24,7 +24,10 @@ export const messageFiles = filesByLanguage(
 /** Text that ICU's apostrophes quote, in which braces are literal. */
 const quoted = /''|'[{}](?:''|[^'])*'/g;
 
-/** Compiles a message on its first use. `source` decides whether it takes arguments, as it does for the generated types. */
+/**
+ * Returns a formatting function for an ICU message that takes arguments, compiled on first use, or else the message's text. `source`, the
+ * original message, decides whether it takes arguments, as it does for the generated types.
+ */
 function compile(source: string, message: string, language: Language): unknown {
   const isPseudo = language === pseudoLanguage;
   let compiled: IntlMessageFormat | undefined;
@@ -54,6 +57,7 @@ export function compileGroup(source: MessageTree, translation: MessageTree, lang
   return Object.fromEntries(entries);
 }
 
+/** Creates a language's catalogue. Each namespace is compiled on first access, and missing translations fall back to English. */
 function buildCatalogue(language: Language): Catalogue {
   const catalogue: Omit<Catalogue, keyof Messages> = {
     term: (label) => translateTerm(language, label),

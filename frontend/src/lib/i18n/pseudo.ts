@@ -3,9 +3,11 @@ import { isLiteralElement, type MessageFormatElement, parse, TYPE } from '@forma
 const vowels = 'aeiouAEIOU';
 const accentedVowels = 'áéíóúÁÉÍÓÚ';
 
+/** Replaces each vowel with its accented form. */
 const accent = (text: string): string =>
   text.replace(/[aeiou]/gi, (vowel) => accentedVowels.charAt(vowels.indexOf(vowel)));
 
+/** Returns the end of a pseudo-translated text: dots that add a third to its length, and the closing bracket. */
 const closing = (length: number): string => `${' ··'.repeat(Math.floor(length / 9))}⟧`;
 
 /** Converts English to the pseudo-locale, as backend/core/i18n does: accents, brackets and a third more length. */

@@ -19,9 +19,11 @@ interface TermTable {
 
 const tables = new Map<Language, TermTable>();
 
+/** Merges the entries of several term files into one map. */
 const entriesOf = (files: Readonly<Record<string, Entries>> = {}) =>
   new Map(Object.values(files).flatMap((file) => Object.entries(file)));
 
+/** Returns a language's cached maps from term id to label, and from each current or former label to its term id. */
 function termTable(language: Language): TermTable {
   let table = tables.get(language);
   if (table === undefined) {

@@ -9,7 +9,10 @@ const triggerPattern = /(^|\s)\/([^\s/]*)$/;
 
 const maxSuggestions = 8;
 
-/** Suggests canned responses when the user types "/". */
+/**
+ * Returns a list of canned replies or notes that match the word after a "/" at the end of the text, and its key handler. Choosing one calls
+ * `onSelect` with the text in which the response replaces that word.
+ */
 export function useCannedResponses(
   id: string,
   note: boolean,

@@ -20,7 +20,10 @@ const triggerPattern = /(^|\s)@([^\s@]{0,40}(?: [^\s@]+){0,2})$/;
 
 const maxSuggestions = 8;
 
-/** Suggests people when the user types "@". */
+/**
+ * Returns a list of people who match the name after an "@" at the end of the text, and its key handler. Choosing one calls `onSelect` with
+ * the completed text and the mention.
+ */
 export function useMentions(text: string, onSelect: (text: string, mention: Mention) => void): SuggestionList {
   const t = useText();
   const match = triggerPattern.exec(text);

@@ -49,6 +49,7 @@ interface Options<D extends Draft> {
   setDraft: (draft: D) => void;
 }
 
+/** Returns the API path by which Markdown text embeds an attachment as an image. */
 const picturePath = (id: string, item: string) => `/api/v1/records/${id}/attachments/${item}/content`;
 
 /** Returns a copy of the draft with the file appended, and generates the item id of the draft if it has none. */

@@ -3,7 +3,7 @@ import type { ImpactNode } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 
-/** Returns "bad" if there is an open incident or problem. The server lists those first. */
+/** Returns the badge tone for a node's open work: "bad" for an incident or problem, which the server lists first, or else "busy". */
 export function openWorkTone({ work: [first] }: ImpactNode): 'bad' | 'busy' {
   return first?.kind === 'incident' || first?.kind === 'problem' ? 'bad' : 'busy';
 }

@@ -126,7 +126,7 @@ export function toConflictSide(
   };
 }
 
-/** Shows a field's conflict, or nothing if it has none. */
+/** Shows a field's conflicting values and calls `resolve` with the one that the user chooses or merges. Renders nothing without any. */
 export function FieldConflict({
   field,
   label,

@@ -19,7 +19,10 @@ interface DateTimeInputProps {
   onChange: (value: FieldValue) => void;
 }
 
-/** A date with an optional time. A date alone is stored as midnight and displayed without a time. */
+/**
+ * Inputs for a date and an optional time in the site's zone, reported as an ISO timestamp; a date alone means midnight. With `dateOnly`,
+ * there is no time input and the value is reported as YYYY-MM-DD.
+ */
 export function DateTimeInput({ label, day, dateOnly = false, value, onChange }: DateTimeInputProps) {
   const t = useText();
   const [pendingTime, setPendingTime] = useState(''); // a time that was typed before the date

@@ -28,11 +28,12 @@ interface RowsProps {
   onOpen: (row: RecordRow, index: number) => void;
 }
 
+/** Returns the DOM id of the table row at an index, by which the grid names its active row. */
 export const rowId = (index: number): string => `row-${String(index)}`;
 
 /**
- * Renders the table's header, with sortable columns and a checkbox that selects the loaded rows, and the visible rows. Rows that are still
- * loading appear as placeholders.
+ * Renders the table's header and the visible rows. The header has sortable columns and a checkbox that selects the rows currently rendered,
+ * not the whole list. Rows that are still loading appear as placeholders.
  */
 export function Rows(props: RowsProps) {
   const {

@@ -15,7 +15,10 @@ interface Columns {
   choose: (column: string, visible: boolean) => void;
 }
 
-/** Returns a list's columns and their visibility, taken from the saved view or else from the user's choice on this device. */
+/**
+ * Returns a list's columns, the visible ones and a function that shows or hides one. The choice is kept in the query if that names columns,
+ * as a saved view's does, and otherwise on this device.
+ */
 export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): Columns {
   const t = useText();
   const language = useLanguage();

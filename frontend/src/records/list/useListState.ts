@@ -23,6 +23,7 @@ export function useColumnChoice(list: string): [Visibility, (column: string, vis
   ];
 }
 
+/** Reports whether a column is visible: always if it cannot be hidden, or else by the user's choice or the column's default. */
 export const isShown = (column: RecordColumn, choice: Visibility): boolean =>
   column.always === true || (choice[column.id] ?? column.shown === true);
 

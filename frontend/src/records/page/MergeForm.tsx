@@ -17,6 +17,7 @@ import { toastWithUndo, useUndo } from '../useUndo';
 /** How many of the selected tickets are fetched to find the oldest. */
 const maxCandidates = 20;
 
+/** Returns the mutations that mark a ticket as merged into the one with the given id. */
 const mergedInto = (into: string | null): Mutation[] => [{ op: 'set', field: 'merged_into', value: into, seen: [] }];
 
 /**

@@ -11,7 +11,7 @@ import { findUnresolvedField } from '../fields/useSubmission';
 import { RefInput } from '../fields/RefInput';
 import { useRecordPath } from '../kinds';
 
-/** Links several tickets to an existing problem, or creates a problem from them. */
+/** Links several tickets to the chosen problem as their cause. If none is chosen, it creates a problem from them and opens it. */
 export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () => void }) {
   const t = useText();
   const client = useQueryClient();

@@ -25,10 +25,11 @@ import classes from './Tasks.module.css';
 const task = 'task';
 const failed = 'failed';
 
+/** Reports whether a task's status is in the resolved or the closed phase. */
 export const isTaskFinished = ({ statusPhase }: TaskView): boolean =>
   statusPhase === 'closed' || statusPhase === 'resolved';
 
-/** Completes or reopens a task. The task is fetched first, so that undo knows its previous state. */
+/** Completes an open or failed task, and reopens any other. The task is fetched first, so that undo knows its previous state. */
 export async function toggleTask(client: QueryClient, taskView: Pick<TaskView, 'id' | 'status'>): Promise<void> {
   try {
     await client.fetchQuery(queries.detail(taskView.id));

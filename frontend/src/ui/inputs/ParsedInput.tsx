@@ -15,7 +15,10 @@ interface ParsedInputProps<T> {
   parseError: string;
 }
 
-/** Keeps what a person types exactly as typed. Text that cannot be read makes the input invalid, so that no form saves it as empty. */
+/**
+ * A text input that passes the parsed value to `onChange` and keeps the text exactly as typed. Text that cannot be parsed yields null and
+ * makes the input invalid, so that no form saves it as empty.
+ */
 export function ParsedInput<T>({ input, value, onChange, parse, format, parseError }: ParsedInputProps<T>) {
   const element = useRef<HTMLInputElement>(null);
   // The typed text stays until the parent switches to another value, because the parent may update late or ignore null.
