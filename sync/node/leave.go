@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"time"
 
 	"holdfast/backend/core/fault"
@@ -127,9 +128,15 @@ func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
 	return writeAndCloseWrite(conn, raw)
 }
 
+// grantedLeave is the leader's latest permission for a member to stop. It lapses after leaveTimeout.
+type grantedLeave struct {
+	device record.DeviceID
+	at     time.Time
+}
+
 // approveLeave decides on the leader whether a member with damaged data may leave the Raft cluster, and returns nil if it may or is no
 // longer a member. It refuses if there is no other voter, and otherwise removes a stopped member at once. A running member gets
-// fault.Unavailable while another node is still a non-voter or the other voters lack a healthy majority.
+// fault.Unavailable while the others cannot do without it.
 func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped bool) error {
 	const op = "node.letGo"
 	if err := n.Barrier(ctx); err != nil {
@@ -139,46 +146,63 @@ func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped
 	if err != nil {
 		return err
 	}
-	otherVoters, healthyVoters, nonVoters, isMember := 0, 0, 0, false
-	for i := range members {
-		m := &members[i]
-		switch {
-		case m.Device == device:
-			isMember = true
-		case !m.Voter:
-			nonVoters++
-		default:
-			otherVoters++
-			if m.Healthy {
-				healthyVoters++
-			}
-		}
-	}
 	switch {
-	case !isMember:
+	case !slices.ContainsFunc(members, func(m Member) bool { return m.Device == device }):
 		return nil
-	case otherVoters == 0:
+	case !slices.ContainsFunc(members, func(m Member) bool { return m.Device != device && m.Voter }):
 		return fault.New(fault.Conflict, op, i18n.T("syncNode.noOtherVoter", "There is no other voting node to rebuild from."))
 	case stopped:
 		err := n.await(ctx, n.raft.RemoveServer(transport.RaftID(device), 0, n.cfg.Timing.Apply), op)
 		n.mu.Lock()
 		defer n.mu.Unlock()
+		if err == nil && n.leaving.device == device {
+			n.leaving = grantedLeave{}
+		}
 		n.notifyWatchers()
 		return err
-	case nonVoters > 0:
-		return fault.New(
-			fault.Unavailable, op,
-			i18n.T("syncNode.otherRebuilding", "Another node is being rebuilt. This node will follow as soon as that has finished."),
-		)
-	case healthyVoters <= otherVoters/2:
-		return fault.New(
-			fault.Unavailable,
-			op,
-			i18n.T(
-				"syncNode.voteNeeded",
-				"The cluster needs this node's vote while other nodes are not responding. Start those nodes; this node will then rebuild its data automatically.",
-			),
-		)
 	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	now, leaving := n.cfg.Wall(), record.DeviceID{}
+	if now.Sub(n.leaving.at) < leaveTimeout {
+		leaving = n.leaving.device
+	}
+	if reason := reasonToKeepVoting(members, device, leaving); !reason.IsZero() {
+		return fault.New(fault.Unavailable, op, reason)
+	}
+	n.leaving = grantedLeave{device, now}
 	return nil
+}
+
+var (
+	otherRebuildingMessage = i18n.T(
+		"syncNode.otherRebuilding", "Another node is being rebuilt. This node will follow as soon as that has finished.",
+	)
+	voteNeededMessage = i18n.T(
+		"syncNode.voteNeeded",
+		"The cluster needs this node's vote. Start any nodes that are not responding, or add a third node if there are only two. This node will then rebuild its data automatically.",
+	)
+)
+
+// reasonToKeepVoting returns why a member must not stop taking part in the log yet, or the empty text if it may. leaving is a member that
+// was allowed to stop and has not been removed yet, or zero. The others must be a majority of all voters, including this one: it still
+// counts until its removal is committed, and they have to commit that without it.
+func reasonToKeepVoting(members []Member, device, leaving record.DeviceID) i18n.Text {
+	voters, healthyOthers := 0, 0
+	for i := range members {
+		m := &members[i]
+		if m.Device != device && (!m.Voter || m.Device == leaving) {
+			return otherRebuildingMessage
+		}
+		if m.Voter {
+			voters++
+		}
+		if m.Device != device && m.Healthy {
+			healthyOthers++
+		}
+	}
+	if healthyOthers <= voters/2 {
+		return voteNeededMessage
+	}
+	return i18n.Text{}
 }

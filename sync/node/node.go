@@ -94,6 +94,7 @@ type Node struct {
 	mu             sync.Mutex
 	watchers       map[chan struct{}]struct{}
 	failedContacts map[raft.ServerID]failedContact
+	leaving        grantedLeave
 }
 
 // closableTransport is a Raft transport that can be closed.
