@@ -165,3 +165,14 @@ func TestLabelsContinueOnAPartlyUsedSheet(t *testing.T) {
 		}
 	}
 }
+
+func TestLabelsAcceptAnyScriptAndLongCodes(t *testing.T) {
+	labels := []pdf.Label{{Code: "A-1", Name: "Łódź"}, {Code: "A-2", Name: "طابعة"}, {Code: strings.Repeat("W", 100), Name: "Printer"}}
+	p, err := pdf.Labels(testOptions(), pdf.Sheets()[0], 0, labels)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if pages := bytes.Count(render(t, p), []byte("/Type /Page\n")); pages != 1 {
+		t.Errorf("the labels take %d pages, want 1", pages)
+	}
+}

@@ -45,7 +45,10 @@ const (
 // finished.
 func Labels(options Options, sheet Sheet, first int, labels []Label) (*Document, error) {
 	pdf := fpdf.New("P", "mm", "A4", "")
-	p := &Document{pdf: pdf, options: options, widths: map[string]float64{}, textSize: defaultTextSize}
+	p := &Document{
+		pdf: pdf, options: options, widths: map[string]float64{}, textSize: defaultTextSize, missingScripts: map[int]bool{},
+		glyphs: map[[2]rune]glyphChoice{},
+	}
 	pdf.SetMargins(0, 0, 0)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
