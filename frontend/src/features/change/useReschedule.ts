@@ -60,11 +60,11 @@ export function useReschedule(rows: readonly ScheduleRow[], length: number, step
     const [start, end] = ['start', 'end'].map((name) => fields.find((candidate) => candidate.name === name));
     if (typeof start?.value !== 'string' || typeof end?.value !== 'string' || Math.round(by / step) === 0) return;
     const planned = shiftRange({ start: start.value, end: end.value }, by, step);
-    await saveEdit(client, id, 'edit', [
+    const saved = await saveEdit(client, id, 'edit', [
       ...mutationsFor(start, start, planned.start),
       ...mutationsFor(end, end, planned.end),
     ]);
-    toastWithUndo(t, t.changes.moved({ title }), undo);
+    if (saved) toastWithUndo(t, t.changes.moved({ title }), undo);
     await checkConflicts(id, planned);
   };
   // Saves are queued so that each key press starts from the result of the previous one.

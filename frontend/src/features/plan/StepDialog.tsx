@@ -167,7 +167,11 @@ function StepForm({ plan, step, planSteps, close }: StepProps & { step: RecordVi
             <Button
               variant="subtle"
               ml="auto"
-              onClick={() => void edits.save('archive', [{ op: 'archive' }]).then(close)}
+              onClick={() => {
+                void edits.save('archive', [{ op: 'archive' }]).then((saved) => {
+                  if (saved) close();
+                });
+              }}
             >
               {t.plans.removeStep}
             </Button>
