@@ -46,6 +46,11 @@ function renderStage(part: Partial<Import>) {
         label: 'Incident',
         fields: [{ name: 'title', label: 'Title', type: 'text', rule: 'register' }],
       },
+      {
+        name: 'exchange_rate',
+        label: 'Exchange rate',
+        fields: [{ name: 'unit_worth', label: 'Rate', type: 'text', rule: 'register' }],
+      },
     ],
   });
   render(
@@ -134,4 +139,9 @@ it('keeps the mapping editable after a failure, so that the file need not be upl
   await userEvent.setup().click(screen.getByRole('button', { name: 'Check again' }));
   expect(run).toHaveBeenCalledOnce();
   expect(box).toHaveValue('kind: incident!');
+});
+
+it('lists the fields of a kind whose name contains an underscore', () => {
+  renderStage({ state: 'planned', plan, mapping: 'kind: exchange_rate', columns: ['Rate'] });
+  expect(screen.getByText('unit_worth')).toBeInTheDocument();
 });

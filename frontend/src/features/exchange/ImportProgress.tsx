@@ -284,7 +284,7 @@ function MappingEditor({
     onTouched?.(changed);
   }, [changed, onTouched]);
   if (mapping.text === '' && (job.mapping ?? '') === '') return null;
-  const kind = /^kind: *([a-z]+)/m.exec(mapping.text)?.[1];
+  const kind = /^kind: *(\w+)/m.exec(mapping.text)?.[1];
   const fields = (meta?.kinds.find((definition) => definition.name === kind)?.fields ?? [])
     .filter((field) => field.rule !== 'number' && field.rule !== 'list')
     .map((field) => field.name);
