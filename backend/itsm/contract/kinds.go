@@ -31,6 +31,7 @@ const (
 	FieldRenewalMonths  = "renewal_months"
 	FieldNoticeDeadline = "notice_until" // derived from the end and the notice period
 	FieldNoticeGiven    = "notice_given_on"
+	FieldCurrency       = "currency" // empty means the organisation's currency
 	FieldPrice          = "price"
 	FieldPeriod         = "price_period"
 	FieldAnnualCost     = "yearly_cost" // derived from the price and its period
@@ -84,7 +85,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldNoticeDeadline, Label: "Notice deadline", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldNoticeGiven, Label: "Notice given on", Rule: register, Type: record.TypeInstant, Day: true},
-			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
+			{Name: FieldCurrency, Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney, Judged: true},
 			{Name: FieldPeriod, Label: "Billing period", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
 				{Key: string(PerMonth), Label: "Per month"}, {Key: string(PerQuarter), Label: "Per quarter"},

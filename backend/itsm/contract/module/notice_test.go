@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	contractapi "holdfast/backend/itsm/contract/httpapi"
 )
@@ -94,4 +95,17 @@ func TestTheExportOfExpiriesHonoursItsPeriod(t *testing.T) {
 	p.WaitForText(t, "/endings/export?days=365", "Care")
 	_, soon := p.Fetch(t, "/endings/export?days=30")
 	apptest.AssertOmits(t, string(soon), "Care")
+}
+
+func TestARenewalKeepsThePriceAndItsCurrency(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 3, 2, 10, 0, 0, 0, time.UTC)))
+	id := p.Create(t, "contract", apptest.Fields{
+		"title": "Care", "supplier": p.Create(t, "supplier", apptest.Fields{"title": "Brightline"}), "owner": p.Actor().Person,
+		"start": "2026-01-01T00:00:00Z", "end": "2026-12-31T00:00:00Z", "price": 120000, "currency": "USD",
+	})
+	p.WaitCommitted(t)
+	renewal := p.Record(t, apptest.Post[api.RecordView](t, p, "/contracts/"+id+"/renew?zone=UTC", nil).ID)
+	if price, currency := renewal.Shown("price").AsInteger(), renewal.Shown("currency").AsText(); price != 120000 || currency != "USD" {
+		t.Errorf("the renewal costs %d %q, want 120000 USD", price, currency)
+	}
 }
