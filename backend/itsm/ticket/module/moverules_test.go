@@ -6,10 +6,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/uuid"
 	"pgregory.net/rapid"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
@@ -19,6 +21,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/desktest"
+	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
@@ -143,6 +146,37 @@ func TestAMovedTicketArrivesComplete(t *testing.T) {
 	}
 	if h.PhaseOf(old) != desk.PhaseMoved || h.PhaseOf(here) != "open" {
 		t.Errorf("the phases are %s and %s", h.PhaseOf(old), h.PhaseOf(here))
+	}
+}
+
+func TestTheArrivalNoteShowsConflictingTimesAndChoiceLabels(t *testing.T) {
+	h := withTwoSites(t)
+	id := h.NewIncident().ID
+	due := h.Clock.UTC().Add(48 * time.Hour).Truncate(time.Hour)
+	channels := h.Rules.Choices("incident", ticket.FieldChannel)
+	channels = slices.DeleteFunc(channels, func(c record.Choice) bool { return c.Key == "phone" })
+	edit := func(device string, who record.ID, at time.Time, channel string) {
+		h.Force(device, who, id, "edit",
+			record.Mutation{Op: record.OpSet, Field: ticket.FieldDueOverride, Value: record.Instant(clock.At(at))},
+			record.Mutation{Op: record.OpSet, Field: ticket.FieldDueReason, Value: record.Text("Agreed with the requester")},
+			record.Mutation{Op: record.OpSet, Field: ticket.FieldChannel, Value: record.Text(channel)})
+	}
+	edit("b", desktest.Ben, due, channels[0].Key)
+	edit("a", desktest.Ana, due.Add(time.Hour), channels[1].Key)
+	h.Expect(record.Conflict, "")
+	moveToBerlin(h, "c", cem, id)
+	h.Expect(record.Applied, "")
+	completeMove(h, id)
+
+	notes := arrivedTicket(h, id).Fields["notes"].Items
+	if len(notes) != 1 {
+		t.Fatalf("the ticket has %d notes, want 1", len(notes))
+	}
+	note := notes[0].Value.AsNamed()[trait.ItemText].AsText()
+	for _, want := range []string{"Due date override: " + h.Desk.Locale().DateTime(due) + " UTC", "Channel: " + channels[0].Label} {
+		if !strings.Contains(note, want) {
+			t.Errorf("the note %q lacks %q", note, want)
+		}
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -13,6 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/service/task"
 )
 
@@ -265,7 +268,7 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 	for _, definition := range kind.Fields {
 		field := old.Fields[definition.Name]
 		for _, other := range field.Conflicts() {
-			shown, _, err := describeValue(d, r, definition, other.Value)
+			shown, _, err := describeValue(d, r, old, definition, other.Value)
 			if err != nil {
 				return "", err
 			}
@@ -285,7 +288,7 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 			named = append(named, element.Value)
 		}
 		for _, value := range named {
-			title, local, err := describeValue(d, r, definition, value)
+			title, local, err := describeValue(d, r, old, definition, value)
 			if err != nil {
 				return "", err
 			}
@@ -307,10 +310,12 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 	return d.Locale().Text(i18n.Join("\n\n- ", heading, i18n.Join("\n- ", lines...))), nil
 }
 
-// describeValue returns a value as text, and whether it refers to a record that only one site has.
-func describeValue(d *desk.Desk, r record.Reader, definition record.Definition, value record.Value) (text string, local bool, err error) {
+// describeValue returns a value of the ticket old as text, and whether it refers to a record that only one site has.
+func describeValue(
+	d *desk.Desk, r record.Reader, old *record.State, definition record.Definition, value record.Value,
+) (text string, local bool, err error) {
 	if definition.Type != record.TypeRef {
-		return cmp.Or(value.AsText(), d.Locale().Text(i18n.T("ticket.moveEmptyValue", "(empty)"))), false, nil
+		return cmp.Or(formatValue(d, old, definition, value), d.Locale().Text(i18n.T("ticket.moveEmptyValue", "(empty)"))), false, nil
 	}
 	state, err := r.Committed(value.AsRef())
 	if err != nil || state == nil {
@@ -321,4 +326,38 @@ func describeValue(d *desk.Desk, r record.Reader, definition record.Definition, 
 		return value.AsRef().String(), false, nil
 	}
 	return cmp.Or(state.Shown(kind.Title).AsText(), state.ID.String()), state.Space != record.Organisation, nil
+}
+
+// formatValue returns a value other than a reference as text in the organisation's language, or "" if it is empty.
+func formatValue(d *desk.Desk, old *record.State, definition record.Definition, value record.Value) string {
+	if len(value) == 0 {
+		return ""
+	}
+	locale := d.Locale()
+	switch definition.Type {
+	case record.TypeInteger:
+		return strconv.FormatInt(value.AsInteger(), 10)
+	case record.TypeMoney:
+		return locale.Decimal(float64(value.AsInteger())/100, 2)
+	case record.TypeFlag:
+		if value.AsFlag() {
+			return locale.Text(i18n.T("ticket.moveFlagSet", "Yes"))
+		}
+		return locale.Text(i18n.T("ticket.moveFlagUnset", "No"))
+	case record.TypeInstant:
+		at := value.AsInstant().Time().UTC()
+		if definition.Day {
+			return locale.Date(sla.DateFromStored(at, d.ZoneOf(old.Space)).Midnight(time.UTC))
+		}
+		return locale.DateTime(at) + " UTC"
+	case record.TypeChoice:
+		choices := definition.Choices
+		if configured := d.Rulebook().Choices; configured != nil {
+			choices = slices.Concat(configured(old.Kind, definition.Name), choices)
+		}
+		if at := slices.IndexFunc(choices, func(c record.Choice) bool { return c.Key == value.AsText() }); at >= 0 {
+			return locale.Term(cmp.Or(choices[at].Label, choices[at].Key))
+		}
+	}
+	return value.AsText()
 }
