@@ -274,7 +274,7 @@ func (im *Imports) ImportedRecords(id string) ([]record.ID, error) {
 	return j.imported, nil
 }
 
-// Cancel stops an import. Records already imported remain.
+// Cancel stops an import, unless it has finished or failed. Records already imported remain.
 func (im *Imports) Cancel(id string) error {
 	j, err := im.find(id)
 	if err != nil {
@@ -282,9 +282,10 @@ func (im *Imports) Cancel(id string) error {
 	}
 	im.mu.Lock()
 	defer im.mu.Unlock()
-	if j.cancel != nil {
+	switch j.view.State {
+	case "planning", "running":
 		j.cancel()
-	} else {
+	case "receiving", "planned":
 		j.view.State = "cancelled"
 	}
 	return nil
