@@ -221,8 +221,18 @@ func addRecoveryKeyFileFlag(locale i18n.Locale, c *cobra.Command, file *string) 
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, which invalidates the previous one. It writes the key to a new file, or
-// prints it to standard error if file is "".
+// prints it to standard error if file is "". If the file exists, it fails before the previous key is invalidated.
 func (e *environment) makeRecoveryKey(ctx context.Context, conn *client, file string) error {
+	if _, err := os.Lstat(file); file != "" && err == nil {
+		return fault.New(
+			fault.Conflict, "command.recovery-key",
+			i18n.T(
+				"command.keyFileInUse",
+				"The file {{.path}} already exists, so no recovery key was created. Run “holdfast recovery-key” with another file name.",
+				"path", file,
+			),
+		)
+	}
 	var created api.RecoveryKey
 	if err := conn.call(ctx, http.MethodPost, "/sync/recovery-key", nil, &created); err != nil {
 		return err
