@@ -144,7 +144,8 @@ type assignment struct {
 	value string
 }
 
-// parseAssignment parses field=value, field+=value or field-=value. It fails if there is no "=" or the kind has no such field.
+// parseAssignment parses field=value, field+=value or field-=value. It fails if there is no "=", if the kind has no such field, or if
+// "-=" is used on a field that is not a set.
 func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 	name, word, separated := strings.Cut(typed, "=")
 	a := assignment{value: word}
@@ -156,6 +157,15 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 		return a, invalidAssignmentError(kind, typed, name, separated)
 	}
 	a.field = kind.Fields[at]
+	if a.sign == '-' && a.field.Rule != string(record.RuleSet) {
+		return a, fault.New(
+			fault.Invalid, "command.field",
+			i18n.T(
+				"command.removalNeedsSet", "-= cannot be used with “{{.field}}”. It only removes a value from a set, such as tags or roles.",
+				"field", i18n.Term(a.field.Label),
+			),
+		)
+	}
 	return a, nil
 }
 
@@ -233,6 +243,14 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 		a, err := parseAssignment(kind, argument)
 		if err != nil {
 			return nil, err
+		}
+		if a.sign == '-' {
+			return nil, fault.New(
+				fault.Invalid, "command.field",
+				i18n.T(
+					"command.removalFromNewRecord", "A new record has no values to remove. Leave out “{{.argument}}”.", "argument", argument,
+				),
+			)
 		}
 		value, err := parseValue(ctx, conn, &a.field, a.value)
 		if err != nil {

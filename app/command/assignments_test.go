@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -162,5 +163,27 @@ func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 	)
 	if want := "It needs more. Add to the command: title=… channel=phone|email"; fault.SentenceOf(err) != want {
 		t.Errorf("it says %q, want %q", fault.SentenceOf(err), want)
+	}
+}
+
+func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
+	kind := &api.KindDetail{}
+	kind.Fields = []api.FieldMeta{
+		{Name: "title", Label: "Title", Rule: string(record.RuleRegister)},
+		{Name: "notes", Label: "Notes", Rule: string(record.RuleList)},
+		{Name: "tags", Label: "Tags", Rule: string(record.RuleSet)},
+	}
+	for _, typed := range []string{"title-=x", "notes-=x"} {
+		if _, err := parseAssignment(kind, typed); err == nil || !strings.Contains(fault.SentenceOf(err), "-= cannot be used with") {
+			t.Errorf("%s is refused with %v", typed, err)
+		}
+	}
+	for _, typed := range []string{"tags-=x", "notes+=x", "title=a-=b"} {
+		if _, err := parseAssignment(kind, typed); err != nil {
+			t.Errorf("%s is refused with %v", typed, err)
+		}
+	}
+	if fields, err := parseInitialFields(t.Context(), nil, kind, []string{"tags-=x"}); !fault.Is(err, fault.Invalid) {
+		t.Errorf("a new record gets %v (%v)", fields, err)
 	}
 }
