@@ -170,7 +170,7 @@ func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addre
 			slices.Contains(p.Addresses, address) {
 			continue
 		}
-		if len(p.Addresses) == limit.AddressesMax {
+		if len(p.Addresses) >= limit.AddressesMax {
 			p.Addresses = p.Addresses[:limit.AddressesMax-1]
 		}
 		p.Addresses = append(p.Addresses, address)
@@ -193,6 +193,7 @@ func (s *Syncer) recordVerifiedPeer(remote transport.Peer, address string) *peer
 	s.unsaved = true
 	if address != "" {
 		p.Addresses = slices.Insert(slices.DeleteFunc(p.Addresses, func(a string) bool { return a == address }), 0, address)
+		p.Addresses = p.Addresses[:min(len(p.Addresses), limit.AddressesMax)]
 		p.Reached = s.cfg.Wall().UTC()
 	}
 	return p

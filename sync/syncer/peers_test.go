@@ -2,9 +2,11 @@ package syncer
 
 import (
 	"encoding/binary"
+	"fmt"
 	"testing"
 	"time"
 
+	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
@@ -37,5 +39,24 @@ func TestADeviceIsListedWhereItSaysThatItIs(t *testing.T) {
 		if got := s.peers[friend.Device].displayAddress(); got != address {
 			t.Errorf("it says %s and is listed at %s", address, got)
 		}
+	}
+}
+
+func TestAPeersAddressesStayWithinTheLimit(t *testing.T) {
+	cluster := enroltest.New(t)
+	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
+	friend := cluster.Desktop(t, "friend", "LYO").Identity()
+	for n := range limit.AddressesMax + 2 {
+		address := fmt.Sprintf("192.0.2.%d:7300", n+1)
+		got := s.recordVerifiedPeer(transport.Peer{Identity: friend}, address).Addresses
+		if len(got) > limit.AddressesMax || got[0] != address {
+			t.Fatalf("after reaching %s, the addresses are %v", address, got)
+		}
+	}
+	p := s.peers[friend.Device]
+	p.Addresses = append(p.Addresses, "192.0.2.100:7300") // a stored list may exceed the limit
+	s.addPeerAddresses(friend.Device, friend.Role, "192.0.2.101:7300")
+	if len(p.Addresses) != limit.AddressesMax {
+		t.Errorf("the addresses are %v", p.Addresses)
 	}
 }
