@@ -47,3 +47,14 @@ func TestWikiMarkupBecomesMarkdown(t *testing.T) {
 		}
 	}
 }
+
+func TestAWikiCodeBlockMayEndOnItsFirstLine(t *testing.T) {
+	for from, want := range map[string]string{
+		"{code}x{code}\n*bold*":              "```\nx\n```\n**bold**",
+		"Run {noformat}ls{noformat} as root": "Run\n```\nls\n```\nas root",
+	} {
+		if got := markup.FromWiki(from); got != want {
+			t.Errorf("%q became %q, want %q", from, got, want)
+		}
+	}
+}

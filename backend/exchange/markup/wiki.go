@@ -33,10 +33,12 @@ func FromWiki(text string) string {
 	var out []string
 	fenced := false
 	for _, line := range strings.Split(text, "\n") {
-		if at := wikiFence.FindStringIndex(line); at != nil {
-			before, after := strings.TrimSpace(line[:at[0]]), strings.TrimSpace(line[at[1]:])
-			fenced = !fenced
-			out = appendNonEmpty(out, before, "```", after)
+		if parts := wikiFence.Split(line, -1); len(parts) > 1 {
+			out = appendNonEmpty(out, strings.TrimSpace(parts[0]))
+			for _, after := range parts[1:] {
+				fenced = !fenced
+				out = appendNonEmpty(out, "```", strings.TrimSpace(after))
+			}
 			continue
 		}
 		if !fenced {
