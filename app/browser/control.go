@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -31,8 +32,12 @@ type Control struct {
 // socketBytesMax limits the length of a socket's path. The shortest sun_path on supported systems has 104 bytes.
 const socketBytesMax = 100
 
+// errNotPrivate means that another user could replace the control socket in its temporary folder.
+var errNotPrivate = errors.New("the temporary folder of the control socket is not private to this user")
+
 // socketPath returns the path of a data folder's control socket. It is inside the folder or, if that path is too long, in a private
-// temporary folder named after the path's hash, which socketPath creates.
+// temporary folder named after the path's hash, which socketPath creates. Anyone can predict that name, so it fails with
+// errNotPrivate unless the folder is private to this user.
 func socketPath(folder string) (string, error) {
 	absolute, err := filepath.Abs(folder)
 	if err != nil {
@@ -43,7 +48,15 @@ func socketPath(folder string) (string, error) {
 	}
 	sum := sha256.Sum256([]byte(absolute))
 	private := filepath.Join(os.TempDir(), "holdfast-"+hex.EncodeToString(sum[:8]))
-	return filepath.Join(private, "control.sock"), os.MkdirAll(private, 0o700)
+	mkdirErr := os.MkdirAll(private, 0o700)
+	info, err := os.Lstat(private)
+	if err != nil {
+		return "", errors.Join(mkdirErr, err)
+	}
+	if !isPrivateFolder(info) {
+		return "", fmt.Errorf("%s: %w", private, errNotPrivate)
+	}
+	return filepath.Join(private, "control.sock"), nil
 }
 
 // ServeControl starts serving commands for a data folder. If the socket cannot be created, it logs why and succeeds without serving.
@@ -51,6 +64,10 @@ func socketPath(folder string) (string, error) {
 func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Control, error) {
 	const op = "browser.ServeControl"
 	path, err := socketPath(folder)
+	if errors.Is(err, errNotPrivate) { // another user must not be able to prevent the start
+		log.Warn("commands cannot reach this Holdfast while it runs", "error", err)
+		return &Control{}, nil
+	}
 	if err != nil {
 		return nil, fault.Wrap(
 			err, fault.ReadOnly, op, i18n.T("browser.folderNotWritable", "The data folder cannot be written. Check its permissions."),
