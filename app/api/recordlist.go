@@ -378,37 +378,60 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 		return nil, err
 	}
 	choices := se.Choices(kind.Name, facet)
+	own := len(choices)
 	for _, count := range page.Facets[facet] {
 		choices = append(choices, Choice{Key: count.Key, Label: se.facetLabel(kind.Name, facet, count.Key)})
 	}
 	var keys, labels []string
-	for _, choice := range choices {
+	for i, choice := range choices {
 		if choice.Key == word {
 			return []string{word}, nil
 		}
 		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) || strings.EqualFold(choice.Phase, word) {
 			keys = append(keys, choice.Key)
 		}
-		if !slices.Contains(labels, choice.Label) {
+		// Kinds that share a table see each other's states, which have no label here.
+		foreign := choice.Label == choice.Key && isStateField(se, kind.Name, facet) && i >= own
+		if !foreign && !slices.Contains(labels, choice.Label) {
 			labels = append(labels, choice.Label)
 		}
 	}
 	if len(keys) == 0 {
 		keys = KeysByFormerLabel(choices, facet, word)
 	}
+	if len(keys) == 0 {
+		keys = keysByTranslatedLabel(choices[:own], word)
+	}
 	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
 		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
 	}
 	if len(keys) == 0 && word != query.None {
+		asText := i18n.Term
+		if refers || own == 0 {
+			asText = i18n.Verbatim // names that people typed
+		}
 		return nil, fault.New(
 			fault.Invalid, "api.keysOf",
 			i18n.T(
 				"api.unknownFilterValue", "The filter {{.filter}} has no value “{{.value}}”. Available: {{.available}}.", "filter", facet,
-				"value", word, "available", Enumerate(labels),
+				"value", word, "available", enumerate(i18n.Each(asText, labels)),
 			),
 		)
 	}
 	return append(keys, word), nil
+}
+
+// keysByTranslatedLabel returns the keys of the choices whose label is word in any language, because errors list translated labels.
+func keysByTranslatedLabel(choices []Choice, word string) (keys []string) {
+	for _, language := range i18n.Languages() {
+		locale := i18n.For(language.Tag)
+		for _, choice := range choices {
+			if strings.EqualFold(locale.Term(choice.Label), word) && !slices.Contains(keys, choice.Key) {
+				keys = append(keys, choice.Key)
+			}
+		}
+	}
+	return keys
 }
 
 // maxEnumerated is the most words that Enumerate lists.

@@ -4,6 +4,7 @@ import (
 	"math"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"holdfast/backend/core/i18n"
 )
@@ -22,4 +23,9 @@ func parseAmount(word string, language i18n.Locale) (cents int64, ok bool) {
 		return 0, false
 	}
 	return int64(math.Round(amount * 100)), true
+}
+
+// formatAmount gives an amount from the API, such as 450.00, the reader's decimal separator.
+func formatAmount(amount string, language i18n.Locale) string {
+	return strings.Replace(amount, ".", strings.Trim(language.Decimal(0, 1), "0"), 1)
 }

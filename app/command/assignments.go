@@ -56,7 +56,7 @@ func (e *environment) newCommand() *cobra.Command {
 				if err := applyLinkEdits(c.Context(), conn, created.ID, links); err != nil {
 					return err
 				}
-				return e.printWhenCommitted(c.Context(), conn, created.ID)
+				return e.printWhenCommitted(c.Context(), conn, created.ID, i18n.Text{})
 			})
 		},
 	}
@@ -94,7 +94,7 @@ func (e *environment) changeCommand() *cobra.Command {
 				if err := applyLinkEdits(c.Context(), conn, found.ID, links); err != nil {
 					return err
 				}
-				return e.printWhenCommitted(c.Context(), conn, found.ID)
+				return e.printWhenCommitted(c.Context(), conn, found.ID, i18n.Text{})
 			})
 		},
 	}
@@ -116,8 +116,9 @@ func editRecord(ctx context.Context, conn *client, kind *api.KindDetail, found *
 	return withTransitionFieldsHint(err, found, changes)
 }
 
-// printWhenCommitted prints a record after the Raft cluster has decided the edit, so that it has its number.
-func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id string) error {
+// printWhenCommitted prints a record after the Raft cluster has decided the edit, so that it has its number. A confirmation, if not
+// empty, comes first.
+func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id string, confirmation i18n.Text) error {
 	conn.records = append(conn.records, id)
 	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
@@ -134,7 +135,12 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	if err != nil {
 		return err
 	}
-	return e.print(now, func(w printer) { writeRecord(w, &now, links, zone) })
+	return e.print(now, func(w printer) {
+		if !confirmation.IsZero() {
+			w.println(confirmation)
+		}
+		writeRecord(w, &now, links, zone)
+	})
 }
 
 // assignment is a parsed argument of the form field=value, field+=value or field-=value.

@@ -77,7 +77,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 				recovery.RestoreOptions{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
 			)
 			if err != nil {
-				return err
+				return explainMissingKey(err, text)
 			}
 			return e.print(done, func(w printer) {
 				printRecovered(w, &done)

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -66,7 +67,7 @@ func escapeGlob(path string) string {
 }
 
 // readBundles uploads bundle files, imports them or only inspects them if inspect is true, and prints the result. If a file is refused,
-// the others are still read, and it returns the first problem as an error.
+// the others are still read, and it returns the reasons as an error.
 func (e *environment) readBundles(ctx context.Context, conn *client, args []string, inspect bool) error {
 	files, err := expandPartFiles(args)
 	if err != nil {
@@ -90,15 +91,21 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	if err := e.print(j.Read, func(w printer) { printReadResult(w, j.Read, inspect) }); err != nil {
 		return err
 	}
-	return firstReadError(j.Read, inspect)
+	return readError(j.Read, inspect)
 }
 
-// firstReadError returns the first problem in the result. The other files were read regardless.
-func firstReadError(read *api.BundleReadResult, inspect bool) error {
+// readError returns an error with the reason for each rejected file and the code of the first, or else the first bundle's problem. The
+// other files were read regardless.
+func readError(read *api.BundleReadResult, inspect bool) error {
+	var code fault.Code
+	var reasons []i18n.Text
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", withSubject(file.Name, file.Trouble.Sentence))
+			code, reasons = cmp.Or(code, fault.Code(file.Trouble.Code)), append(reasons, withSubject(file.Name, file.Trouble.Sentence))
 		}
+	}
+	if len(reasons) > 0 {
+		return fault.New(code, "command.bundle", i18n.Join("\n", reasons...))
 	}
 	for i := range read.Bundles {
 		if trouble := read.Bundles[i].Trouble; trouble != nil && !inspect {
@@ -294,9 +301,7 @@ func describeOrigin(info *api.BundleInfo) i18n.Text {
 func printReadResult(w printer, read *api.BundleReadResult, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
-			w.println(i18n.T(
-				"command.fileRejected", "{{.file}} was rejected: {{.reason}}", "file", file.Name, "reason", file.Trouble.Sentence,
-			))
+			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected.", "file", file.Name)) // readError gives the reason
 		}
 	}
 	for i := range read.Bundles {

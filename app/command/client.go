@@ -6,14 +6,14 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
+
+	"github.com/spf13/pflag"
 
 	"holdfast/app/api"
 	"holdfast/app/browser"
@@ -32,6 +32,8 @@ type client struct {
 
 	locale   i18n.Locale // of the responses
 	language i18n.Locale // in which the user types values, even with --json
+
+	flags *pflag.FlagSet // of the command, to name them in errors; may be nil
 
 	mark    *api.EditMark // taken before the first write
 	records []string      // the ids of the records that the command changes; none: any record
@@ -56,7 +58,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 }
 
 func (e *environment) newClient(transport http.RoundTripper, closeFunc func() error) *client {
-	return &client{http: &http.Client{Transport: transport}, close: closeFunc, locale: e.locale(), language: e.Language}
+	return &client{http: &http.Client{Transport: transport}, close: closeFunc, locale: e.locale(), language: e.Language, flags: e.flags}
 }
 
 // noSiteError returns the error for a data folder that holds no site, with advice on what to do.
@@ -90,6 +92,12 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	if seconds == 0 {
 		return nil
 	}
+	if !e.waitIsValid() {
+		return fault.New(
+			fault.Invalid, "command.wait",
+			i18n.T("command.waitInvalid", "--wait must be between 0 and 10m. The edits were saved, but may not be committed yet."),
+		)
+	}
 	request := map[string]any{"seconds": seconds}
 	if conn.mark != nil {
 		request["mark"] = conn.mark
@@ -113,6 +121,14 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 		))
 	}
 	return nil
+}
+
+// maxWaitSeconds is the longest wait that the API accepts.
+const maxWaitSeconds = 600
+
+func (e *environment) waitIsValid() bool {
+	seconds := int(e.wait.Seconds())
+	return seconds >= 0 && seconds <= maxWaitSeconds
 }
 
 // withWritingClient is withClient for commands that change records. It returns once the edits are committed or the --wait time is over.
@@ -199,9 +215,8 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 			err, fault.Internal, "command.call", i18n.T("command.unreadableResponse", "The response from Holdfast could not be read."),
 		)
 	}
-	for _, detail := range problem.Errors {
-		_, name, _ := strings.Cut(detail.Location, ".")
-		problem.Detail += fmt.Sprintf(" %s: %s.", cmp.Or(name, detail.Location), detail.Message)
+	if len(problem.Errors) > 0 {
+		return nil, fault.New(fault.Code(problem.Code), cmp.Or(problem.Op, "command.call"), describeViolations(problem.Errors, c.flags))
 	}
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, i18n.Verbatim(problem.Detail))
 }

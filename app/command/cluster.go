@@ -43,7 +43,7 @@ func (e *environment) inviteCommand() *cobra.Command {
 				return e.print(invite, func(w printer) {
 					w.println(i18n.T(
 						"command.invitation", "{{.invitation}}\n\nValid for one device with the role {{.role}}, until {{.expires}}.",
-						"invitation", invite.Text, "role", invite.Role, "expires", formatWithZone(invite.Expires, zone),
+						"invitation", invite.Text, "role", roleLabel(invite.Role), "expires", formatWithZone(invite.Expires, zone),
 					))
 				})
 			})
@@ -235,14 +235,14 @@ func (e *environment) statusCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return e.print(status, func(w printer) { printStatus(w, &status, zone) })
+				return e.print(status, func(w printer) { printStatus(w, &status, zone, e.kindLabels(c.Context(), conn)) })
 			})
 		},
 	}
 }
 
 // printStatus prints the sync summary, the last backup and the failing health checks, then tables of spaces, peers and record counts.
-func printStatus(w printer, status *api.Status, zone *time.Location) {
+func printStatus(w printer, status *api.Status, zone *time.Location, labels kindLabels) {
 	w.println(i18n.T(
 		"command.statusDevice", "Device {{.device}}, cluster {{.cluster}}, site {{.site}}.", "device", status.Device.Name, "cluster",
 		status.Cluster.Name, "site", status.Device.Site,
@@ -286,7 +286,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location) {
 		if p.LastExchange != nil {
 			last = p.LastExchange.In(zone).Format("2006-01-02 15:04:05 MST")
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, w.text(yesNo(p.Connected)), last)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, w.text(roleLabel(p.Role)), p.Address, w.text(yesNo(p.Connected)), last)
 	}
 	fmt.Fprintln(table, "\n"+w.headings(
 		i18n.T("command.columnRecords", "Records"),
@@ -296,9 +296,9 @@ func printStatus(w printer, status *api.Status, zone *time.Location) {
 	for kind := range status.Records {
 		kinds = append(kinds, kind)
 	}
-	slices.Sort(kinds)
+	slices.SortFunc(kinds, func(a, b string) int { return strings.Compare(w.text(labels.plural(a)), w.text(labels.plural(b))) })
 	for _, kind := range kinds {
-		fmt.Fprintf(table, "%s\t%d\n", kind, status.Records[kind])
+		fmt.Fprintf(table, "%s\t%d\n", w.text(labels.plural(kind)), status.Records[kind])
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()
@@ -316,8 +316,10 @@ func (e *environment) doctorCommand() *cobra.Command {
 				}
 				unhealthy := slices.ContainsFunc(report.Checks, func(check api.Check) bool { return !check.OK })
 				err := e.print(report, func(w printer) {
+					table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+					defer table.Flush()
 					for _, check := range report.Checks {
-						fmt.Fprintf(w, "%-8s %-4s %s\n", check.Name, map[bool]string{true: "ok", false: "BAD"}[check.OK], check.Sentence)
+						fmt.Fprintf(table, "%s\t%s\t%s\n", w.text(checkLabel(check.Name)), w.text(checkResultLabel(check.OK)), check.Sentence)
 					}
 				})
 				if err == nil && unhealthy {

@@ -17,6 +17,7 @@ type column struct {
 	label    i18n.Text
 	choice   bool // its values are labels
 	dateOnly bool
+	money    bool
 }
 
 // The columns that are not record fields.
@@ -42,6 +43,7 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 		if field.Rule != string(record.RuleList) {
 			add(column{
 				name: field.Name, label: i18n.Term(field.Label), choice: hasLabelValues(field.Type, field.Rule), dateOnly: field.Day,
+				money: field.Type == string(record.TypeMoney),
 			})
 		}
 	}
@@ -50,7 +52,7 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 	}
 	for _, c := range []column{
 		{name: columnCreated, label: i18n.T("command.columnCreated", "Created")},
-		{name: columnChanged, label: i18n.T("command.columnChanged", "Changed")},
+		{name: columnChanged, label: i18n.T("command.columnChanged", "Updated")},
 		{name: columnKind, label: i18n.T("command.columnKind", "Record type")},
 		{name: columnSite, label: i18n.T("command.columnSite", "Site")},
 	} {
@@ -90,7 +92,7 @@ func findColumn(known []column, word string) *column {
 		}
 	}
 	isCalled := func(c column) bool {
-		return strings.EqualFold(c.label.String(), word) || strings.EqualFold(c.name, word)
+		return strings.EqualFold(c.label.String(), word) || strings.EqualFold(c.name, word) || strings.EqualFold(c.name, word+"At")
 	}
 	if at := slices.IndexFunc(known, isCalled); at >= 0 {
 		return &known[at]

@@ -24,10 +24,14 @@ func (e *environment) coverageCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) error {
 				var coverage governanceapi.FrameworkCoverage
-				if err := conn.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
+				path := "/coverage/" + url.PathEscape(args[0])
+				if locale := e.locale(); !locale.IsZero() {
+					path += "?language=" + locale.Tag()
+				}
+				if err := conn.call(c.Context(), http.MethodGet, path, nil, &coverage); err != nil {
 					return err
 				}
-				return e.print(coverage, func(w printer) { writeCoverage(w, &coverage) })
+				return e.print(coverage, func(w printer) { writeCoverage(w, &coverage, e.kindLabels(c.Context(), conn)) })
 			})
 		},
 	}
@@ -35,15 +39,25 @@ func (e *environment) coverageCommand() *cobra.Command {
 
 // writeCoverage prints a row for each framework entry with the record kinds, controls and evidence that cover it, then the counts by
 // tier.
-func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage) {
+func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage, kinds kindLabels) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	tierLabels := map[string]string{}
 	for _, tier := range coverage.Tiers {
 		tierLabels[tier.Key] = tier.Label
 	}
+	fmt.Fprintln(table, w.headings(
+		i18n.T("command.columnNumber", "Number"),
+		i18n.T("command.columnCoverage", "Coverage"),
+		i18n.T("command.columnRating", "Rating"),
+		i18n.T("command.columnRequirement", "Requirement"),
+		i18n.T("command.columnCoveredBy", "Covered by"),
+	))
 	for _, entry := range coverage.Entries {
-		coveredBy := entry.Kinds
+		var coveredBy []string
+		for _, kind := range entry.Kinds {
+			coveredBy = append(coveredBy, w.text(kinds.plural(kind)))
+		}
 		for _, control := range entry.Controls {
 			coveredBy = append(coveredBy, numberAndTitle(control.Record))
 		}
@@ -73,5 +87,5 @@ func lightLabel(light governance.Light) i18n.Text {
 	case "red":
 		return i18n.T("command.lightRed", "red")
 	}
-	return i18n.T("command.lightNone", "none")
+	return i18n.T("command.lightNone", "no data")
 }

@@ -151,7 +151,7 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 			"%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
 			d.ID,
 			d.Name,
-			d.Role,
+			w.text(roleLabel(d.Role)),
 			person,
 			strings.Join(append([]string{d.Site}, d.Sites...), ","),
 			formatMinute(&d.Enrolled, zone),

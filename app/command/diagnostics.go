@@ -3,6 +3,7 @@ package command
 import (
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -28,7 +29,9 @@ func (e *environment) diagnosticsCommand() *cobra.Command {
 			if err != nil { // diagnostics matter most when the folder cannot be opened
 				found = api.Diagnose(e.Version, e.data, nil, err)
 			}
-			return e.print(found, func(w printer) { fmt.Fprint(w, found.Text) })
+			// The check "backup" only exists while no backup has been made. The JSON keeps the wording that scripts know.
+			text := strings.Replace(found.Text, "\n  backup: FAILED\n", "\n  backup: none made yet\n", 1)
+			return e.print(found, func(w printer) { fmt.Fprint(w, text) })
 		},
 	}
 }

@@ -66,14 +66,19 @@ func commandSyntax(c *cobra.Command) string {
 	return c.CommandPath() + strings.TrimPrefix(c.Use, c.Name())
 }
 
-// flagSyntax returns a flag's names and the type of its value, such as "--data string".
+// valuePlaceholders replaces pflag's type names in the help.
+var valuePlaceholders = map[string]string{
+	"string": "VALUE", "stringArray": "VALUE", "stringSlice": "VALUE,...", "stringToString": "KEY=VALUE", "int": "NUMBER",
+	"uint32": "NUMBER", "duration": "DURATION",
+}
+
+// flagSyntax returns a flag's names and a placeholder for its value, such as "--limit NUMBER".
 func flagSyntax(flag *pflag.Flag) string {
 	syntax := "--" + flag.Name
 	if flag.Shorthand != "" {
 		syntax += ", -" + flag.Shorthand
 	}
-	valueType, _ := pflag.UnquoteUsage(flag)
-	return strings.TrimSpace(syntax + " " + valueType)
+	return strings.TrimSpace(syntax + " " + valuePlaceholders[flag.Value.Type()])
 }
 
 // describeFlag returns a flag's description, with its default unless that is a zero value.
@@ -97,10 +102,10 @@ func describeFlagError(err error) i18n.Text {
 		return i18n.T("command.flagNeedsValue", "--{{.flag}} needs a value.", "flag", missing.GetFlag().Name)
 	}
 	if invalid, is := errors.AsType[*pflag.InvalidValueError](err); is {
-		return i18n.T(
-			"command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}} ({{.cause}}).", "value", invalid.GetValue(),
-			"flag", invalid.GetFlag().Name, "cause", invalid.Unwrap(),
-		)
+		return describeInvalidFlag(invalid.GetFlag(), invalid.GetValue())
+	}
+	if malformed, is := errors.AsType[*pflag.InvalidSyntaxError](err); is {
+		return i18n.T("command.unknownFlag", "Unknown flag {{.flag}}.", "flag", malformed.GetSpecifiedFlag())
 	}
 	return i18n.T("command.invalidFlags", "The flags could not be read ({{.cause}}).", "cause", err)
 }

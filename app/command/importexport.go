@@ -109,9 +109,10 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	}
 	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
 		err := e.print(x, func(w printer) {
-			printProposal(w, x.Table)
+			kinds := e.kindLabels(ctx, conn)
+			printProposal(w, x.Table, kinds)
 			if question == nil {
-				printPlan(w, i18n.T("command.importWouldCreate", "Would create"), x.Plan)
+				printPlan(w, x.Plan, kinds, true)
 			}
 		})
 		if err != nil {
@@ -129,7 +130,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		return err
 	}
 	if err := e.print(x, func(w printer) {
-		printPlan(w, i18n.T("command.importCreated", "Created"), x.Result)
+		printPlan(w, x.Result, e.kindLabels(ctx, conn), false)
 		printUnmappedColumns(w, x.Table)
 	}); err != nil {
 		return err
@@ -285,9 +286,8 @@ func describeProgress(x *api.Import) i18n.Text {
 	return i18n.T("command.reading", "Reading {{.file}}", "file", x.Name)
 }
 
-// printPlan prints the counts, matches, differences, warnings and errors of an import plan or result. verb labels the new records, as
-// in "Would create".
-func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
+// printPlan prints the counts, matches, differences, warnings and errors of an import plan (dryRun) or result.
+func printPlan(w printer, plan *api.ImportPlan, kinds kindLabels, dryRun bool) {
 	if len(plan.Create) == 0 && plan.Change+plan.Skip+plan.Failed == 0 {
 		w.println(i18n.T("command.importEmpty", "The file has no rows, so there is nothing to import."))
 		return
@@ -299,7 +299,11 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 		return i18n.Verbatim(key)
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
-		fmt.Fprintf(w, "%s: %d %s\n", w.text(verb), plan.Create[kind], kind)
+		if dryRun {
+			w.println(i18n.T("command.importWouldCreate", "{{.kinds}} to create: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind]))
+		} else {
+			w.println(i18n.T("command.importCreated", "{{.kinds}} created: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind]))
+		}
 	}
 	w.println(i18n.T(
 		"command.importCounts", "Changed: {{.changed}}, skipped: {{.skipped}}, history entries: {{.history}}", "changed", plan.Change,
@@ -310,17 +314,18 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 			"command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", label(reason),
 		))
 	}
-	printMatches(w, plan.Matches)
+	printMatches(w, plan.Matches, kinds)
 	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
-		w.println(i18n.T(
-			"command.importMissingField", "Without {{.field}}: {{.number}}", "field", label(field), "number", plan.MissingFields[field],
+		w.println(i18n.N(
+			"command.importMissingField", plan.MissingFields[field], "{{.count}} new record has no value for “{{.field}}”.",
+			"{{.count}} new records have no value for “{{.field}}”.", "field", label(field),
 		))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.LeftOut)) {
 		for _, what := range slices.Sorted(maps.Keys(plan.LeftOut[kind])) {
-			w.println(i18n.T(
-				"command.importLeftOut", "Not imported for {{.number}} {{.kind}}: {{.what}}", "number", plan.LeftOut[kind][what], "kind",
-				kind, "what", label(what),
+			w.println(i18n.N(
+				"command.importLeftOut", plan.LeftOut[kind][what], "Not imported for {{.count}} record of type “{{.kind}}”: {{.what}}",
+				"Not imported for {{.count}} records of type “{{.kind}}”: {{.what}}", "kind", kinds.singular(kind), "what", label(what),
 			))
 		}
 	}
@@ -357,7 +362,7 @@ func printPlan(w printer, verb i18n.Text, plan *api.ImportPlan) {
 }
 
 // printMatches counts the names that match existing records exactly, and lists those that are spelled differently.
-func printMatches(w printer, matches []api.ImportMatch) {
+func printMatches(w printer, matches []api.ImportMatch, kinds kindLabels) {
 	same := map[string]int{}
 	for _, match := range matches {
 		if name, _, _ := strings.Cut(match.Name, " <"); name == match.Title {
@@ -365,12 +370,12 @@ func printMatches(w printer, matches []api.ImportMatch) {
 			continue
 		}
 		w.println(i18n.T(
-			"command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing {{.kind}} {{.title}}", "line", match.Line, "kind",
-			match.Kind, "name", match.Name, "title", match.Title,
+			"command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing record {{.title}} ({{.kind}})", "line", match.Line, "kind",
+			kinds.singular(match.Kind), "name", match.Name, "title", match.Title,
 		))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(same)) {
-		w.println(i18n.T("command.importMatchedByName", "Matched by name: {{.number}} {{.kind}}", "number", same[kind], "kind", kind))
+		w.println(i18n.T("command.importMatchedByName", "{{.kinds}} matched by name: {{.number}}", "number", same[kind], "kinds", kinds.plural(kind)))
 	}
 }
 

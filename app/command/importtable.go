@@ -40,12 +40,12 @@ func unansweredQuestionError(table *api.ImportTable) error {
 }
 
 // printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
-func printProposal(w printer, table *api.ImportTable) {
+func printProposal(w printer, table *api.ImportTable, kinds kindLabels) {
 	if table == nil {
 		return
 	}
 	if table.Kind != "" { // the kind is unknown until the file can be read
-		w.println(i18n.T("command.importRowKind", "Each row is imported as a record of type {{.kind}}.", "kind", table.Kind))
+		w.println(i18n.T("command.importRowKind", "Each row is imported as a record of type “{{.kind}}”.", "kind", kinds.singular(table.Kind)))
 	}
 	for _, column := range table.Columns {
 		into := column.Field
@@ -62,7 +62,7 @@ func printProposal(w printer, table *api.ImportTable) {
 	}
 	for _, word := range table.Words {
 		fmt.Fprintf(
-			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(table, &word)),
+			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(kinds.singular(table.Kind), &word)),
 			word.Count,
 		)
 	}
@@ -82,7 +82,7 @@ func printProposal(w printer, table *api.ImportTable) {
 }
 
 // describeValueMapping says how a value in the file is imported.
-func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) i18n.Text {
+func describeValueMapping(kind i18n.Text, word *api.ImportValueMapping) i18n.Text {
 	switch {
 	case word.Key != "":
 		return i18n.Verbatim(word.Key)
@@ -91,7 +91,7 @@ func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) 
 	case word.Known:
 		return i18n.T("command.valueEmpty", "left empty")
 	case word.Field == "ticket_kind":
-		return i18n.T("command.valueDefaultKind", "{{.kind}} (the value names no other record type)", "kind", table.Kind)
+		return i18n.T("command.valueDefaultKind", "{{.kind}} (the value names no other record type)", "kind", kind)
 	case word.Field == "status":
 		return i18n.T(
 			"command.valueUnknownStatus", "unknown, so these rows are rejected; map it with --word '{{.field}}:{{.word}}=…'", "field",

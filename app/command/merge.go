@@ -40,12 +40,17 @@ func (e *environment) mergeCommand() *cobra.Command {
 func (e *environment) merge(ctx context.Context, conn *client, words []string, into string) error {
 	var value any // nil separates them
 	shown := words[0]
+	confirmation := i18n.N("command.unmerged", len(words), "Undid the merge of {{.count}} ticket.", "Undid the merge of {{.count}} tickets.")
 	if into != "" {
 		target, err := findRecord(ctx, conn, into, "")
 		if err != nil {
 			return err
 		}
 		value, shown = target.ID, target.ID
+		confirmation = i18n.N(
+			"command.merged", len(words), "Merged {{.count}} ticket into “{{.title}}”.", "Merged {{.count}} tickets into “{{.title}}”.",
+			"title", target.Title,
+		)
 	}
 	ids := make([]string, len(words))
 	for i, word := range words {
@@ -73,5 +78,5 @@ func (e *environment) merge(ctx context.Context, conn *client, words []string, i
 		}
 	}
 	conn.records = ids
-	return e.printWhenCommitted(ctx, conn, shown)
+	return e.printWhenCommitted(ctx, conn, shown, confirmation)
 }

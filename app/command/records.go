@@ -102,7 +102,11 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 		}
 		return writeCSV(e.Stdout, columns, list.Records, zone)
 	}
-	if err := e.print(list, func(w printer) { writeTable(w, columns, list.Records, zone) }); err != nil {
+	var labels kindLabels
+	if findColumn(columns, columnKind) != nil {
+		labels = e.kindLabels(ctx, conn)
+	}
+	if err := e.print(list, func(w printer) { writeTable(w, columns, list.Records, zone, labels) }); err != nil {
 		return err
 	}
 	if left := list.Total - len(list.Records); left > 0 {
@@ -185,7 +189,7 @@ func pluralKindName(kind string) string {
 }
 
 // writeTable prints records in aligned columns under upper-case labels, with times in zone.
-func writeTable(w printer, columns []column, records []api.RecordRow, zone *time.Location) {
+func writeTable(w printer, columns []column, records []api.RecordRow, zone *time.Location, kinds kindLabels) {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer out.Flush()
 	line := func(text func(column) string) {
@@ -203,8 +207,13 @@ func writeTable(w printer, columns []column, records []api.RecordRow, zone *time
 	for i := range records {
 		line(func(c column) string {
 			cell := formatCell(&records[i], c, zone)
-			if c.choice {
+			switch {
+			case c.name == columnKind:
+				return w.text(kinds.singular(cell))
+			case c.choice:
 				return w.locale.Term(cell)
+			case c.money:
+				return formatAmount(cell, w.locale)
 			}
 			return cell
 		})
@@ -323,7 +332,7 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 		moment string
 	}{
 		{i18n.T("command.recordOpened", "Opened"), opened},
-		{i18n.T("command.columnChanged", "Changed"), formatMinute(&found.ChangedAt, zone)},
+		{i18n.T("command.columnChanged", "Updated"), formatMinute(&found.ChangedAt, zone)},
 	} {
 		if at.moment != "" {
 			fmt.Fprintf(out, "  %s\t%s\n", w.text(at.label), at.moment)
@@ -338,6 +347,8 @@ func writeRecord(w printer, found *api.RecordDetail, links []api.LinkView, zone 
 			words = formatValue(field.Value, w.locale, zone)
 		} else if hasLabelValues(field.Type, field.Rule) {
 			words = w.locale.Term(words)
+		} else if field.Type == string(record.TypeMoney) {
+			words = formatAmount(words, w.locale)
 		}
 		if field.Day {
 			words = formatDate(words, time.DateOnly, zone)

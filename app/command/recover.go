@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/sync/enrol"
 )
 
 // recoveryKeyVariable is the environment variable for the recovery key, because other users of the computer can read command lines.
@@ -53,7 +54,7 @@ func (e *environment) recoverCommand() *cobra.Command {
 				recovery.RecoverOptions{Key: text, Incomplete: incomplete, Anyway: anyway},
 			)
 			if err != nil {
-				return err
+				return explainMissingKey(err, text)
 			}
 			return e.print(done, func(w printer) { printRecovered(w, &done) })
 		},
@@ -159,6 +160,17 @@ func readRecoveryKey(keyOrPath string) (string, error) {
 		)
 	}
 	return strings.TrimSpace(string(raw)), nil
+}
+
+// explainMissingKey replaces the error for a mistyped recovery key if no key was given at all.
+func explainMissingKey(err error, key string) error {
+	if key != "" || !fault.Is(err, enrol.NotARecoveryKey) {
+		return err
+	}
+	return fault.New(enrol.NotARecoveryKey, "command.recover", i18n.T(
+		"command.keyMissing", "No recovery key was given. Add --recovery-key with the key or a file that contains it, or set {{.variable}}.",
+		"variable", recoveryKeyVariable,
+	))
 }
 
 // printRecovered prints the new generation, each space's commit and digest, the pending edits and former nodes, and what to do next.

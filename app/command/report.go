@@ -50,6 +50,10 @@ func (e *environment) reportCommand() *cobra.Command {
 					query.Set(name, *value)
 				}
 			}
+			// CSV files are for scripts, like the output of --csv.
+			if !query.Has("language") && !e.locale().IsZero() && !strings.EqualFold(filepath.Ext(file), ".csv") {
+				query.Set("language", e.locale().Tag())
+			}
 			return e.withClient(c.Context(), func(conn *client) error {
 				if len(args) == 0 {
 					return e.printMetricList(c.Context(), conn, "/reports?"+query.Encode())
@@ -67,7 +71,7 @@ func (e *environment) reportCommand() *cobra.Command {
 						),
 					)
 				}
-				return e.printMetric(c.Context(), conn, path+"?"+query.Encode())
+				return e.printMetric(c.Context(), conn, path+"?"+query.Encode(), i18n.For(query.Get("language")))
 			})
 		},
 	}
@@ -79,7 +83,7 @@ func (e *environment) reportCommand() *cobra.Command {
 		"statistic": i18n.T("command.reportStatisticFlag", "statistic for durations: median, mean or p90"),
 		"row":       i18n.T("command.reportRowFlag", "with --explain: key of the row to explain"),
 		"zone":      i18n.T("command.reportZoneFlag", "time zone in which days begin (default: the site's)"),
-		"language":  i18n.T("command.reportLanguageFlag", "language of the report: {{.languages}}", "languages", languageChoices()),
+		"language":  i18n.T("command.reportLanguageFlag", "language of the report: {{.languages}} (default: your language; English for CSV and JSON)", "languages", languageChoices()),
 	} {
 		queryFlags[name] = c.Flags().String(name, "", e.text(usage))
 	}
@@ -146,7 +150,7 @@ func (e *environment) printMetricList(ctx context.Context, conn *client, path st
 }
 
 // printMetric fetches a report and prints it as text, JSON or CSV. With CSV, its filters and notes go to standard error.
-func (e *environment) printMetric(ctx context.Context, conn *client, path string) error {
+func (e *environment) printMetric(ctx context.Context, conn *client, path string, language i18n.Locale) error {
 	var report reportingapi.Report
 	if err := conn.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
@@ -176,7 +180,7 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 		for _, entry := range report.Records {
 			fmt.Fprintf(table, "  %s\t%s\t%s\n", formatMinute(&entry.At, zone), entry.Text, numberAndTitle(entry.Record))
 		}
-		fmt.Fprintln(table, w.text(i18n.T("command.reportZone", "Days and times are in {{.zone}}.", "zone", zone)))
+		fmt.Fprintln(table, language.Text(i18n.T("command.reportZone", "Days and times are in {{.zone}}.", "zone", zone)))
 	})
 }
 

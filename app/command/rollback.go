@@ -16,7 +16,7 @@ import (
 
 var nodeAfterRollback = i18n.T(
 	"command.nodeAfterRollback",
-	"A node that is rolled back loses track of the edits that it committed. Before starting it again, use the older version as follows:\n  if there are other nodes: remove this node from the cluster and run “holdfast rejoin”\n  if all other devices are desktops: run “holdfast recover” with the recovery key\n  if this is the only device: no action is needed",
+	"A node that is rolled back loses track of the edits that it committed. Before you next start it with the older version, do the following:\n  if there are other nodes: remove this node from the cluster and run “holdfast rejoin”\n  if all other devices are desktops: run “holdfast recover” with the recovery key\n  if this is the only device: no action is needed",
 )
 
 // rollbackCommand builds "holdfast rollback", which restores the copy from before the last upgrade and sets the current data aside with

@@ -10,9 +10,11 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"holdfast/app/datafolder"
 	"holdfast/app/program"
@@ -63,7 +65,8 @@ type environment struct {
 	asJSON   bool
 	asCSV    bool // set by the commands that have --csv
 	verbose  bool
-	wait     time.Duration // how long to wait for the Raft cluster to decide a command's edits
+	flags    *pflag.FlagSet // of the command that is running
+	wait     time.Duration  // how long to wait for the Raft cluster to decide a command's edits
 }
 
 // Execute runs the command line and returns the exit code.
@@ -76,6 +79,9 @@ func Execute(ctx context.Context, p Program, args []string) int {
 	root.SetErr(p.Stderr)
 	err := root.ExecuteContext(ctx)
 	if err == nil {
+		if !e.waitIsValid() {
+			e.stderr().println(i18n.T("command.waitIgnored", "Warning: --wait was ignored, because it must be between 0 and 10m."))
+		}
 		return ExitDone
 	}
 	// the user interrupted it; an error with its own message is more informative
@@ -108,7 +114,7 @@ func (e *environment) reportError(err error) int {
 	if isTerminal(e.Stderr) && !e.verbose && !e.asJSON {
 		return ExitFailed // the error code is only for scripts
 	}
-	detail := technicalCause(err)
+	detail := strings.ReplaceAll(technicalCause(err), "\n", "; ") // scripts read the code from the last line
 	if e.verbose {
 		detail = err.Error()
 	}
@@ -144,6 +150,7 @@ func (e *environment) rootCommand() *cobra.Command {
 			"Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is always in English.",
 		)),
 		SilenceErrors: true, SilenceUsage: true,
+		PersistentPreRun: func(c *cobra.Command, _ []string) { e.flags = c.Flags() },
 		Args: func(_ *cobra.Command, args []string) error {
 			for i, argument := range args {
 				if screen, _ := parseLaunchArgument(argument); screen == "" || i > 0 {

@@ -30,7 +30,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	writeRecord(printer{Writer: &out}, found, links, time.UTC)
 	want := `PRB-LYO-00001  VPN closes
   Opened                 2026-03-02 08:00 by Ana
-  Changed                2026-03-02 09:00
+  Updated                2026-03-02 09:00
   Known error            yes
   Links                  causes INC-LYO-00002 VPN drops
   Links                  is explained in KB-00003 VPN

@@ -122,7 +122,12 @@ func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 		for _, warning := range times.warnings {
 			w.println(warning)
 		}
-		w.println(deadline.Explanation.Text())
+		explanation := deadline.Explanation
+		explanation.Policy = "" // the target comes from a flag, so there is no policy to name
+		w.println(explanation.Text())
+		if folder.Version != "" {
+			w.println(i18n.T("command.configurationVersion", "Configuration version: {{.version}}.", "version", folder.Version))
+		}
 	})
 }
 

@@ -171,7 +171,7 @@ func runEachCommand(t *testing.T, folder string) map[string]int {
 			t.Errorf("status says of a space %+v", space)
 		}
 	}
-	if text := mustRun(t, "status", "--data", folder); !strings.Contains(text, "SPACE") || !strings.Contains(text, "incident") {
+	if text := mustRun(t, "status", "--data", folder); !strings.Contains(text, "SPACE") || !strings.Contains(text, "Incidents") {
 		t.Errorf("status prints %q", text)
 	}
 	members := mustRunJSON[api.Members](t, "members", "--data", folder).Members
@@ -212,7 +212,7 @@ func TestSecondProgramOnOneFolder(t *testing.T) {
 		t.Error("the first program no longer shows its ticket")
 	}
 	first.addComment(t, id, "note", "Still here")
-	if notes := mustRun(t, "status", "--data", folder); !strings.Contains(notes, "incident") {
+	if notes := mustRun(t, "status", "--data", folder); !strings.Contains(notes, "Incidents") {
 		t.Error("commands no longer reach the first program")
 	}
 }

@@ -178,7 +178,7 @@ func TestADamagedNodeWithATrimmedLogResyncsInFull(t *testing.T) {
 	table := tablesOf(t, damaged.folder)[0]
 	flipBit(t, table, sizeOf(t, table)/2)
 	end := runHoldfast(t, "doctor", "--data", damaged.folder)
-	if end.code != 3 || strings.Count(end.stdout, "\ndamage ") != 1 {
+	if end.code != 3 || strings.Count(end.stdout, "\nDamage ") != 1 {
 		t.Errorf("a bit has turned while the node runs, and the doctor ended with %d: %s%s", end.code, end.stdout, end.stderr)
 	}
 	await(t, "the node heals while it runs", syncTimeout, func() bool { return damaged.damageNotice() != "damage" })

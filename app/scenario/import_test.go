@@ -320,9 +320,9 @@ func TestTableImportMatchesKnownRequesters(t *testing.T) {
 	)
 	args := []string{"import", "--data", folder, "--as", "csv", file}
 	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(
-		text, `Line 2: “ada lovelace” matches the existing person Ada Lovelace`,
+		text, `Line 2: “ada lovelace” matches the existing record Ada Lovelace (Person)`,
 	) ||
-		!strings.Contains(text, "Without Requester: 1") {
+		!strings.Contains(text, "1 new record has no value for “Requester”.") {
 		t.Errorf("the dry run says %s", text)
 	}
 	result := mustRunJSON[api.Import](t, args...).Result

@@ -90,7 +90,7 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 // notAHistory returns the fault.Invalid error for a file that does not start with a Head. err is the cause, and may be nil.
 func notAHistory(err error) error {
 	return fault.Wrap(
-		errors.Join(errors.New("no head"), err),
+		errors.Join(errors.New("missing header"), err),
 		fault.Invalid,
 		opVerify,
 		i18n.T("auditLog.notAHistory", "This is not a history exported by Holdfast. Create one with “holdfast audit export”."),

@@ -1,0 +1,78 @@
+package command
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
+)
+
+// kindLabels names record types in output for people. An unknown type is shown by its key.
+type kindLabels map[string]api.KindView
+
+// kindLabels fetches the labels of all record types, except for JSON and CSV output. A failure is ignored, because it must not hide the
+// command's result.
+func (e *environment) kindLabels(ctx context.Context, conn *client) kindLabels {
+	var all api.KindList
+	if e.asJSON || e.asCSV || conn.call(ctx, http.MethodGet, "/kinds", nil, &all) != nil {
+		return nil
+	}
+	labels := kindLabels{}
+	for i := range all.Kinds {
+		labels[all.Kinds[i].Name] = all.Kinds[i].KindView
+	}
+	return labels
+}
+
+func (k kindLabels) singular(kind string) i18n.Text { return labelOrKey(k[kind].Label, kind) }
+
+func (k kindLabels) plural(kind string) i18n.Text { return labelOrKey(k[kind].Plural, kind) }
+
+func labelOrKey(label, key string) i18n.Text {
+	if label == "" {
+		return i18n.Verbatim(key)
+	}
+	return i18n.Term(label)
+}
+
+// roleLabel names a device's role.
+func roleLabel(role string) i18n.Text {
+	switch role {
+	case "desktop":
+		return i18n.T("command.roleDesktop", "desktop")
+	case "node":
+		return i18n.T("command.roleNode", "node")
+	}
+	return i18n.Verbatim(role)
+}
+
+// checkLabel names what one of the doctor's checks examines.
+func checkLabel(name string) i18n.Text {
+	switch name {
+	case "data":
+		return i18n.T("command.checkData", "Stored data")
+	case "damage":
+		return i18n.T("command.checkDamage", "Damage")
+	case "clock":
+		return i18n.T("command.checkClock", "Clock")
+	case "folder":
+		return i18n.T("command.checkFolder", "Data folder")
+	case "rebuilt":
+		return i18n.T("command.checkDatabase", "Database")
+	case "disk":
+		return i18n.T("command.checkDisk", "Disk space")
+	}
+	if strings.HasPrefix(name, "configuration") {
+		return i18n.T("command.checkConfiguration", "Configuration")
+	}
+	return i18n.Verbatim(name)
+}
+
+func checkResultLabel(passed bool) i18n.Text {
+	if passed {
+		return i18n.T("command.checkPassed", "OK")
+	}
+	return i18n.T("command.checkFailed", "Failed")
+}
