@@ -14,6 +14,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
+	"holdfast/backend/format/markdown"
 )
 
 // SearchHit is one record found.
@@ -141,6 +142,7 @@ const (
 
 // snippet returns an HTML excerpt of text around the first match of request, with the matches marked.
 func snippet(text, request string) string {
+	text = markdown.StripMarkers(aroundFirstMatch(text, request))
 	part := text
 	for from := range search.Highlights(text, request) {
 		part = text[nextWordStart(text, from-snippetBefore, from):]
@@ -161,6 +163,18 @@ func snippet(text, request string) string {
 	}
 	out.WriteString(html.EscapeString(part[written:]))
 	return strings.Join(strings.Fields(out.String()), " ")
+}
+
+// aroundFirstMatch returns the surroundings of the first match of request, or the start of the text without a match, so that the cost
+// of stripping Markdown does not grow with the text.
+func aroundFirstMatch(text, request string) string {
+	const margin = 1000
+	first := 0
+	for from := range search.Highlights(text, request) {
+		first = from
+		break
+	}
+	return text[nextWordStart(text, first-margin, first):runeStart(text, min(first+margin, len(text)))]
 }
 
 // nextWordStart returns the offset of the first word that starts between at and upTo. If there is none, it returns the start of the

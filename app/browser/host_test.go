@@ -101,6 +101,7 @@ func TestRefusalExplainsWhatToOpen(t *testing.T) {
 	for _, c := range []struct{ path, accept, language, want string }{
 		{"/", "text/html,*/*", "de-AT,de;q=0.9", "Dieser Browser ist nicht bei Holdfast angemeldet."},
 		{"/tickets", "text/html,*/*", "fr", "This browser is not signed in to Holdfast."},
+		{"/tickets", "text/html,*/*", "en", "Error code: <code>token_missing</code>"},
 		{"/?token=old", "text/html,*/*", "de", "Diese Adresse ist abgelaufen, weil Holdfast neu gestartet wurde."},
 		{"/api/v1/setup", "*/*", "de", `"code":"token_missing"`},
 	} {

@@ -12,7 +12,7 @@ var refusalPage = template.Must(template.New("refusal").Parse(`<!doctype html>
 <html lang="{{.Language}}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
 <title>Holdfast</title>
 <style>body{font:16px/1.5 system-ui,sans-serif;max-width:32em;margin:20vh auto;padding:0 1em}code{font-size:13px;opacity:.75}</style>
-<h1>Holdfast</h1><p>{{.Message}}</p><p>{{.Hint}}</p><p><code>{{.Code}}</code></p></html>
+<h1>Holdfast</h1><p>{{.Message}}</p><p>{{.Hint}}</p><p>{{.CodeLabel}} <code>{{.Code}}</code></p></html>
 `))
 
 // wantsHTML reports whether a request comes from a browser that is opening a page.
@@ -26,7 +26,9 @@ func writeRefusalPage(w http.ResponseWriter, locale i18n.Locale, status int, cod
 		"browser.lostAddress",
 		"If you have lost the address, start Holdfast again on the same data folder. It shows the address and exits.",
 	)
-	content := struct{ Language, Message, Hint, Code string }{locale.Tag(), locale.Text(message), locale.Text(hint), code}
+	content := struct{ Language, Message, Hint, CodeLabel, Code string }{
+		locale.Tag(), locale.Text(message), locale.Text(hint), locale.Text(i18n.T("browser.errorCode", "Error code:")), code,
+	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)

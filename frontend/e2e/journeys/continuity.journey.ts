@@ -47,7 +47,7 @@ journey('an exercise on three desktops, two offline and one killed, ends in one 
   }
   expect(await accessibilityViolations(a.page, false)).toEqual([]);
   await b.frame.goTo('Continuity');
-  await expect(region(b.page, 'Plans')).toContainText('takes 45 min');
+  await expect(region(b.page, 'Plans')).toContainText('Estimated recovery time 45 min');
   await b.device.call('POST', '/sync/pause');
 
   await a.page.keyboard.press('x');
@@ -109,7 +109,7 @@ journey(
     const { page, device, frame } = await world.site('A', { starter: true, sample: true });
     await device.incident({ title: 'The whole floor is dark', impact: '1', urgency: '1' });
     await frame.goTo('Continuity');
-    await expect(region(page, 'Conflicting objectives')).toContainText(
+    await expect(region(page, 'RTO and RPO conflicts')).toContainText(
       'Order intake has an RTO of 4 h but depends on lyo-vm-files, which has an RTO of 8 h.',
     );
     await page.getByRole('listitem').filter({ hasText: 'The whole floor is dark' }).getByRole('button').click();

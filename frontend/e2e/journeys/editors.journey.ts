@@ -31,8 +31,7 @@ journey('an administrator configures the service desk without YAML, and comments
   await configuration.save();
 
   await a.page.getByRole('button', { name: 'New file in replies' }).click();
-  await a.page.getByRole('textbox', { name: 'Path of the new file' }).press('End');
-  await a.page.keyboard.type('Thank you');
+  await a.page.getByRole('navigation', { name: 'Files' }).getByRole('textbox', { name: 'Name' }).fill('Thank you!');
   await a.page.keyboard.press('Enter');
   await enter('Response name', 'Thank you');
   const text = form.getByRole('textbox', { name: 'Text' });

@@ -3,11 +3,11 @@ import { crawlScreens, waitForScreen } from '../support/navigation';
 import { findProblem, readTexts, type ScreenText, SiteData } from '../support/pseudoLocale';
 import { expect, journey } from '../support/world';
 
-/** Opens the palette, and then every form that its "New: …" commands lead to. Yields a name for each. */
+/** Opens the palette, and then every form that its "New …" commands lead to. Yields a name for each. */
 async function* openNewForms(page: Page): AsyncGenerator<string> {
   const results = page.locator('#palette-results');
   const input = page.locator('[aria-controls="palette-results"]');
-  const commands = results.getByRole('option').filter({ hasText: /^⟦Néw⟧: / });
+  const commands = results.getByRole('option').filter({ hasText: /^⟦Néw / });
 
   await page.keyboard.press('Control+k');
   await expect(input).toBeFocused();
@@ -21,7 +21,7 @@ async function* openNewForms(page: Page): AsyncGenerator<string> {
       if (!(await input.isVisible())) await page.keyboard.press('Control+k');
       await expect(input).toBeVisible({ timeout: 1000 });
     }).toPass({ timeout: 20_000 });
-    await input.fill('Néw⟧');
+    await input.fill('⟦Néw');
     await commands.first().waitFor();
     count = await commands.count();
     // Search results may arrive at any moment and move the command away from under the mouse.

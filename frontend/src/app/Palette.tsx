@@ -206,7 +206,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     id: `new-${kind.kind}`,
     group: t.palette.commands,
     icon: IconPlus,
-    title: `${t.frame.new}: ${kind.texts(t).singular}`,
+    title: kind.texts(t).create,
     run: () => {
       if (kind.typeAheadField !== undefined) typeAhead(kind.typeAheadField);
       if (kind.form !== undefined) go(kind.form.to, kind.form.search)();

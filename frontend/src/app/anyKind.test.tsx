@@ -232,6 +232,6 @@ it('offers its list and its form in the palette', async () => {
   await screen.findByRole('grid', { name: 'Hazards' });
   await user.keyboard('{Control>}k{/Control}');
   await user.type(await screen.findByRole('combobox', { name: /^Search tickets/ }), 'hazard');
-  expect(await screen.findByRole('option', { name: 'New: Hazard' })).toBeVisible();
+  expect(await screen.findByRole('option', { name: 'New Hazard' })).toBeVisible();
   expect(screen.getByRole('option', { name: 'Hazards' })).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { normaliseConfigPath } from './configPath';
+import { configPathFor, normaliseConfigPath } from './configPath';
 
 it.each([
   ['replies/Ask back', 'replies/ask-back.yaml'],
@@ -13,4 +13,14 @@ it.each([
   ['', ''],
 ])('%s becomes %s', (typed, path) => {
   expect(normaliseConfigPath(typed)).toBe(path);
+});
+
+it.each([
+  ['automation/', 'Printers: route to Jörg’s team', 'automation/printers-route-to-jorg-s-team.yaml'],
+  ['changes/periods/', 'Q4 / v2.1', 'changes/periods/q4-v2-1.yaml'],
+  ['runbooks/', 'printer.md', 'runbooks/printer.md'],
+  ['workflows/', 'Problem', 'workflows/kinds/problem.yaml'],
+  ['replies/', '?!', 'replies/'],
+])('in %s, the name %s becomes %s', (folder, name, path) => {
+  expect(configPathFor(folder, name)).toBe(path);
 });

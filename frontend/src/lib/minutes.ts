@@ -19,7 +19,16 @@ export function parseMinutes(typed: string): number | null {
   const pattern = new RegExp(
     String.raw`^(?:${decimal}(?:${day}))?(?:${decimal}(?::|${hour}))?(?:(\d+)(?:${minute})?)?$`,
   );
-  const [all = '', days = '0', hours = '0', minutes = '0'] = pattern.exec(typed.toLowerCase().replace(/\s/g, '')) ?? [];
+  const [all = '', days = '0', hours = '0', minutes = '0'] =
+    pattern.exec(typed.toLowerCase().replace(/(\p{L})\.|\s/gu, '$1')) ?? [];
   const read = (text: string) => Number(text.replace(',', '.'));
   return all === '' ? null : Math.round((read(days) * 24 + read(hours)) * 60 + read(minutes));
 }
+
+/** Reports whether a field holds a number of minutes, which is shown and typed as a duration. */
+export const isMinutesField = ({ name, type }: { name?: string; type: string }): boolean =>
+  type === 'integer' && name?.endsWith('_minutes') === true;
+
+/** Removes the unit from a label such as "RTO (minutes)", for places where the value has its own unit. Exports keep plain minutes. */
+export const withoutMinutesUnit = (label: string): string =>
+  label.replace(new RegExp(String.raw` \((?:${typedNamePattern('minute')})\)`, 'i'), '');

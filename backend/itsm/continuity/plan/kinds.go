@@ -152,7 +152,7 @@ func Workflows() []workflow.Definition {
 		Kind: KindPlan,
 		States: []workflow.State{
 			{Key: Draft, Label: "Draft", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
-			{Key: InForce, Label: "Active", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
+			{Key: InForce, Label: "In effect", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
 			{Key: Retired, Label: "Retired", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{

@@ -2,7 +2,7 @@ import { ActionIcon, Button, TextInput } from '@mantine/core';
 import { IconAlertTriangle, IconPlus } from '@tabler/icons-react';
 import { type KeyboardEvent, type SubmitEvent, useCallback, useState } from 'react';
 import type { ConfigFileInfo, ConfigStatus } from '@/bridge/api.gen';
-import { normaliseConfigPath } from '@/lib/configPath';
+import { configPathFor, normaliseConfigPath } from '@/lib/configPath';
 import { groupByFolder } from '@/lib/folders';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -11,7 +11,7 @@ import classes from './config.module.css';
 import { draftKey, draftKeyPrefix, FileEditor } from './FileEditor';
 import { StarterUpdates } from './StarterUpdates';
 import { NoticeList, ProblemList } from './ProblemList';
-import { isFolder } from './topicList';
+import { isFolder, topics } from './topicList';
 import { Topics } from './Topics';
 
 interface FilesProps {
@@ -40,17 +40,24 @@ export function Files({ state, file, open, jump }: FilesProps) {
       return after;
     });
   }, []);
-  const [newPath, setNewPath] = useState<string | null>(null);
+  const [newFileFolder, setNewFileFolder] = useState<string | null>(null);
   const problems = state.problems;
   return (
     <div className={classes.files}>
-      <FileTree state={state} file={file} open={open} unsaved={unsaved} newPath={newPath} setNewPath={setNewPath} />
+      <FileTree
+        state={state}
+        file={file}
+        open={open}
+        unsaved={unsaved}
+        newFileFolder={newFileFolder}
+        setNewFileFolder={setNewFileFolder}
+      />
       <div className={classes.editorPane}>
         {file === '' || isFolder(file) ? (
           <div className={classes.choose}>
             <p>{t.config.choose}</p>
             <StarterUpdates />
-            <Topics files={state.files} only={file} onNewFile={setNewPath} />
+            <Topics files={state.files} only={file} onNewFile={setNewFileFolder} />
           </div>
         ) : (
           <FileEditor
@@ -86,13 +93,13 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 
 interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
   unsaved: ReadonlySet<string>;
-  /** The path being typed for a new file, or null if none is being created. */
-  newPath: string | null;
-  setNewPath: (path: string | null) => void;
+  /** The folder of the file being created, '' if the user types the whole path, or null if none is being created. */
+  newFileFolder: string | null;
+  setNewFileFolder: (folder: string | null) => void;
 }
 
 /** Lists the configuration files by folder and the file types that are not used yet, with controls to create a file. */
-function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeProps) {
+function FileTree({ state, file, open, unsaved, newFileFolder, setNewFileFolder }: FileTreeProps) {
   const t = useText();
   const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;
   return (
@@ -111,7 +118,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
                   size={24}
                   aria-label={t.config.newFileIn({ folder })}
                   onClick={() => {
-                    setNewPath(`${folder}/`);
+                    setNewFileFolder(`${folder}/`);
                   }}
                 >
                   <IconPlus size={12} stroke={1.5} aria-hidden />
@@ -141,7 +148,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
                 data-file
                 className={classes.place}
                 onClick={() => {
-                  if (pattern.includes('*')) setNewPath(pattern.slice(0, pattern.indexOf('*')));
+                  if (pattern.includes('*')) setNewFileFolder(pattern.slice(0, pattern.indexOf('*')));
                   else open(pattern, 1);
                 }}
               >
@@ -152,7 +159,7 @@ function FileTree({ state, file, open, unsaved, newPath, setNewPath }: FileTreeP
           </details>
         )}
       </div>
-      <NewFile state={state} open={open} path={newPath} setPath={setNewPath} />
+      <NewFile key={newFileFolder} state={state} open={open} folder={newFileFolder} setFolder={setNewFileFolder} />
     </nav>
   );
 }
@@ -207,16 +214,20 @@ function FileTreeItem({
 const pathPattern = /^([a-z0-9_-]+\/)*[a-z0-9_.-]+\.(yaml|md)$/;
 
 interface NewFileProps extends Pick<FilesProps, 'state' | 'open'> {
-  /** The path being typed, or null if no file is being created. */
-  path: string | null;
-  setPath: (path: string | null) => void;
+  /** The new file's folder, '' to ask for the whole path, or null if no file is being created. */
+  folder: string | null;
+  setFolder: (folder: string | null) => void;
 }
 
-/** A button that expands to ask for a new file's path. A valid, unused path opens the editor; the file is not created until it is saved. */
-function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
+/**
+ * A button that expands to ask for a new file's path, or only for its name if the folder is known. A valid, unused path opens the editor;
+ * the file is not created until it is saved.
+ */
+function NewFile({ state, open, folder, setFolder }: NewFileProps) {
   const t = useText();
+  const [typed, setTyped] = useState('');
   const [submitted, setSubmitted] = useState(false);
-  if (typed === null) {
+  if (folder === null) {
     return (
       <Button
         className={classes.newFile ?? ''}
@@ -224,56 +235,59 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
         color="gray"
         leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />}
         onClick={() => {
-          setPath('');
-          setSubmitted(false);
+          setFolder('');
         }}
       >
         {t.config.newFile}
       </Button>
     );
   }
-  const path = normaliseConfigPath(typed);
-  const error = !pathPattern.test(path)
-    ? t.config.invalidPath
-    : state.files.some((info) => info.path === path)
-      ? t.config.fileExists
-      : undefined;
+  const asksForPath = folder === '';
+  const path = asksForPath ? normaliseConfigPath(typed) : configPathFor(folder, typed);
+  const [invalid, taken] = asksForPath
+    ? [t.config.invalidPath, t.config.fileExists]
+    : [t.config.invalidName, t.config.nameExists];
+  const error = !pathPattern.test(path) ? invalid : state.files.some((info) => info.path === path) ? taken : undefined;
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
     if (error !== undefined) return;
     open(path, 1);
-    setPath(null);
+    setFolder(null);
   };
   return (
     <form className={classes.newFile} onSubmit={submit} noValidate>
       <TextInput
-        label={t.config.newFilePath}
-        placeholder={t.config.newFileHint}
+        {...(asksForPath
+          ? { label: t.config.newFilePath, placeholder: t.config.newFileHint }
+          : {
+              label: t.config.newFileName,
+              description: topics.find((topic) => topic.path === folder)?.label(t) ?? folder,
+            })}
         value={typed}
         autoFocus
         autoComplete="off"
         spellCheck={false}
         error={submitted ? error : undefined}
         onChange={(e) => {
-          setPath(e.currentTarget.value);
+          setTyped(e.currentTarget.value);
         }}
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return;
           event.stopPropagation();
-          setPath(null);
+          setFolder(null);
         }}
       />
       <div className={classes.newFileActions}>
         <Button type="submit" size="compact-sm">
-          {t.config.newFile}
+          {asksForPath ? t.config.newFile : t.common.add}
         </Button>
         <Button
           size="compact-sm"
           variant="subtle"
           color="gray"
           onClick={() => {
-            setPath(null);
+            setFolder(null);
           }}
         >
           {t.common.cancel}

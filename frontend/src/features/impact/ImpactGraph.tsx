@@ -140,7 +140,6 @@ function RecordBox({ box }: { box: GraphBox }) {
   const fullSubtitle = [typeLabel(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
   const subtitle =
     truncateToWidth(fullSubtitle, maxSubtitleWidth, 12) === fullSubtitle ? fullSubtitle : typeLabel(node);
-  const more = node.workCount > 1 ? ` + ${String(node.workCount - 1)}` : '';
   return (
     <>
       <RecordLink record={node.record} className={classes.box ?? ''}>
@@ -166,7 +165,11 @@ function RecordBox({ box }: { box: GraphBox }) {
             fill={`var(--hf-${openWorkTone(node)}Soft)`}
           />
           <text x={10} y={boxHeight + 10} fill={`var(--hf-${openWorkTone(node)})`} fontSize={12}>
-            {truncateToWidth(`${numberOf(first)}${more} ${first.title}`, maxWorkWidth, 12)}
+            {truncateToWidth(
+              node.workCount > 1 ? t.impact.openWork({ count: node.workCount }) : `${numberOf(first)} ${first.title}`,
+              maxWorkWidth,
+              12,
+            )}
           </text>
         </RecordLink>
       )}

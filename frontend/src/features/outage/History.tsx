@@ -48,7 +48,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
   const paging = useShowMore(outages, 20);
   if (outages.length === 0) return null;
   return (
-    <Section title={t.serviceStatus.past}>
+    <Section title={t.serviceStatus.past} hint={t.serviceStatus.pastHint}>
       <MetricTable
         label={t.serviceStatus.past}
         columns={[

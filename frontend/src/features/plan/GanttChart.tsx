@@ -28,7 +28,7 @@ export function GanttChart({ schedule: { steps, rto }, now, renderBadges, render
   const facts = (step: RecoveryStep) => [
     step.people.map((person) => person.title).join(', ') || step.role?.role.title,
     formatDurationMinutes(t, step.standing === 'done' ? step.end - step.begin : step.minutes),
-    step.after.length > 0 && t.plans.after({ numbers: step.after.join(', ') }),
+    step.after.length > 0 && t.plans.after({ count: step.after.length, numbers: t.list(step.after.map(String)) }),
     step.answers.length > 0 && [t.plans.decision, step.given.join(' / ')].filter(Boolean).join(': '),
     step.onlyIf.length > 0 && t.plans.onlyIf({ answers: step.onlyIf.join(', ') }),
     step.from,

@@ -71,7 +71,7 @@ function CandidateGroup({ group }: { group: ProblemCandidate }) {
   const title = [
     t.problems.incidentCount({ count: group.incidents.length }),
     group.service?.title ?? '',
-    group.words.join(' ') === '' ? '' : t.common.quoted({ text: group.words.join(' ') }),
+    group.words.length === 0 ? '' : t.problems.keywords({ words: group.words.join(', ') }),
   ]
     .filter((part) => part !== '')
     .join(' · ');

@@ -10,7 +10,7 @@ const problems: KindConfig = {
   texts: (t) => t.kinds.problem,
   ...standardRoutes('/problems'),
   inNewMenu: true,
-  columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error', 'changedAt'],
+  columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error'],
   listActions: ProblemListLinks,
   sections: [IncidentActions],
   imported: true,

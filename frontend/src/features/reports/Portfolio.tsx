@@ -46,29 +46,31 @@ export function PortfolioScreen() {
                 />
               )}
             </Section>
-            <div className={classes.stages}>
-              {stages.map(({ label, services }) => (
-                <div key={label}>
-                  <Section title={t.term(label)} hint={services.length}>
-                    {services.map(({ service, value, risk, cost, effort }) => (
-                      <div key={service.id} className={classes.tile}>
-                        <RecordLink record={service} />
-                        <div className={classes.small}>
-                          {[
-                            fact(messages.value, value),
-                            fact(messages.risk, risk),
-                            fact(messages.yearCost, cost),
-                            effort > 0 && messages.hours({ hours: effort }),
-                          ]
-                            .filter(Boolean)
-                            .join(' · ')}
+            <Section title={messages.servicesByStage}>
+              <div className={classes.stages}>
+                {stages.map(({ label, services }) => (
+                  <div key={label}>
+                    <Section title={t.term(label)} hint={services.length}>
+                      {services.map(({ service, value, risk, cost, effort }) => (
+                        <div key={service.id} className={classes.tile}>
+                          <RecordLink record={service} />
+                          <div className={classes.small}>
+                            {[
+                              fact(messages.value, value),
+                              fact(messages.risk, risk),
+                              fact(messages.yearCost, cost),
+                              effort > 0 && messages.hours({ hours: effort }),
+                            ]
+                              .filter(Boolean)
+                              .join(' · ')}
+                          </div>
                         </div>
-                      </div>
-                    ))}
-                  </Section>
-                </div>
-              ))}
-            </div>
+                      ))}
+                    </Section>
+                  </div>
+                ))}
+              </div>
+            </Section>
           </>
         )}
       </Loaded>

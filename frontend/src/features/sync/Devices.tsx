@@ -332,6 +332,7 @@ export function ClusterMembers() {
                 <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`}>{warning}</p>
               )}
               {seen === true && <p className={`muted ${classes.said ?? ''}`}>{t.clusterHealth.seenOnly}</p>}
+              <p className={`muted ${classes.said ?? ''}`}>{t.sync.voterHint}</p>
               <table className={classes.table} aria-label={t.sync.members}>
                 <thead>
                   <tr>

@@ -491,9 +491,12 @@ export interface Messages {
     newFile: string;
     newFileIn: (values: { folder: string }) => string;
     newFilePath: string;
+    newFileName: string;
     newFileHint: string;
     invalidPath: string;
+    invalidName: string;
     fileExists: string;
+    nameExists: string;
     removeFile: string;
     confirmRemove: string;
     removed: string;
@@ -2508,6 +2511,7 @@ export interface Messages {
     enteredBy: (values: { name: string }) => string;
     performedBy: string;
     invalidDuration: string;
+    durationExample: string;
     briefing: string;
     steps: string;
     addStep: string;
@@ -2529,7 +2533,7 @@ export interface Messages {
     critical: string;
     legend: string;
     slack: (values: { duration: string }) => string;
-    after: (values: { numbers: string }) => string;
+    after: (values: { count: number; numbers: string }) => string;
     onlyIf: (values: { answers: string }) => string;
     decision: string;
     stepStatuses: {
@@ -2596,6 +2600,7 @@ export interface Messages {
     noCandidates: string;
     noCandidatesHint: string;
     incidentCount: (values: { count: number }) => string;
+    keywords: (values: { words: string }) => string;
     create: string;
     createFromIncident: string;
     created: (values: { title: string }) => string;
@@ -2853,6 +2858,7 @@ export interface Messages {
     hours: (values: { hours: number }) => string;
     capacity: string;
     capacityHint: string;
+    servicesByStage: string;
     free: string;
     survey: string;
     ask: string;
@@ -2982,6 +2988,7 @@ export interface Messages {
     failures: string;
     mttr: string;
     past: string;
+    pastHint: string;
     duration: string;
     announcement: string;
     copy: string;
@@ -3451,6 +3458,7 @@ export interface Messages {
     devicesEmpty: string;
     member: string;
     voter: string;
+    voterHint: string;
     nonVoter: string;
     leader: string;
     healthy: string;

@@ -7,7 +7,7 @@ import type { FieldValue } from '@/bridge/api.gen';
 import { type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { FieldInput } from './FieldInput';
-import { type FieldSpec, formatFieldValue } from './spec';
+import { type FieldSpec, formatFieldValue, resolveFieldSpec } from './spec';
 import { findUnresolvedField } from './useSubmission';
 
 async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
@@ -69,4 +69,11 @@ it('spells a date out where the system writes dates in another language than the
 
 it('shows an exchange rate that was entered in German with a decimal point in English', () => {
   expect(formatFieldValue(textsIn('en'), 'en', { name: 'unit_worth', type: 'text', value: '1,085' }, [])).toBe('1.085');
+});
+
+it('shows a field of minutes as a duration, without the unit in its label', () => {
+  const field = { name: 'rpo_minutes', label: 'RPO (minutes)', type: 'integer', value: 1440 } as const;
+  expect(formatFieldValue(textsIn('en'), 'en', field, [])).toBe('24 h');
+  expect(resolveFieldSpec(textsIn('en'), undefined, 'bia', field).label).toBe('RPO');
+  expect(resolveFieldSpec(textsIn('de'), undefined, 'bia', field).label).toBe('RPO');
 });

@@ -1,6 +1,7 @@
 import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
+import { isMinutesField } from '@/lib/minutes';
 import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
@@ -69,7 +70,7 @@ export function FieldInput(props: FieldInputProps) {
         />
       );
     case 'integer':
-      return spec.name.endsWith('_minutes') ? (
+      return isMinutesField(spec) ? (
         <MinutesInput {...labelProps(props)} value={number(value)} onChange={onChange} />
       ) : (
         <WholeNumberInput {...labelProps(props)} value={number(value)} onChange={onChange} />

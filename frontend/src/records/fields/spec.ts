@@ -1,9 +1,10 @@
 import type { Choice, FieldValue, FieldView, Meta } from '@/bridge/api.gen';
 import type { FieldRule, FieldType } from '@/bridge/types';
 import { type Catalogue, fieldLabel, formatLocale } from '@/lib/i18n';
+import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { formatAmount } from '@/lib/money';
 import { rateField, formatExchangeRate } from '@/lib/numbers';
-import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
+import { formatDateOrTime, formatDate, formatDurationMinutes, parseInstant } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
 import { asList, rawText } from '@/state/mutations';
@@ -43,9 +44,10 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
     label: t.term(one.label),
   }));
   const listed = known.length === 0 && field.type === 'text' ? listedChoices(meta, kind, field.name) : [];
+  const label = isMinutesField(field) ? withoutMinutesUnit(fieldLabel(t, field.label)) : fieldLabel(t, field.label);
   return {
     name: field.name,
-    label: field.name === 'title' && peopleKinds.includes(kind) ? t.common.name : fieldLabel(t, field.label),
+    label: field.name === 'title' && peopleKinds.includes(kind) ? t.common.name : label,
     type: listed.length > 0 ? 'choice' : field.type,
     rule:
       field.rule ??
@@ -107,7 +109,9 @@ export function formatFieldValue(
     case 'money':
       return formatAmount(Number(value), language);
     case 'integer':
-      return Number(value).toLocaleString(formatLocale(language));
+      return isMinutesField(field)
+        ? formatDurationMinutes(t, Number(value))
+        : Number(value).toLocaleString(formatLocale(language));
     case 'choice':
       return display !== undefined && display !== '' ? t.term(display) : choiceLabel(t, choices, rawText(value));
     case 'ref':

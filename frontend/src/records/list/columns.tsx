@@ -2,6 +2,7 @@ import { IconAlertTriangle, IconGitMerge, IconHandStop } from '@tabler/icons-rea
 import type { ReactNode } from 'react';
 import type { FieldMeta, KindDetail, RecordRow } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
+import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { textWidth } from '@/lib/textWidth';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -51,7 +52,7 @@ const textMinWidth = 88;
 const textMaxWidth = 280;
 
 /** These columns are never truncated, because a partial value is useless. */
-const untruncatedColumns = ['number', 'changedAt', 'createdAt'];
+const untruncatedColumns = ['number', 'phone', 'changedAt', 'createdAt'];
 
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
@@ -174,7 +175,7 @@ function cellText(t: Catalogue, language: Language, row: RecordRow, field: Field
   return formatFieldValue(
     t,
     language,
-    { type: field.type, value, display: row.words[field.name] ?? '', day: field.day === true },
+    { name: field.name, type: field.type, value, display: row.words[field.name] ?? '', day: field.day === true },
     field.choices ?? [],
   );
 }
@@ -340,7 +341,7 @@ export function columnsOf(
       (field): RecordColumn =>
         known[field.name] ?? {
           id: field.name,
-          label: fieldLabel(t, field.label),
+          label: isMinutesField(field) ? withoutMinutesUnit(fieldLabel(t, field.label)) : fieldLabel(t, field.label),
           unsorted: !kind.sorts.includes(field.name),
           field: field.name,
           cellText: (row) =>

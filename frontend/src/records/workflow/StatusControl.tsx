@@ -42,7 +42,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
   useShortcuts(
     usable.map((next) => ({
       keys: next === resolving ? 'd' : '',
-      label: `${t.fields.status}: ${t.term(next.label)}`,
+      label: t.term(next.label),
       group: 'ticket',
       run: () => {
         move(next);

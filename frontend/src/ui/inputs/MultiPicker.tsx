@@ -89,7 +89,7 @@ export function MultiPicker({
         setBlurred(true);
       }}
       filter={({ options: all }) => all}
-      nothingFoundMessage={t.common.nothingFound}
+      nothingFoundMessage={words === '' ? t.common.typeToSearch : t.common.nothingFound}
       placeholder={value.length === 0 ? t.common.typeToSearch : ''}
       error={error ?? (blurred && settled && words !== '' ? t.picker.unresolved({ text: words }) : undefined)}
       autoFocus={autoFocus}

@@ -2,6 +2,7 @@ import { formatLocale } from '@/lib/i18n';
 import { parseMinutes } from '@/lib/minutes';
 import { formatAmount, parseAmount } from '@/lib/money';
 import { formatNumber, parseNumber, formatExchangeRate } from '@/lib/numbers';
+import { formatDurationMinutes } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { type BaseInputProps, ParsedInput } from './ParsedInput';
 
@@ -76,13 +77,18 @@ export function RateInput({ value, onChange, ...input }: NumberInputProps<string
 /** Minutes, which may be typed as hours or days. */
 export function MinutesInput({ value, onChange, ...input }: NumberInputProps) {
   const t = useText();
+  const format = (minutes: number) => {
+    const duration = formatDurationMinutes(t, minutes);
+    // A thousands separator in the hours would not be read back.
+    return parseMinutes(duration) === minutes ? duration : String(minutes);
+  };
   return (
     <ParsedInput
-      input={{ placeholder: '90, 4 h, 2 d', ...input }}
+      input={{ placeholder: t.plans.durationExample, ...input }}
       value={value}
       onChange={onChange}
       parse={parseMinutes}
-      format={String}
+      format={format}
       parseError={t.plans.invalidDuration}
     />
   );

@@ -257,7 +257,9 @@ export function Picker(props: SearchedPickerProps) {
                 </Combobox.Option>
               ))}
           </ScrollArea.Autosize>
-          {offered.length === 0 && settled && <Combobox.Empty>{t.common.nothingFound}</Combobox.Empty>}
+          {offered.length === 0 && settled && (
+            <Combobox.Empty>{query === '' ? t.common.typeToSearch : t.common.nothingFound}</Combobox.Empty>
+          )}
         </Combobox.Options>
       </Combobox.Dropdown>
     </Combobox>
