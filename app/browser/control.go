@@ -53,7 +53,7 @@ func socketPath(folder string) (string, error) {
 	if err != nil {
 		return "", errors.Join(mkdirErr, err)
 	}
-	if !isPrivateFolder(info) {
+	if !isPrivateFolder(info, absolute) {
 		return "", fmt.Errorf("%s: %w", private, errNotPrivate)
 	}
 	return filepath.Join(private, "control.sock"), nil

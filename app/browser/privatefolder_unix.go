@@ -8,8 +8,18 @@ import (
 	"syscall"
 )
 
-// isPrivateFolder reports whether info describes a folder that this user owns and no other user can access.
-func isPrivateFolder(info fs.FileInfo) bool {
-	stat, ok := info.Sys().(*syscall.Stat_t)
-	return ok && info.IsDir() && info.Mode().Perm()&0o077 == 0 && int(stat.Uid) == os.Geteuid()
+// isPrivateFolder reports whether info describes a folder that only its owner can access. The owner must be this user or that of
+// the data folder, so that root can reach a Holdfast that runs as another user.
+func isPrivateFolder(info fs.FileInfo, dataFolder string) bool {
+	if !info.IsDir() || info.Mode().Perm()&0o077 != 0 {
+		return false
+	}
+	if ownerOf(info) == os.Geteuid() {
+		return true
+	}
+	data, err := os.Stat(dataFolder)
+	return err == nil && ownerOf(data) == ownerOf(info)
 }
+
+// ownerOf returns the user id of a file's owner.
+func ownerOf(info fs.FileInfo) int { return int(info.Sys().(*syscall.Stat_t).Uid) }

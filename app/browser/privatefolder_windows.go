@@ -3,4 +3,4 @@ package browser
 import "io/fs"
 
 // isPrivateFolder reports whether info describes a folder. On Windows each user has their own temporary folder.
-func isPrivateFolder(info fs.FileInfo) bool { return info.IsDir() }
+func isPrivateFolder(info fs.FileInfo, _ string) bool { return info.IsDir() }
