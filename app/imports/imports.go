@@ -471,7 +471,7 @@ func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
-		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount, Labels: im.labelsOf(s),
+		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount, Labels: im.labelsOf(s), ReasonCodes: s.ReasonCodes(),
 	}
 	for _, warning := range s.Warnings {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))

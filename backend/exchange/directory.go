@@ -82,7 +82,24 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 		}
 		return nil
 	})
+	for former, name := range renamedStarterRecords {
+		if key := (nameKey{former.kind, normaliseName(former.name)}); len(d.byName[key]) == 0 {
+			for _, entry := range d.byName[nameKey{former.kind, normaliseName(name)}] {
+				d.add(key, entry)
+			}
+		}
+	}
 	return d, err
+}
+
+// renamedStarterRecords maps the names that starter records had in earlier releases, and so have in older exports, to their current ones.
+// A record that really has the former name takes precedence.
+var renamedStarterRecords = map[nameKey]string{
+	{catalog.Service, "E-mail and calendar (Microsoft Exchange)"}: "Email and calendar (Microsoft Exchange)",
+	{catalog.Service, "Gemeinsam arbeiten (Google Workspace)"}:    "Zusammenarbeit (Google Workspace)",
+	{catalog.Service, "Zugang von unterwegs (VPN)"}:               "Fernzugriff (VPN)",
+	{identity.Team, "Arbeitsplatz und Mail"}:                      "Arbeitsplatz und E-Mail",
+	{identity.Team, "Netz und Sicherheit"}:                        "Netzwerk und Sicherheit",
 }
 
 // uniqueKey returns the index key of a value that only one record of a kind can have: its number or a unique field.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -128,6 +129,17 @@ func NewSummary() Summary {
 		LeftOut:   map[string]map[string]int{},
 		NewTitles: map[record.ID]string{}, ReasonTexts: map[string]i18n.Text{},
 	}
+}
+
+// ReasonCodes returns the number of skipped records by the id of the reason's message, without its prefix. Scripts match these codes, so
+// the ids must not change.
+func (s *Summary) ReasonCodes() map[string]int {
+	codes := map[string]int{}
+	for reason, count := range s.Reasons {
+		_, code, _ := strings.Cut(s.ReasonTexts[reason].ID(), ".")
+		codes[code] += count
+	}
+	return codes
 }
 
 // count adds an item to the summary as rejected, skipped, created or updated, with its warnings, differences and matches. An attachment

@@ -169,12 +169,14 @@ func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, pr
 
 // findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id.
 func (m recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
-	number := m.sourceNumber(cells)
-	if isHoldfastNumber(m.kind, number) {
-		if found, err := m.ownerOf(record.FieldNumber, number); err != nil || found != (record.ID{}) {
-			return found, err
-		}
+	if found, _, err := m.ownerOfNumber(cells); err != nil || found != (record.ID{}) {
+		return found, err
 	}
+	return m.findByUniqueField(cells)
+}
+
+// findByUniqueField returns the id of the existing record that has one of the row's unique values, or the zero id.
+func (m recordMatcher) findByUniqueField(cells []string) (record.ID, error) {
 	for _, field := range m.kind.Fields {
 		if field.Rule != record.RuleUnique || m.kind.Name == identity.Person {
 			continue

@@ -303,6 +303,14 @@ func (t *Table) queueRow(row tabular.Row) error {
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, IsNew: true}
 	defer t.switchKind(t.defaultKind)
 	t.switchKind(t.kindFromNumber(row.Cells))
+	_, problem, err := t.recordMatcher().ownerOfNumber(row.Cells)
+	if err != nil {
+		return err
+	}
+	if !problem.IsZero() {
+		t.reject(row.Line, problem)
+		return nil
+	}
 	match, problem, err := t.recordMatcher().findExisting(row)
 	if err != nil {
 		return err

@@ -70,11 +70,13 @@ func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 	if err := m.options.Directory.IndexKind(m.kind); err != nil {
 		return nil, i18n.Text{}, err
 	}
-	if number := m.sourceNumber(row.Cells); isHoldfastNumber(m.kind, number) {
-		if id, err := m.ownerOf(record.FieldNumber, number); err != nil || id != (record.ID{}) {
-			existing, err = m.views.View(id)
-			return existing, i18n.Text{}, err
-		}
+	owner, _, err := m.ownerOfNumber(row.Cells)
+	if err != nil {
+		return nil, i18n.Text{}, err
+	}
+	if owner != (record.ID{}) {
+		existing, err = m.views.View(owner)
+		return existing, i18n.Text{}, err
 	}
 	for _, field := range m.identifying {
 		value := m.identifierIn(field, row.Cells)
