@@ -13,7 +13,7 @@ import (
 
 // LocaleParams holds the query parameters that select a document's language, time zone and label overrides.
 type LocaleParams struct {
-	Language string   `query:"language" default:"en" doc:"the language of dates and built-in texts, such as de"`
+	Language string   `query:"language" doc:"the language of dates and built-in texts, such as de; by default English, with the site's labels as configured"`
 	Zone     string   `query:"zone" doc:"the time zone, such as Europe/Berlin; defaults to the site's"`
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 )
@@ -127,6 +128,15 @@ func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 		return r.Site
 	}
 	return r.Display[c.name]
+}
+
+// formatCSVCell is like formatCell, but gives built-in choices and states their released labels, because CSV has no keys to match.
+func formatCSVCell(r *api.RecordRow, c column, zone *time.Location) string {
+	cell := formatCell(r, c, zone)
+	if key, isKey := r.Values[c.name].(string); isKey && c.choice {
+		return formerlabel.ReleasedChoice(r.Kind, c.name, key, cell)
+	}
+	return cell
 }
 
 // hasLabelValues reports whether a field's values are shown as labels, which are translated, rather than as what somebody typed.

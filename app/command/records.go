@@ -92,7 +92,8 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 	if err != nil {
 		return err
 	}
-	if !e.asJSON && len(list.Records) > 0 { // not on standard output, where scripts take each line for a record
+	// Scripts take each line of standard output for a record, and cron mails whatever they leave on standard error.
+	if !e.asJSON && (!e.asCSV || isTerminal(e.Stderr)) && len(list.Records) > 0 {
 		defer e.stderr().println(i18n.T("command.timesInZone", "Times are in {{.zone}}.", "zone", zone))
 	}
 	if e.asCSV {
@@ -235,7 +236,7 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 			if c.dateOnly { // scripts parse these cells as RFC 3339
 				row[at] = formatDate(records[i].Display[c.name], time.RFC3339, zone)
 			} else {
-				row[at] = tabular.EscapeFormula(formatCell(&records[i], c, zone))
+				row[at] = tabular.EscapeFormula(formatCSVCell(&records[i], c, zone))
 			}
 		}
 		if err := out.Write(row); err != nil {

@@ -147,7 +147,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		Short: e.text(i18n.T("command.rootShort", "IT service management that keeps working without a network")),
 		Long: e.text(i18n.T(
 			"command.rootLong",
-			"Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is always in English.",
+			"Holdfast is an IT service management desktop application that keeps working without a network.\nWithout a command, it opens its window. With a link such as holdfast://INC-LYO-00042, it opens that record.\nSet HOLDFAST_LANGUAGE to use a language other than the system's. Output with --json or --csv is in English, apart from the labels in your configuration.",
 		)),
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRun: func(c *cobra.Command, _ []string) { e.flags = c.Flags() },

@@ -41,6 +41,15 @@ func OfField(kind, field string) []string { return labels()[subject{"field", fie
 // OfChoice returns the released labels of a choice or workflow state, in any kind that has the field.
 func OfChoice(field, key string) []string { return labels()[subject{"choice", field, key}] }
 
+// ReleasedChoice returns the released English label of a built-in choice or workflow state that now has the given label. Any other label,
+// such as one that a site has configured, is returned unchanged.
+func ReleasedChoice(kind, field, key, label string) string {
+	if known := labels()[subject{"reworded", field + ":" + key, kind}]; slices.Contains(known, label) {
+		return known[0]
+	}
+	return label
+}
+
 // OfLink returns the released labels of a link type.
 func OfLink(key string) []string { return labels()[subject{"link", key, ""}] }
 

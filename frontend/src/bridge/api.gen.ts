@@ -6366,6 +6366,10 @@ export interface components {
             };
             /** @description the first names that refer to existing records */
             matches?: components["schemas"]["ImportMatch"][];
+            /** @description the counts of reasons by a code that does not change, such as recordExists */
+            reasonCodes?: {
+                [key: string]: number;
+            };
             /** @description why records are skipped */
             reasons: {
                 [key: string]: number;
@@ -9886,7 +9890,7 @@ export interface operations {
                 sheet?: "L4731" | "L7159" | "L7160" | "3475";
                 /** @description the position of the first unused label on the sheet */
                 first?: number;
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10129,7 +10133,7 @@ export interface operations {
     "get-audit": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10167,7 +10171,7 @@ export interface operations {
     "audit-pack": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10252,7 +10256,7 @@ export interface operations {
     "list-budgets": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -10848,7 +10852,7 @@ export interface operations {
     "draft-notice": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -11805,7 +11809,7 @@ export interface operations {
     "event-report": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -11936,7 +11940,7 @@ export interface operations {
     "paper-numbers": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12034,7 +12038,7 @@ export interface operations {
     "pack-page": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12074,7 +12078,7 @@ export interface operations {
     "pack-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12143,7 +12147,7 @@ export interface operations {
     "service-status": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12180,7 +12184,7 @@ export interface operations {
     "status-page": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12217,7 +12221,7 @@ export interface operations {
     "status-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12387,7 +12391,7 @@ export interface operations {
     "list-controls": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12425,7 +12429,7 @@ export interface operations {
     "get-control": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -12463,7 +12467,7 @@ export interface operations {
     coverage: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -13241,7 +13245,7 @@ export interface operations {
     "propose-improvements": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -13277,7 +13281,7 @@ export interface operations {
     measure: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14016,7 +14020,7 @@ export interface operations {
     "on-call-calendar": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14240,7 +14244,7 @@ export interface operations {
     "personal-data": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14280,7 +14284,7 @@ export interface operations {
     "personal-data-file": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -14574,7 +14578,7 @@ export interface operations {
     portfolio: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15373,7 +15377,7 @@ export interface operations {
     "get-billing-history": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15446,7 +15450,7 @@ export interface operations {
     gauge: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15656,7 +15660,7 @@ export interface operations {
     "record-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -15766,7 +15770,7 @@ export interface operations {
     "receipt-paper": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16068,7 +16072,7 @@ export interface operations {
     "visit-report": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16210,7 +16214,7 @@ export interface operations {
     "list-figures": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16246,7 +16250,7 @@ export interface operations {
     report: {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16305,7 +16309,7 @@ export interface operations {
             query?: {
                 format?: "pdf" | "csv" | "xlsx";
                 title?: string;
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16356,7 +16360,7 @@ export interface operations {
     "retention-dry-run": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16394,7 +16398,7 @@ export interface operations {
     "retention-run": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16436,7 +16440,7 @@ export interface operations {
     "heat-map": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16472,7 +16476,7 @@ export interface operations {
     "propose-risks": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16508,7 +16512,7 @@ export interface operations {
     "rated-risk": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -16575,7 +16579,7 @@ export interface operations {
     "runbook-paper": {
         parameters: {
             query: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
@@ -17930,7 +17934,7 @@ export interface operations {
     "list-targets": {
         parameters: {
             query?: {
-                /** @description the language of dates and built-in texts, such as de */
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
                 language?: string;
                 /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;

@@ -10,8 +10,8 @@ import (
 )
 
 // checkReportOptions rejects an unknown metric, and options that would have no effect, so that nobody misreads the result. Those are a
-// named period together with dates, drill-down options without Explain, a grouping for the service report, a statistic for a metric that is
-// not a duration, and any period but today for a forecast.
+// named period together with dates, drill-down options without Explain, a grouping for the service report, and a statistic for a metric
+// that is not a duration. A forecast accepts and ignores a period, because scripts ask for all metrics with the same one.
 func checkReportOptions(known metrics.Catalogue, name string, params ReportParams, drillDown DrillDown) error {
 	refuse := func(message i18n.Text) error { return fault.New(fault.Invalid, opReport, message) }
 	named, dated := params.Period != "" && params.Period != "all", params.From+params.To != ""
@@ -36,8 +36,6 @@ func checkReportOptions(known metrics.Catalogue, name string, params ReportParam
 		return err
 	case params.Statistic != "" && !f.IsDuration():
 		return refuse(i18n.T("reporting.statisticNotApplicable", "Only time metrics have a median, mean or p90. Leave out the statistic."))
-	case f.IsForecast() && (dated || params.Period != "" && params.Period != "today"):
-		return refuse(i18n.T("reporting.periodNotApplicable", "This metric always covers the rest of today. Leave out the period."))
 	}
 	return nil
 }

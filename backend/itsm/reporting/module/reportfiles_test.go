@@ -56,12 +56,22 @@ func TestAvailabilitySaysWhenItCoversOnlyPartOfThePeriod(t *testing.T) {
 func TestAReportRefusesOptionsThatItCannotHonour(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	for question, want := range map[string]string{
-		"created?statistic=p90": "statistic", "cost/file?statistic=mean": "statistic", "due_today?period=last_month": "period",
-		"due_today?from=2026-01-01": "period", "created?period=7d&from=2026-01-01": "not both", "created?by=team&row=-": "explain",
+		"created?statistic=p90": "statistic", "cost/file?statistic=mean": "statistic",
+		"created?period=7d&from=2026-01-01": "not both", "created?by=team&row=-": "explain",
 		"created?by=priority&explain=true&row=9": "no row", "service/file?by=team": "grouping",
 	} {
 		if code, body := p.Fetch(t, "/reports/"+question); code < http.StatusBadRequest || !strings.Contains(string(body), want) {
 			t.Errorf("%s: %d %.200s, want a refusal with %q", question, code, body, want)
+		}
+	}
+}
+
+func TestAForecastIgnoresThePeriod(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	_, want := p.Fetch(t, "/reports/due_today")
+	for _, period := range []string{"period=12m", "from=2026-01-01"} {
+		if code, body := p.Fetch(t, "/reports/due_today?"+period); code != http.StatusOK || string(body) != string(want) {
+			t.Errorf("%s: %d %s, want %s", period, code, body, want)
 		}
 	}
 }
