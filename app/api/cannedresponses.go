@@ -24,7 +24,7 @@ type CannedResponse struct {
 	Text    string            `json:"text" doc:"with the record's requester, number, title and service filled in"`
 	Note    bool              `json:"note,omitempty" doc:"it is an internal note"`
 	Changes []MutationRequest `json:"changes" doc:"the accompanying edits, which the client must send"`
-	Effects []string          `json:"says" doc:"a description of each edit"`
+	Effects []i18n.Text       `json:"says" doc:"a description of each edit"`
 }
 
 // CannedResponses lists the canned responses for one record.
@@ -107,8 +107,8 @@ func placeholderResolver(v *Services, state *record.State) func(placeholder stri
 }
 
 // describeMutations returns one line for each mutation, such as "Status: On hold".
-func describeMutations(v *Services, kindName string, changes []MutationRequest) []string {
-	lines := []string{}
+func describeMutations(v *Services, kindName string, changes []MutationRequest) []i18n.Text {
+	lines := []i18n.Text{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {
 		return lines
@@ -123,7 +123,7 @@ func describeMutations(v *Services, kindName string, changes []MutationRequest) 
 		if id, found := v.resolveReference(kindName, "", name, text); found {
 			text = v.Desk.NameOf(id)
 		}
-		lines = append(lines, definition.Label+": "+v.Label(kindName, name, text))
+		lines = append(lines, describeValue(definition.Label, v.Label(kindName, name, text)))
 	}
 	return lines
 }

@@ -168,14 +168,14 @@ func (se *Services) RecordSummary(id record.ID) RecordSummary {
 }
 
 // describeLink returns the display text of a link for the history.
-func (se *Services) describeLink(value record.Value) string {
+func (se *Services) describeLink(value record.Value) i18n.Text {
 	stored, ok := record.LinkIn(value)
 	if !ok {
-		return ""
+		return i18n.Text{}
 	}
 	linkType, _ := link.Of(stored.As)
 	other := se.Ref(stored.To)
-	return linkType.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
+	return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(cmp.Or(other.Number, other.Title, other.ID)))
 }
 
 // parseLink parses the JSON form of a link: {"as": "caused_by", "to": id}.

@@ -343,5 +343,15 @@ func (se *Services) facetLabel(kind, facet, key string) string {
 			return definition.Label
 		}
 	}
-	return se.Label(kind, facet, key)
+	if label := se.Label(kind, facet, key); label != key {
+		return label
+	}
+	// A list can mix the kinds of one table, and only one of them may have this state or choice.
+	for i := range se.Kinds {
+		other := se.Kinds[i].Name
+		if label := se.Label(other, facet, key); label != key && se.Tables.For(other) == se.Tables.For(kind) {
+			return label
+		}
+	}
+	return key
 }

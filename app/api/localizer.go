@@ -109,10 +109,14 @@ func (l Localizer) DateTimeWithZone(at time.Time) string {
 	return l.DateTime(at) + " " + l.Location.String()
 }
 
-// Percent formats a value that is already a percentage with three decimals, such as "99.950 %". It returns a dash for nil.
+// Percent formats a value that is already a percentage with three decimals, such as "99.950 %", or "100 %". It returns a dash
+// for nil.
 func (l Localizer) Percent(percentage *float64) string {
 	if percentage == nil {
 		return "–"
+	}
+	if *percentage == 100 {
+		return "100 %"
 	}
 	return l.Number(*percentage, 3) + " %"
 }

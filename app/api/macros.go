@@ -16,13 +16,13 @@ import (
 
 // Macro is a predefined set of edits that a user applies with one key press.
 type Macro struct {
-	Key     string   `json:"key"`
-	Label   string   `json:"label"`
-	Digit   int      `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
-	Kinds   []string `json:"kinds"`
-	Effects []string `json:"says" doc:"a description of each edit"`
-	Reply   string   `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
-	Note    string   `json:"note,omitempty" doc:"the internal note"`
+	Key     string      `json:"key"`
+	Label   string      `json:"label"`
+	Digit   int         `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
+	Kinds   []string    `json:"kinds"`
+	Effects []i18n.Text `json:"says" doc:"a description of each edit"`
+	Reply   string      `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
+	Note    string      `json:"note,omitempty" doc:"the internal note"`
 }
 
 // Macros lists the macros for some kinds.
@@ -55,15 +55,15 @@ func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], 
 }
 
 // describeAction returns one line for each field that an action sets, such as "Status: On hold".
-func describeAction(v *Services, kindName string, do *automation.Action) []string {
-	lines := []string{}
+func describeAction(v *Services, kindName string, do *automation.Action) []i18n.Text {
+	lines := []i18n.Text{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {
 		return lines
 	}
 	addLine := func(field, key string) {
 		definition, _ := kind.Field(field)
-		lines = append(lines, definition.Label+": "+v.Label(kindName, field, key))
+		lines = append(lines, describeValue(definition.Label, v.Label(kindName, field, key)))
 	}
 	if do.Status != "" {
 		addLine(stateField(kind), do.Status)
@@ -81,6 +81,11 @@ func describeAction(v *Services, kindName string, do *automation.Action) []strin
 		addLine(trait.FieldTags, tag)
 	}
 	return lines
+}
+
+// describeValue returns a field's label and value as one translatable line, such as "Impact: High".
+func describeValue(label, value string) i18n.Text {
+	return i18n.Join(": ", i18n.Term(label), i18n.Term(value))
 }
 
 // findMacro returns the macro with a key, or nil if key is empty. An unknown key is fault.Invalid.

@@ -538,7 +538,7 @@ func historyEntry(v *Services, kindName string, change *record.Change) HistoryEn
 	}
 	if kind, ok := v.Kinds.Kind(kindName); ok {
 		if definition, ok := kind.Field(change.Field); ok {
-			view.Label, view.Day = definition.Label, definition.Day
+			view.Label, view.Day, view.Type = definition.Label, definition.Day, string(definition.Type)
 			view.From, view.FromDisplay = jsonValue(definition.Type, change.From), v.displayText(kindName, definition, change.From)
 			view.To, view.ToDisplay = jsonValue(definition.Type, change.To), v.displayText(kindName, definition, change.To)
 		}

@@ -289,13 +289,16 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	case record.TypeEntry:
 		return se.displayText(kind, definition, value).String()
 	case record.TypeLink:
-		return se.describeLink(value)
+		return se.describeLink(value).String()
 	}
 	return se.Label(kind, definition.Name, value.AsText())
 }
 
 // displayText is like display, but keeps the description of a structured value translatable.
 func (se *Services) displayText(kind string, definition record.Definition, value record.Value) i18n.Text {
+	if len(value) > 0 && definition.Type == record.TypeLink {
+		return se.describeLink(value)
+	}
 	if len(value) == 0 || definition.Type != record.TypeEntry {
 		return i18n.Verbatim(se.display(kind, definition, value))
 	}

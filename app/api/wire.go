@@ -73,6 +73,7 @@ type HistoryEntry struct {
 	Action      string    `json:"action"`
 	Field       string    `json:"field,omitempty"`
 	Label       string    `json:"label,omitempty"`
+	Type        string    `json:"type,omitempty" doc:"the type of the field"`
 	From        any       `json:"from"`
 	To          any       `json:"to"`
 	FromDisplay i18n.Text `json:"fromDisplay,omitzero"`

@@ -29,7 +29,7 @@ func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
 		views = append(views, api.ConfigProblem{
-			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
+			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: joinAllowed(p.Allowed), Suggestion: p.Meant,
 		})
 	}
 	return views
@@ -312,4 +312,12 @@ func (se *Service) Runbooks(context.Context) ([]api.Runbook, error) {
 		})
 	}
 	return runbooks, nil
+}
+
+// joinAllowed lists the allowed values of a setting. If one contains a comma, all are quoted so that they can be told apart.
+func joinAllowed(values []string) string {
+	if slices.ContainsFunc(values, func(value string) bool { return strings.Contains(value, ",") }) {
+		return `"` + strings.Join(values, `", "`) + `"`
+	}
+	return strings.Join(values, ", ")
 }

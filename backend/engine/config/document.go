@@ -214,7 +214,8 @@ func (d *Document) addYAMLError(err error) {
 	d.AddProblemAt(
 		tokenPosition(detailed.GetToken()),
 		i18n.T(
-			"config.invalidYAMLDetail", "The file cannot be read as YAML: {{.detail}}", "detail",
+			"config.invalidYAMLDetail",
+			"The file cannot be read as YAML. Check the indentation, colons and brackets. Technical detail: {{.detail}}", "detail",
 			firstLineAsSentence(detailed.GetMessage()),
 		),
 		nil,

@@ -4,11 +4,11 @@ family: [Arslan, Becker, Costa, Dubois, Eriksen, Fischer, Garcia, Horvat, Ito, J
 # The first two branches whose code is not already in use are added.
 branches:
   - {code: BER, title: Berlin, zone: Europe/Berlin}
-  - {code: TOR, title: Torino, zone: Europe/Rome}
+  - {code: TOR, title: Turin, zone: Europe/Rome}
   - {code: GNT, title: Gent, zone: Europe/Brussels}
 departments:
   - {en: "Sales", de: "Vertrieb"}
-  - {en: "Billing", de: "Abrechnung"}
+  - {en: "Billing", de: "Buchhaltung"}
   - {en: "Production", de: "Fertigung"}
   - {en: "Purchasing", de: "Einkauf"}
   - {en: "Dispatch", de: "Versand"}

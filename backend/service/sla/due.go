@@ -72,7 +72,7 @@ type dueCalculator struct {
 func newDueCalculator(c *Calendar, start time.Time, pauses []Span) *dueCalculator {
 	return &dueCalculator{
 		calendar: c, pauses: normalizePauses(start, pauses),
-		explanation: Explanation{Calendar: c.Key(), Zone: c.Zone().String(), Start: start.In(c.Zone())},
+		explanation: Explanation{Calendar: c.Key(), CalendarLabel: c.Label(), Zone: c.Zone().String(), Start: start.In(c.Zone())},
 	}
 }
 

@@ -1,6 +1,7 @@
 package sla
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -15,12 +16,14 @@ type Explanation struct {
 	Policy   string // the policy and its version, set by the caller that chose it
 	Target   Target
 	Calendar string
-	Zone     string
-	Start    time.Time
-	Used     []Span    // the open time that counted, in order; at most maxUsedSpans
-	Omitted  int       // the number of further spans
-	Skipped  []Skipped // dates that differed from the weekly hours
-	Pauses   []PausedTime
+	// CalendarLabel is shown instead of the key in Calendar, unless it is empty.
+	CalendarLabel string
+	Zone          string
+	Start         time.Time
+	Used          []Span    // the open time that counted, in order; at most maxUsedSpans
+	Omitted       int       // the number of further spans
+	Skipped       []Skipped // dates that differed from the weekly hours
+	Pauses        []PausedTime
 	// FixedDue is a manually set due time that replaces the computed one, and FixedReason its reason. It is zero if there is none.
 	FixedDue    time.Time
 	FixedReason string
@@ -92,7 +95,7 @@ func (e Explanation) Text() i18n.Text {
 	}
 	add(i18n.T(
 		"sla.explainTarget", "{{.target}} from {{.start}}, calendar {{.calendar}} ({{.zone}}).",
-		"target", e.Target.Text(), "start", when(e.Start), "calendar", e.Calendar, "zone", e.Zone,
+		"target", e.Target.Text(), "start", when(e.Start), "calendar", i18n.Term(cmp.Or(e.CalendarLabel, e.Calendar)), "zone", e.Zone,
 	))
 	for _, s := range e.Used {
 		add(i18n.T("sla.explainCounted", "Counted: {{.from}} to {{.to}}.", "from", when(s.From), "to", when(s.To)))
@@ -121,7 +124,12 @@ func (e Explanation) Text() i18n.Text {
 			))
 		}
 	}
-	if e.Policy != "" {
+	if at := strings.LastIndex(e.Policy, " ("); at > 0 {
+		add(i18n.T(
+			"sla.explainPolicyVersion", "Policy: {{.policy}} (version {{.version}}).",
+			"policy", i18n.Term(e.Policy[:at]), "version", strings.Trim(e.Policy[at:], " ()"),
+		))
+	} else if e.Policy != "" {
 		add(i18n.T("sla.explainPolicy", "Policy: {{.policy}}.", "policy", e.Policy))
 	}
 	return i18n.Join("\n", lines...)

@@ -85,7 +85,9 @@ func ParseTarget(text string) (Target, error) {
 			return target, nil
 		}
 	}
-	return Target{}, fault.New(fault.Invalid, op, i18n.T("sla.unknownUnit", "The target “{{.text}}” has an unknown unit.", "text", text))
+	return Target{}, fault.New(fault.Invalid, op, i18n.T(
+		"sla.unknownUnit", "The target “{{.text}}” has an unknown unit. Write it like “4 hours” or “2 working days”.", "text", text,
+	))
 }
 
 // validate rejects a target whose amount is out of range or whose unit is unknown.

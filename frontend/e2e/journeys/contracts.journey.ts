@@ -24,7 +24,7 @@ journey(
     await expect(reminders).toContainText('Printer maintenance');
     await reminders.getByRole('link', { name: 'Printer maintenance' }).click();
     const terms = page.getByRole('region', { name: 'Term and notice' });
-    await expect(terms).toContainText('€1,068.00');
+    await expect(terms).toContainText('1,068.00 EUR');
     await expect(terms).toContainText('days left');
     expect(await accessibilityViolations(page, true)).toEqual([]);
 
@@ -60,10 +60,10 @@ journey(
 
     // What ends soon and what all is worth, for whoever answers for the money.
     await open(page, '/contracts/endings');
-    await expect(page.getByRole('row', { name: /Warranty.*lyo-prn-02.*€2,400\.00/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /Warranty.*lyo-prn-02.*2,400\.00\sEUR/ })).toBeVisible();
     expect(await accessibilityViolations(page, true)).toEqual([]);
     await open(page, '/assets/values');
-    await expect(page.getByRole('row', { name: /^Total 6 €11,778\.00/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /^Total 6 11,778\.00\sEUR/ })).toBeVisible();
     expect(await accessibilityViolations(page, true)).toEqual([]);
     await page.getByRole('button', { name: 'Export' }).click();
     const saving = page.waitForEvent('download');

@@ -248,7 +248,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         <IconSearch size={16} stroke={1.5} aria-hidden />
         <span className="ellipsis">{t.frame.searchOrCommand}</span>
         <Kbd className={classes.searchKey ?? ''} aria-hidden>
-          {t.common.controlKey} K
+          {t.common.controlKey}+K
         </Kbd>
       </UnstyledButton>
       <div className={classes.right}>

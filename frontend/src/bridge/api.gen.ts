@@ -4299,6 +4299,8 @@ export interface components {
             result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
             to: unknown;
             toDisplay?: string;
+            /** @description the type of the field */
+            type?: string;
         };
         AffectedIncident: {
             /** @description the requester's name */
@@ -4562,6 +4564,8 @@ export interface components {
             title: string;
         };
         AuditSample: {
+            /** @description the list in words */
+            label?: string;
             list: string;
             mistake?: string;
             /** Format: int64 */
@@ -6177,6 +6181,8 @@ export interface components {
             result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
             to: unknown;
             toDisplay?: string;
+            /** @description the type of the field */
+            type?: string;
         };
         Holiday: {
             /** @description the first day, such as 2026-12-24 */

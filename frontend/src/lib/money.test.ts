@@ -7,8 +7,8 @@ it('formats amounts for the language', () => {
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
   expect(plain(formatAmount(124900, 'en'))).toBe('1,249.00');
   expect(plain(formatAmount(124900, 'de'))).toBe('1.249,00');
-  expect(plain(formatAmount(124900, 'de', 'EUR'))).toBe('1.249,00 €');
-  expect(plain(formatAmount(-5, 'en', 'EUR'))).toBe('-€0.05');
+  expect(plain(formatAmount(124900, 'de', 'EUR'))).toBe('1.249,00 EUR');
+  expect(plain(formatAmount(-5, 'en', 'EUR'))).toBe('-0.05 EUR');
   expect(plain(formatAmount(100, 'en', 'points'))).toBe('1.00');
 });
 

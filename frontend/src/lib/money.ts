@@ -4,12 +4,11 @@ import { formatLocale } from './i18n';
 /** Money is stored in hundredths of the currency's unit. */
 export const moneyScale = 100;
 
-/** Formats an amount in hundredths for a language, such as 1,249.00 or 1.249,00, with the currency if one is given. */
+/** Formats an amount in hundredths for a language, such as 1,249.00 or 1.249,00, followed by the currency code, as in reports. */
 export function formatAmount(cents: number, language: string, currency = ''): string {
   const options = { minimumFractionDigits: 2, maximumFractionDigits: 2 };
-  const amount = cents / moneyScale;
-  if (!/^[A-Z]{3}$/.test(currency)) return amount.toLocaleString(formatLocale(language), options);
-  return amount.toLocaleString(formatLocale(language), { ...options, style: 'currency', currency });
+  const amount = (cents / moneyScale).toLocaleString(formatLocale(language), options);
+  return /^[A-Z]{3}$/.test(currency) ? `${amount}\u00a0${currency}` : amount;
 }
 
 /**

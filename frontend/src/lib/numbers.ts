@@ -48,3 +48,12 @@ export const rateField = 'unit_worth';
 /** Writes a stored exchange rate with the language's decimal separator. */
 export const formatExchangeRate = (stored: string, language: string): string =>
   stored.replace(/[.,]/, decimalSeparatorOf(language));
+
+/** Text fields that hold a decimal number as it was typed, possibly with a unit. */
+export const decimalFields: ReadonlySet<string> = new Set(['target', 'risk_rate']);
+
+/** Writes a typed value such as "99.5 %" with the language's decimal separator, unless the separator could be one of thousands. */
+export const formatTypedDecimal = (typed: string, language: string): string =>
+  /^(0[.,]\d+\D*|\d+[.,](\d{1,2}\D*|\d+\s*%))$/.test(typed)
+    ? typed.replace(/[.,]/, decimalSeparatorOf(language))
+    : typed;

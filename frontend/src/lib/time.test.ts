@@ -16,8 +16,8 @@ const plus = (seconds: number) => new Date(now.getTime() + seconds * 1000);
 
 describe('relativeTime', () => {
   it.each([
-    [0, 'now'],
-    [-44, 'now'],
+    [0, 'just now'],
+    [-44, 'just now'],
     [-50, '1 min. ago'],
     [-3 * 60, '3 min. ago'],
     [38 * 60, 'in 38 min.'],

@@ -1,5 +1,5 @@
 import { instantOnClock, siteFormat, wallClock } from './zone';
-import { type Catalogue, formatLocale } from './i18n';
+import { type Catalogue, formatLocale, type Language, textsIn } from './i18n';
 
 /** The units of relative times and their lengths in seconds, largest first. */
 const units: readonly [Intl.RelativeTimeFormatUnit, number][] = [
@@ -46,7 +46,7 @@ export function relativeDay(at: Date, now: Date, language: string): string {
  * Formats a time as "3 min. ago" or "in 2 hr.", or "now" within 45 seconds. A week or more away it is a date, with the time if `timed` is
  * set.
  */
-export function relativeTime(at: Date, now: Date, language: string, timed = false): string {
+export function relativeTime(at: Date, now: Date, language: Language, timed = false): string {
   const seconds = (at.getTime() - now.getTime()) / 1000;
   if (Math.abs(seconds) >= absoluteAfterSeconds) {
     const thisYear = wallClock(at).getUTCFullYear() === wallClock(now).getUTCFullYear();
@@ -54,7 +54,7 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
     return siteFormat(language, timed ? { ...date, ...timeOfDay(language) } : date).format(at);
   }
   const format = new Intl.RelativeTimeFormat(formatLocale(language), { numeric: 'auto', style: 'short' });
-  if (Math.abs(seconds) < 45) return format.format(0, 'second');
+  if (Math.abs(seconds) < 45) return textsIn(language).durations.justNow;
   // Browsers abbreviate days ungrammatically in some languages, so only hours and minutes use the short style.
   if (Math.abs(seconds) >= daySeconds) return dayFormat(language).format(daysBetween(now, at), 'day');
   for (const [unit, size] of units) {

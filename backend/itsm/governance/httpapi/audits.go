@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/governance"
 )
@@ -23,6 +25,7 @@ type AuditView struct {
 // AuditSample is a sample of the records in a list that were created in the audited period.
 type AuditSample struct {
 	List       string              `json:"list"`
+	Label      i18n.Text           `json:"label,omitzero" doc:"the list in words"`
 	Population int                 `json:"population"`
 	Records    []api.RecordSummary `json:"records"`
 	Mistake    string              `json:"mistake,omitempty"`
@@ -70,6 +73,8 @@ func drawSamples(ctx context.Context, r *api.ReadContext, auditRecord *record.St
 		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.RecordSummary{}}, map[string]record.ID{}
 		if err != nil {
 			sample.Mistake = localizer.Text(fault.MessageOf(err))
+		} else {
+			sample.Label = describeList(r, list)
 		}
 		for _, id := range ids {
 			row, _ := r.Tables.Row(id)
@@ -82,4 +87,23 @@ func drawSamples(ctx context.Context, r *api.ReadContext, auditRecord *record.St
 		samples = append(samples, sample)
 	}
 	return samples
+}
+
+// describeList puts a list expression into words, such as "Changes · Status: Closed". Filters that name no field stay as written.
+func describeList(r *api.ReadContext, expression string) i18n.Text {
+	word, filters := governance.ParseListQuery(expression)
+	kind, known := r.Kinds.KindByWord(word)
+	if !known {
+		return i18n.Verbatim(expression)
+	}
+	parts := []i18n.Text{i18n.Term(kind.PluralLabel())}
+	for _, filter := range filters {
+		part := i18n.Verbatim(filter)
+		name, value, _ := strings.Cut(filter, ":")
+		if field, ok := kind.Field(name); ok {
+			part = i18n.Join(": ", i18n.Term(field.Label), i18n.Term(r.Label(kind.Name, name, value)))
+		}
+		parts = append(parts, part)
+	}
+	return i18n.Join(" · ", parts...)
 }

@@ -94,8 +94,8 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 var tierLabels = map[string]i18n.Text{
 	"core": i18n.T("governance.tierCore", "fully supported"), "supporting": i18n.T("governance.tierSupporting", "partly supported"),
 	"linked": i18n.T("governance.tierLinked", "linked only"),
-	"data":   i18n.T("governance.tierData", "evaluated from data"), "register": i18n.T("governance.tierRegister", "kept as a register"),
-	"reference": i18n.T("governance.tierReference", "for reference"),
+	"data":   i18n.T("governance.tierData", "checked automatically"), "register": i18n.T("governance.tierRegister", "documented manually"),
+	"reference": i18n.T("governance.tierReference", "managed outside Holdfast"),
 }
 
 // requirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.

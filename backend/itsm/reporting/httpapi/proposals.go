@@ -111,7 +111,7 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 			g.Record.ID, p.Text(i18n.T("reporting.meetTarget", "Meet the target: {{.title}}", "title", g.Record.Title)),
 			p.Text(i18n.T(
 				"reporting.meetTargetReason", "The current value is {{.value}} and the target is {{.target}}.", "value", g.Report.Text,
-				"target", g.Target,
+				"target", localizeDecimal(g.Target, p.Localizer),
 			)),
 			fields,
 		)

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -140,4 +142,13 @@ func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInpu
 	}
 	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
+}
+
+// decimalValue matches a number with a unit whose separator cannot be one of thousands.
+var decimalValue = regexp.MustCompile(`^(\d+)[.,](\d{1,2}\D*|\d+\s*%)$`)
+
+// localizeDecimal writes a value that somebody typed, such as "99.5 %", with the reader's decimal separator.
+func localizeDecimal(typed string, localizer api.Localizer) string {
+	separator := strings.Trim(localizer.Number(0, 1), "0")
+	return decimalValue.ReplaceAllString(typed, "${1}"+separator+"${2}")
 }

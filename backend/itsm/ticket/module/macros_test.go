@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -22,7 +23,8 @@ func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 		t.Fatalf("offered are %+v: %v", offered, err)
 	}
 	taking := offered.Macros[0]
-	if taking.Key != "take-over" || taking.Digit != 1 || !slices.Contains(taking.Effects, "Status: In progress") {
+	setsStatus := func(effect i18n.Text) bool { return effect.String() == "Status: In progress" }
+	if taking.Key != "take-over" || taking.Digit != 1 || !slices.ContainsFunc(taking.Effects, setsStatus) {
 		t.Errorf("the first one is %+v", taking)
 	}
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}

@@ -20,6 +20,7 @@ import { ActionFields } from './ActionFields';
 import { AddField, RemoveButton } from './PresetFields';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
+import { useCalendarOptions } from './useCalendarOptions';
 
 const events = ['created', 'changed', 'answered', 'replied', 'quiet'] as const;
 const noValue = 'none';
@@ -32,16 +33,13 @@ const defaultKinds = ['incident', 'request'];
 export function AutomationForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const kinds = useQuery(queries.kinds()).data ?? [];
-  const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
   const chosen = getStrings(value, 'kinds');
   const { detail } = useKind(chosen[0] ?? 'incident');
   const when = getStrings(value, 'when');
-  const calendars = (state.data?.files ?? [])
-    .filter((file) => file.path.startsWith('calendars/'))
-    .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
+  const calendars = useCalendarOptions();
   return (
     <>
       <CommitInput

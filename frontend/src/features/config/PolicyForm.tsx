@@ -1,6 +1,4 @@
 import { Button, Checkbox, Select } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
-import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import {
@@ -15,6 +13,7 @@ import {
 } from './formValue';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
+import { useCalendarOptions } from './useCalendarOptions';
 
 const timers = [
   ['first_response', 'response'],
@@ -37,13 +36,10 @@ interface PolicyFormProps {
 export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps) {
   const t = useText();
   const meta = useMeta();
-  const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
-  const calendars = (state.data?.files ?? [])
-    .filter((file) => file.path.startsWith('calendars/'))
-    .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
+  const calendars = useCalendarOptions();
   const priorities = choicesOf(meta, 'incident', 'priority');
   const targets = getMappings(value, 'promises');
   const setTarget = (priority: string, name: string, next: string) => {

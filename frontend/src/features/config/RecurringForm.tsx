@@ -9,6 +9,7 @@ import { type UpdateValue, getMapping, type Mapping, getString, getStrings, with
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
+import { useCalendarOptions } from './useCalendarOptions';
 import { NextOccurrences } from './NextOccurrences';
 
 const closedDayRules = ['next open day', 'open day before', 'left out'] as const;
@@ -27,7 +28,6 @@ interface RecurringFormProps {
  */
 export function RecurringForm({ value, next, zone, change }: RecurringFormProps) {
   const t = useText();
-  const state = useQuery(queries.config());
   const kinds = useQuery(queries.kinds()).data ?? [];
   const kind = getString(value, 'kind') === '' ? 'request' : getString(value, 'kind');
   const { detail } = useKind(kind);
@@ -35,9 +35,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
     change((current) => withValue(current, name, next));
   };
   const every = periods.find((option) => option === value['every']);
-  const calendars = (state.data?.files ?? [])
-    .filter((file) => file.path.startsWith('calendars/'))
-    .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
+  const calendars = useCalendarOptions();
   return (
     <>
       <div className={classes.pair}>

@@ -19,6 +19,7 @@ import {
 } from './formValue';
 import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
+import { useCalendarOptions } from './useCalendarOptions';
 
 const timers = ['first_response', 'next_update', 'resolution', 'approval', 'agreement'] as const;
 const maxTeams = 200;
@@ -116,11 +117,8 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
 function Agreements({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const priorities = choicesOf(useMeta(), 'incident', 'priority');
-  const files = useQuery(queries.config()).data?.files ?? [];
   const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
-  const calendars = files
-    .filter((file) => file.path.startsWith('calendars/'))
-    .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
+  const calendars = useCalendarOptions();
   const agreements = getMappings(value, 'agreements');
   const availableTeams = teams
     .map((team) => team.title)

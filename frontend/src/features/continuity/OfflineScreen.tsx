@@ -55,7 +55,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
           .filter(Boolean)
           .join(', '),
       )
-      .join(' · ') || t.plans.nobody;
+      .join(' · ') || t.common.none;
   const isOffline = status.state === 'cut_off' || status.state === 'paused';
   const since =
     typeof status.since === 'string' ? t.frame.outage.since({ time: time(status.since) }) : t.frame.outage.sinceUnknown;

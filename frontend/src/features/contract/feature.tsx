@@ -29,7 +29,7 @@ const contracts: KindConfig = {
   ],
   initial: { notice_unit: 'months', price_period: 'year' },
   paired: ['notice', 'price'],
-  columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
+  columns: ['number', 'title', 'status', 'supplier', 'end', 'notice_until', 'yearly_cost'],
   listHeader: ContractNav,
   sections: [ContractTerms, BillingHistory],
   sectionFields: ['notice_until', 'yearly_cost', 'reminded', 'billing_history'],

@@ -56,10 +56,11 @@ export function AuditDetails({ record }: SectionProps) {
       </Section>
       <Section title={t.governance.samples}>
         {audit.samples.length === 0 && <p className="muted">{t.governance.noSamples}</p>}
-        {audit.samples.map(({ list, mistake, population, records }) => (
+        {audit.samples.map(({ list, label, mistake, population, records }) => (
           <div key={list}>
             <p className={classes.told}>
-              <code>{list}</code>: {mistake ?? t.governance.drawn({ count: records.length, total: population })}
+              {label ?? <code>{list}</code>}:{' '}
+              {mistake ?? t.governance.drawn({ count: records.length, total: population })}
             </p>
             <RecordLines records={records} />
           </div>

@@ -32,7 +32,7 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
           <ExtentBadge key="extent" extent={extent} />,
           availability === undefined
             ? '–'
-            : `${availability.toLocaleString(formatLocale(language), { minimumFractionDigits: 3 })} %`,
+            : `${availability.toLocaleString(formatLocale(language), { minimumFractionDigits: availability === 100 ? 0 : 3 })} %`,
           failures,
           ...[down, mttr].map((minutes) => (failures === 0 ? '–' : formatDurationMinutes(t, minutes))),
         ],

@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router';
 import type { Gauge } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportApi, reportQueries } from '@/bridge/reports';
+import { formatTypedDecimal } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
@@ -42,6 +43,7 @@ function TargetStatus({ target: { reached, mistake } }: { target: Gauge }) {
 /** Lists targets with their current value, which links to the metric explorer, and whether each is met. */
 function TargetList({ targets }: { targets: readonly Gauge[] }) {
   const t = useText();
+  const language = useLanguage();
   return (
     <ul className={shared.lines}>
       {targets.map((gauge) => (
@@ -53,7 +55,7 @@ function TargetList({ targets }: { targets: readonly Gauge[] }) {
             </div>
           </div>
           <span className="muted">
-            {t.fields.target}: {gauge.target || '–'}
+            {t.fields.target}: {formatTypedDecimal(gauge.target, language) || '–'}
           </span>
           {gauge.report !== undefined && (
             <Link to={explorerPath} search={toReportQuery(gauge)}>
@@ -126,7 +128,7 @@ export function RecordMetric({ record }: SectionProps) {
       <Group mt="sm">
         {gauge.target !== '' && (
           <>
-            {t.fields.target}: {gauge.target} <TargetStatus target={gauge} />
+            {t.fields.target}: {formatTypedDecimal(gauge.target, language)} <TargetStatus target={gauge} />
           </>
         )}
         {isReport && (

@@ -216,7 +216,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         error={requiredError(form.name)}
         autoFocus
         required
-        withAsterisk={false}
       />
       <TextInput
         size="sm"
@@ -227,7 +226,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         maxLength={6}
         w="100%"
         required
-        withAsterisk={false}
         onChange={(e) => {
           setForm({ ...form, code: e.currentTarget.value.toUpperCase() });
         }}
@@ -244,7 +242,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         error={requiredError(form.person)}
         autoComplete="name"
         required
-        withAsterisk={false}
       />
       <FieldInput
         spec={{
@@ -377,7 +374,6 @@ function JoinForm({ onReady, back }: FormProps) {
         }}
         error={submitted && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
         required
-        withAsterisk={false}
       />
       <TextInput
         size="sm"

@@ -48,6 +48,7 @@ export function PassphraseFields({
   return (
     <>
       <PasswordInput
+        visibilityToggleButtonProps={{ 'aria-label': t.setup.toggleVisibility }}
         size="sm"
         label={label}
         description={hint}
@@ -60,6 +61,7 @@ export function PassphraseFields({
         autoFocus={autoFocus}
       />
       <PasswordInput
+        visibilityToggleButtonProps={{ 'aria-label': t.setup.toggleVisibility }}
         size="sm"
         label={t.setup.passphraseAgain}
         value={passphrase.confirmation}

@@ -69,6 +69,7 @@ function PassphraseUnlock({ onReady, switchMethod, keyring }: UnlockFormProps & 
     <form className={classes.form} onSubmit={submit} aria-label={t.unlock.title}>
       {!keyring && (
         <PasswordInput
+          visibilityToggleButtonProps={{ 'aria-label': t.setup.toggleVisibility }}
           size="sm"
           label={t.setup.passphrase}
           value={passphrase}

@@ -73,7 +73,7 @@ describe('the first run', () => {
     await userEvent.click(screen.getByRole('button', { name: /^Create a site/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Create site' }));
     expect(screen.getAllByText('This field is required.')).toHaveLength(2);
-    expect(screen.getByText('Use 2 to 6 letters or digits, beginning with a letter.')).toBeVisible();
+    expect(screen.getByText('Use 2 to 6 letters (A–Z, no accents) or digits, beginning with a letter.')).toBeVisible();
     expect(requests).toEqual([]);
   });
 

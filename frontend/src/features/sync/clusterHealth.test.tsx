@@ -111,7 +111,7 @@ describe('cluster health', () => {
     });
     await renderWithProviders(<ClusterHealth openTab={() => {}} />);
     const section = await screen.findByRole('region', { name: 'Backup and recovery' });
-    expect(await within(section).findByText('1 problem needs attention. See above.')).toBeVisible();
+    expect(await within(section).findByText('1 warning needs attention. See above.')).toBeVisible();
   });
 
   it('hides a warning once it is acknowledged', async () => {

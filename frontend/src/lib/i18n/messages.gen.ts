@@ -431,6 +431,7 @@ export interface Messages {
     of: string;
     quoted: (values: { text: string }) => string;
     controlKey: string;
+    clearSelection: string;
   };
   composerFiles: {
     addToReply: string;
@@ -858,6 +859,7 @@ export interface Messages {
       before: string;
       after: string;
     };
+    justNow: string;
   };
   editors: {
     errors: string;
@@ -1324,6 +1326,8 @@ export interface Messages {
       former: string;
       unread: string;
     };
+    sampleSourcesHint: string;
+    sampleSeedHint: string;
   };
   help: {
     manual: string;
@@ -2026,12 +2030,14 @@ export interface Messages {
       plural: string;
       create: string;
       emptyTitle: string;
+      emptyHint: string;
     };
     category: {
       singular: string;
       plural: string;
       create: string;
       emptyTitle: string;
+      emptyHint: string;
     };
   };
   knowledge: {
@@ -2642,6 +2648,8 @@ export interface Messages {
     unknown: string;
     unknownHint: string;
     notAllowed: string;
+    internalNote: string;
+    notes: string;
   };
   records: {
     resultCount: (values: { count: number }) => string;
@@ -3096,6 +3104,7 @@ export interface Messages {
     secretsKeep: string;
     secretsWritten: string;
     openApp: string;
+    toggleVisibility: string;
   };
   shiftHandover: {
     open: string;

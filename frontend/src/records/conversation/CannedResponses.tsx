@@ -34,7 +34,7 @@ export function useCannedResponses(
       : matches.map((reply) => ({
           key: reply.key,
           title: t.term(reply.label),
-          hint: (reply.says.length > 0 ? reply.says.map(t.term).join(' · ') : reply.text.split('\n')[0]) ?? '',
+          hint: (reply.says.length > 0 ? reply.says.join(' · ') : reply.text.split('\n')[0]) ?? '',
           choose: () => {
             onSelect(text.slice(0, match.index) + (match[1] ?? '') + reply.text, reply);
           },

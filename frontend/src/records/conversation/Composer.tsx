@@ -130,7 +130,9 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
             ]}
           />
         )}
-        <span className={classes.composerHint}>{reply ? t.ticket.replyHint : t.ticket.noteHint}</span>
+        <span className={classes.composerHint}>
+          {reply ? t.ticket.replyHint : onKind === undefined ? t.record.internalNote : t.ticket.noteHint}
+        </span>
       </div>
       <Textarea
         ref={box}
@@ -158,9 +160,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
       {mentionSuggestions.list}
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
-          <span className={classes.composerHint}>
-            {t.ticket.alsoApplies({ edits: draft.along.says.map(t.term).join(' · ') })}
-          </span>
+          <span className={classes.composerHint}>{t.ticket.alsoApplies({ edits: draft.along.says.join(' · ') })}</span>
           <Button
             variant="subtle"
             size="compact-xs"

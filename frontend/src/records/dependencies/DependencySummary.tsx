@@ -34,7 +34,7 @@ export function DependencySummary({ id }: { id: string }) {
         {breaks.peopleCount > 0 && (
           <div role="group" aria-label={t.impact.people}>
             <h3>
-              {t.impact.people} <span className="muted num">{breaks.peopleCount}</span>
+              {t.impact.people} <span className="muted num">({breaks.peopleCount})</span>
             </h3>
             <ul>
               {breaks.people.slice(0, shownMax).map((person) => (
@@ -65,7 +65,7 @@ function DependencyList({ title, graph, none }: { title: string; graph: ImpactVi
   return (
     <div role="group" aria-label={title}>
       <h3>
-        {title} {graph.total > 0 && <span className="muted num">{graph.total}</span>}
+        {title} {graph.total > 0 && <span className="muted num">({graph.total})</span>}
       </h3>
       {shown.length === 0 ? (
         <p className="faint">{none}</p>

@@ -31,11 +31,20 @@ interface FieldInputProps {
   minRows?: number;
 }
 
+/** Each value of this field is a list query, which may contain spaces and commas. */
+const sampleSourcesField = 'sample_lists';
+
 const text = (value: FieldValue): string => (typeof value === 'string' ? value : '');
 const number = (value: FieldValue): number | null => (typeof value === 'number' ? value : null);
 
 /** Renders the labelled input that matches a field's type and merge rule. */
-export function FieldInput(props: FieldInputProps) {
+export function FieldInput(given: FieldInputProps) {
+  const t = useText();
+  const hints: Record<string, string> = {
+    [sampleSourcesField]: t.governance.sampleSourcesHint,
+    sample_seed: t.governance.sampleSeedHint,
+  };
+  const props = { ...given, description: given.description ?? hints[given.spec.name] };
   const { spec, value, onChange } = props;
   if (spec.rule === 'set') return <SetInput {...props} />;
   if (spec.name === rateField)
@@ -190,7 +199,7 @@ function SetInput(props: FieldInputProps) {
       {...labelProps(props)}
       value={asList(value)}
       onChange={onChange}
-      splitChars={[',', ' ']}
+      splitChars={spec.name === sampleSourcesField ? [] : [',', ' ']}
       acceptValueOnBlur
     />
   );

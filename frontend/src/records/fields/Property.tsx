@@ -2,6 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useRef } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import type { FieldRule } from '@/bridge/types';
+import { textWidth } from '@/lib/textWidth';
 import { asList } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import type { RecordEdits } from '@/state/edits';
@@ -37,6 +38,12 @@ interface PropertyProps {
 /** Fields with these rules are derived from other actions and cannot be edited directly. */
 const derivedRules: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
 
+/** The width in pixels of the label column in property.module.css. */
+const labelWidth = 112;
+
+/** Reports whether a label has a word that would have to be broken to fit the label column. */
+const hasLongWord = (label: string): boolean => label.split(/[\s-]/).some((word) => textWidth(word) > labelWidth);
+
 /**
  * Shows one field of a record with its label and value, and a card for resolving any sync conflict. Clicking the value opens an inline
  * editor unless the field is read-only or derived; changing `openSignal` also opens it.
@@ -59,7 +66,7 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
   }, [openSignal, begin]);
 
   return (
-    <div className={classes.row} data-field={field.name}>
+    <div className={classes.row} data-field={field.name} data-stacked={hasLongWord(spec.label) || undefined}>
       <div className={classes.label}>{spec.label}</div>
       {edit.editing !== null ? (
         <PropertyEditor spec={spec} edit={edit} addNew={addNew} />

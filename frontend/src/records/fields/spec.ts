@@ -3,7 +3,7 @@ import type { FieldRule, FieldType } from '@/bridge/types';
 import { type Catalogue, fieldLabel, formatLocale } from '@/lib/i18n';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { formatAmount } from '@/lib/money';
-import { rateField, formatExchangeRate } from '@/lib/numbers';
+import { decimalFields, rateField, formatExchangeRate, formatTypedDecimal } from '@/lib/numbers';
 import { formatDateOrTime, formatDate, formatDurationMinutes, parseInstant } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
@@ -43,7 +43,7 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
     ...one,
     label: t.term(one.label),
   }));
-  const listed = known.length === 0 && field.type === 'text' ? listedChoices(meta, kind, field.name) : [];
+  const listed = known.length === 0 && field.type === 'text' ? listedChoices(t, meta, kind, field.name) : [];
   const label = isMinutesField(field) ? withoutMinutesUnit(fieldLabel(t, field.label)) : fieldLabel(t, field.label);
   return {
     name: field.name,
@@ -62,8 +62,9 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
 
 const peopleKinds: readonly string[] = ['person', 'team', 'site'];
 
-/** Returns the choices for text fields with a fixed set of values: site codes and a site's time zone. */
-function listedChoices(meta: Meta | undefined, kind: string, name: string): Choice[] {
+/** Returns the choices for text fields with a fixed set of values: site codes, a site's time zone and a webhook's record types. */
+function listedChoices(t: Catalogue, meta: Meta | undefined, kind: string, name: string): Choice[] {
+  if (name === 'hook_kinds') return (meta?.kinds ?? []).map((one) => ({ key: one.name, label: t.term(one.label) }));
   if (name === 'site')
     return (meta?.sites ?? []).map((site) => ({ key: site.code, label: `${site.name} (${site.code})` }));
   if (kind === 'site' && name === 'zone')
@@ -117,6 +118,7 @@ export function formatFieldValue(
     case 'ref':
       return display ?? '';
     default:
+      if (decimalFields.has(field.name ?? '')) return formatTypedDecimal(rawText(value), language);
       return field.name === rateField ? formatExchangeRate(rawText(value), language) : rawText(value);
   }
 }

@@ -134,7 +134,7 @@ export function BulkBar(props: BulkProps) {
           {mergeable && dialogButton('merge', t.ticketMerge.many)}
           {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.bulkLink)}
           <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
-            {t.common.clear}
+            {t.common.clearSelection}
           </Button>
         </div>
       )}

@@ -48,7 +48,7 @@ export function BulkReply({ id, target, labels, submit }: BulkReplyProps) {
         <div>
           <p className="muted">{t.records.bulkReplyPreview}</p>
           <blockquote style={{ whiteSpace: 'pre-wrap', margin: 0 }}>{reply.text}</blockquote>
-          {reply.says.length > 0 && <p>{reply.says.map(t.term).join(' · ')}</p>}
+          {reply.says.length > 0 && <p>{reply.says.join(' · ')}</p>}
         </div>
       )}
       {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}

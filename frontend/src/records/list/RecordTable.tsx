@@ -162,7 +162,7 @@ export function RecordTable(props: ListLayoutProps) {
         open(active, cursor, 'status');
       },
     },
-    { keys: 'Escape', label: t.common.clear, group, run: clear },
+    { keys: 'Escape', label: t.common.clearSelection, group, run: clear },
   ]);
 
   const onKeyDown = (event: KeyboardEvent) => {

@@ -50,6 +50,8 @@ export const smallListWidth = 1045;
 /** The minimum and maximum widths of a text column. */
 const textMinWidth = 88;
 const textMaxWidth = 280;
+/** The width up to which a status is shown in full. It fits the longest built-in one. */
+const statusMaxWidth = 210;
 
 /** These columns are never truncated, because a partial value is useless. */
 const untruncatedColumns = ['number', 'phone', 'changedAt', 'createdAt'];
@@ -78,6 +80,12 @@ export function computeGridLayout(
   });
   const others = sized.filter(({ id }) => id !== 'title');
   const left = (taken: readonly number[]) => smallListWidth - checkWidth - sum(taken);
+  // A status is hard to recognise from its beginning, so it takes spare width before the other columns do.
+  const status = others.find(({ id }) => id === 'status' || id === 'stage');
+  if (status !== undefined) {
+    const spare = left(others.map(({ least }) => least)) - titleMinWidth;
+    status.least = Math.max(status.least, Math.min(status.most, statusMaxWidth, status.least + spare));
+  }
   const title = Math.max(
     titleMinWidth,
     Math.min(

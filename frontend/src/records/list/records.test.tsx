@@ -159,6 +159,11 @@ it('sizes a column to its content and header, and gives the rest to the title', 
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
 
+it('shows a long status in full if the list has room', () => {
+  const columns = [{ id: 'status', label: 'Status', cellText: () => 'Wartet auf Genehmigung', cell: () => null }];
+  expect(computeGridLayout(columns, [row]).template).toMatch(/^36px minmax\((\d+)px, \1px\)$/);
+});
+
 it('never truncates a date, and measures it with tabular digits', () => {
   const columns = [{ id: 'changedAt', label: 'Changed', cellText: () => 'Dec 31, 2025', cell: () => null }];
   expect(computeGridLayout(columns, [row]).template).toBe('36px minmax(113px, 113px)');

@@ -53,7 +53,7 @@ export function MacroList({ macros, chosen, busy, choose }: MacroListProps) {
               {t.term(macro.label)}
               <div className={classes.does}>
                 {[
-                  ...macro.says.map(t.term),
+                  ...macro.says,
                   ...(macro.reply === undefined ? [] : [t.macros.repliesToRequester]),
                   ...(macro.note === undefined ? [] : [t.macros.addsNote]),
                 ].join(' · ')}

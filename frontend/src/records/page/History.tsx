@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import type { HistoryEntry, ActivityEntry, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
-import { fieldLabel, labelFromKey, pastActionLabel } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey, pastActionLabel } from '@/lib/i18n';
 import { isErased } from '@/lib/erased';
 import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
 import { trimToFirstDifference, truncate } from '@/lib/truncate';
+import { formatAmount } from '@/lib/money';
+import { decimalFields, formatTypedDecimal } from '@/lib/numbers';
 import { markdownToPlainText } from '@/lib/plainText';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
@@ -22,8 +24,13 @@ const recordsMax = 3;
 /** An edit with more fields than this is collapsed. */
 const openMax = 6;
 
-/** Append-only fields. */
-const appendOnlyFields = new Set(['replies', 'notes', 'work']);
+/** Says what the author of an edit to a single field did. */
+function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
+  if (row.field === 'replies') return t.pastActions.reply;
+  if (row.field === 'notes') return t.pastActions.note;
+  const field = fieldLabel(t, row.label ?? '');
+  return row.field === 'work' ? t.ticket.addedTo({ field }) : t.ticket.changedField({ field });
+}
 
 /** Returns the server's display text for a value, or else converts the raw value to text. */
 function displayText(display: string | undefined, value: unknown): string {
@@ -116,9 +123,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
               ? pastActionLabel(t, first.action)
               : isErasure
                 ? t.erasure.historyEntry({ name: fieldLabel(t, only.label ?? '') })
-                : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)({
-                    field: fieldLabel(t, only.label ?? ''),
-                  })}
+                : describeFieldEdit(t, only)}
           </span>
         </span>
         <span className={classes.meta}>
@@ -168,11 +173,13 @@ function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.term(words));
   const format = (display: string | undefined, value: unknown) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
+    if (row.type === 'money' && typeof value === 'number') return formatAmount(value, language);
     const text = displayText(display, value);
     if (isErased(text)) return t.erasure.erased;
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);
-    return markdownFields.has(row.field ?? '') ? markdownToPlainText(text) : translate(text);
+    if (row.type === 'markdown' || markdownFields.has(row.field ?? '')) return markdownToPlainText(text);
+    return decimalFields.has(row.field ?? '') ? formatTypedDecimal(text, language) : translate(text);
   };
   const [before, after] = trimToFirstDifference(
     format(row.fromDisplay, row.from),

@@ -208,7 +208,7 @@ function LoadedRecordScreen({
             <>
               <Tabs defaultValue="conversation">
                 <Tabs.List mb="sm">
-                  <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
+                  <Tabs.Tab value="conversation">{canReply ? t.ticket.conversation : t.record.notes}</Tabs.Tab>
                   <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
                 </Tabs.List>
                 <Tabs.Panel value="conversation">

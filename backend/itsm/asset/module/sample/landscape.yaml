@@ -9,7 +9,7 @@
     {name: lyo-ups-01, class: ups, status: in_use, owner: "@jonas", location: {en: Server room, de: Serverraum}, asset_tag: A-00011, serial: UPS-5521, manufacturer: Osprey, model: P 3000}
 - key: internet-line
   kind: asset
-  fields: {name: {en: Internet line Lyon, de: Internetleitung Lyon}, class: internet_line, status: in_use, owner: "@jonas", location: {en: Server room, de: Serverraum}}
+  fields: {name: {en: Main internet line, de: Haupt-Internetleitung}, class: internet_line, status: in_use, owner: "@jonas", location: {en: Server room, de: Serverraum}}
 - key: core-switch
   kind: asset
   fields:

@@ -81,7 +81,7 @@
     status: under_way
 - key: billing-review
   kind: service_review
-  fields: {title: {en: Quarterly service review with Billing, de: Quartalsreview mit der Abrechnung}, owner: "@jonas", customer: "@billing", review_on: 14}
+  fields: {title: {en: Quarterly service review with Billing, de: Quartalsreview mit der Buchhaltung}, owner: "@jonas", customer: "@billing", review_on: 14}
 - key: toner
   kind: expense
   fields: {title: {en: Annual toner order, de: Jahresbestellung Toner}, service: "@printing", amount: "380.00", paid_on: -150}
