@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -17,7 +18,6 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people/notification"
-	"holdfast/backend/itsm/people/peopleconfig"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -60,8 +60,8 @@ func (s *mailSender) subject(about *record.State) string {
 
 // renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
 func (s *mailSender) renderTemplate(notice *pendingNotice, occasion, text string) string {
-	return peopleconfig.Wording(s.Services.Config.Published().Configuration()).Render(
-		cmp.Or(notice.to.Text(identity.FieldLanguage), s.connection.Text(identity.FieldLanguage)), occasion,
+	return s.templates().Render(
+		s.language(notice), occasion,
 		notification.Placeholders{
 			Name: notice.to.Text(identity.FieldTitle), Number: cmp.Or(notice.about.Text(trait.FieldNumber), s.subject(notice.about)),
 			Title: notice.about.Text(trait.FieldTitle), By: cmp.Or(s.desk.NameOf(notice.Author), s.connection.Text(trait.FieldTitle)),
@@ -78,7 +78,7 @@ func (s *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgo
 	var parts, headed []string
 	for _, notice := range e {
 		subjects[notice.about] = true
-		parts = append(parts, s.renderTemplate(&notice, notice.Template(), notice.Text))
+		parts = append(parts, s.body(&notice))
 		headed = append(headed, "**"+s.subject(notice.about)+"**", parts[len(parts)-1])
 	}
 	if len(subjects) > 1 {
@@ -89,14 +89,13 @@ func (s *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgo
 		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
 	}
+	references := threadReferences(records, first.about, s.connection.Text(identity.FieldEmail))
 	message := s.newMail(
-		s.connection, to, s.subject(first.about), strings.Join(append(slices.Compact(parts), s.footer(records, e)), "\n\n"),
+		s.connection, to, s.mailSubject(e, len(references) > 1),
+		strings.Join(append(s.withSalutations(e, slices.Compact(parts)), s.footer(records, e)), "\n\n"),
 	)
 	message.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, message.From.Email)
-	message.References, message.Submitted = threadReferences(records, first.about, message.From.Email), e.autoSubmitted()
-	if len(message.References) > 1 {
-		message.Subject = "Re: " + message.Subject
-	}
+	message.References, message.Submitted = references, e.autoSubmitted()
 	return message, s.attachFiles(message, e)
 }
 
@@ -125,15 +124,26 @@ func (e envelope) autoSubmitted() string {
 	return submitted
 }
 
-// footer returns the closing lines of a mail: how to reply, if the mailbox receives replies to the ticket, and a portal link for
-// participants and approvers.
+// footer returns the closing lines of a mail: how to reply, if the mailbox receives replies to the ticket, why a watcher receives it, a
+// portal link for participants and approvers, and a link into Holdfast for agents.
 func (s *mailSender) footer(records *desk.RecordCache, e envelope) string {
 	first := e.primaryNotice()
 	var lines []string
 	unanswered := []string{notification.Approval, notification.Survey, notification.Page} // these contain their own instructions
 	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(s.connection), connection.Inbound) &&
 		!slices.Contains(unanswered, first.Occasion) {
-		lines = append(lines, s.renderTemplate(first, notification.Footer, ""))
+		lines = append(lines, s.replyInstructions(records, e)...)
+	}
+	number := first.about.Text(trait.FieldNumber)
+	if first.Occasion == notification.Reply && first.about.Ref(trait.FieldAssignee) != first.to.ID &&
+		slices.Contains(first.about.Refs(trait.FieldWatchers), first.to.ID) {
+		lines = append(lines, s.localize(first, i18n.T(
+			"notification.watching", "You are receiving this email because you are a watcher of {{.record}}.",
+			"record", cmp.Or(number, s.subject(first.about)),
+		)))
+	}
+	if number != "" && !notification.IsForRequester(first.Occasion) && s.desk.IsAgent(first.to.ID) {
+		lines = append(lines, s.localize(first, i18n.T("notification.appLink", "Open in Holdfast: {{.link}}", "link", "holdfast://"+number)))
 	}
 	shown := first.Occasion == notification.Approval ||
 		ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)

@@ -95,6 +95,27 @@ func TestAConversationByMail(t *testing.T) {
 	}
 }
 
+func TestMailsSayWhatAReplyDoes(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	p := o.App
+	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
+	p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example"})
+	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Re: Scanner", "It jams"))[0].ID.String()
+	receipt := o.Sent(t, 1)[0]
+	apptest.AssertContains(t, receipt.Subject+" "+receipt.Text, "Re: [INC-LYO-00001] Scanner", "Hello Eva,", "Kind regards")
+
+	p.Set(t, id, "assignee", ben)
+	assignment := mailTo(t, o.Sent(t, 2), "ben@northlake.example")
+	apptest.AssertContains(
+		t, assignment.Subject+" "+assignment.Text, "[INC-LYO-00001] Assigned to you: Scanner", "Requester: Eva",
+		"added as an internal note", "holdfast://INC-LYO-00001",
+	)
+
+	o.Clock.Advance(10 * time.Minute)
+	o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+receipt.ID+">", "Tray 2"))
+	apptest.AssertContains(t, mailTo(t, o.Sent(t, 3), "ben@northlake.example").Text, "visible to the requester")
+}
+
 func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	for range 12 {
@@ -108,7 +129,7 @@ func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 		t.Errorf("the export has the secret: %v", err)
 	}
 	o.Set(t, o.Mailbox, "imap_server", o.SMTP.Address)
-	o.WaitForText(t, "/connections", "entered for another server")
+	o.WaitForText(t, "/connections", "server settings or the sync nodes have changed")
 }
 
 // BenchmarkMailBurst reads 1,000 mails from 1,000 senders from Dovecot.

@@ -64,7 +64,7 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
 	}})
 	out = sentByRecipient(t, o, 2)
-	apptest.AssertContains(t, out[eva], "INC-LYO-00001 has been resolved", "Switch replaced")
+	apptest.AssertContains(t, out[eva], "INC-LYO-00001 has been resolved", "Switch replaced", "we will reopen your ticket")
 	apptest.AssertContains(t, out[tom], "INC-LYO-00002 has been resolved", "Switch replaced")
 	apptest.AssertOmits(t, out[eva]+asEva.open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
 	apptest.AssertOmits(

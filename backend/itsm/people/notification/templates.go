@@ -39,7 +39,7 @@ func defaultTemplates(p Placeholders) map[string]i18n.Text {
 		),
 		Survey: i18n.T(
 			"notification.survey",
-			"How satisfied are you with how we handled {{.number}}? Please reply with a number from 1 (very dissatisfied) to 5 (very satisfied) on the first line. You are welcome to add a comment below it.",
+			"Your ticket {{.number}} has been closed. How satisfied are you with how we handled it? Please reply with a number from 1 (very dissatisfied) to 5 (very satisfied) on the first line. You are welcome to add a comment below it.",
 			"number", p.Number,
 		),
 		Assigned: i18n.T("notification.assigned", "{{.number}} has been assigned to you.", "number", p.Number),
@@ -87,6 +87,11 @@ func (t Templates) Render(language, occasion string, p Placeholders) string {
 		return strings.TrimSpace(p.fill(custom))
 	}
 	return strings.TrimSpace(locale.Text(defaultTemplates(p)[occasion]))
+}
+
+// IsCustom reports whether the organisation has replaced the text for a type of notification in a language.
+func (t Templates) IsCustom(language, occasion string) bool {
+	return t[i18n.For(language).Tag()][occasion] != ""
 }
 
 // fill replaces the placeholders of a custom template.

@@ -1,0 +1,155 @@
+package connector
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/peopleconfig"
+)
+
+// The texts in this file are not templates, because earlier releases reject a configuration with a template that they do not know.
+
+// replyPrefixes matches the start of a title that was taken from the subject of a reply.
+var replyPrefixes = regexp.MustCompile(`(?i)^((re|aw) ?:\s*)+`)
+
+func (s *mailSender) templates() notification.Templates {
+	return peopleconfig.Wording(s.Services.Config.Published().Configuration())
+}
+
+// language returns the recipient's language, or else the mailbox's.
+func (s *mailSender) language(notice *pendingNotice) string {
+	return cmp.Or(notice.to.Text(identity.FieldLanguage), s.connection.Text(identity.FieldLanguage))
+}
+
+func (s *mailSender) localize(notice *pendingNotice, text i18n.Text) string {
+	return i18n.For(s.language(notice), "en").Text(text)
+}
+
+func (s *mailSender) isCustom(notice *pendingNotice, template string) bool {
+	return s.templates().IsCustom(s.language(notice), template)
+}
+
+// find returns the envelope's first notice of a type, or nil.
+func (e envelope) find(occasion string) *pendingNotice {
+	if at := slices.IndexFunc(e, func(notice pendingNotice) bool { return notice.Occasion == occasion }); at >= 0 {
+		return &e[at]
+	}
+	return nil
+}
+
+// mailSubject returns the subject of a mail about one record. It names an assignment, an outcome or a survey. Any other mail that
+// continues a conversation begins with "Re:".
+func (s *mailSender) mailSubject(e envelope, continues bool) string {
+	first := &e[0]
+	number := strings.TrimPrefix("["+first.about.Text(trait.FieldNumber)+"] ", "[] ")
+	title := replyPrefixes.ReplaceAllString(strings.TrimPrefix(s.subject(first.about), number), "")
+	var event i18n.Text
+	switch {
+	case e.find(notification.Assigned) != nil:
+		event = i18n.T("notification.assignedSubject", "Assigned to you: {{.title}}", "title", title)
+	case e.find(notification.Resolved) != nil:
+		event = i18n.T("notification.resolvedSubject", "Resolved: {{.title}}", "title", title)
+	case e.find(notification.Rejected) != nil:
+		event = i18n.T("notification.rejectedSubject", "Not approved: {{.title}}", "title", title)
+	case e.find(notification.Survey) != nil:
+		event = i18n.T("notification.surveySubject", "Please rate our service: {{.title}}", "title", title)
+	case continues:
+		return "Re: " + number + title
+	default:
+		return number + title
+	}
+	return number + s.localize(first, event)
+}
+
+// body returns the text of one notice. The built-in text of an assignment is followed by the record's main facts.
+func (s *mailSender) body(notice *pendingNotice) string {
+	text := s.renderTemplate(notice, notice.Template(), notice.Text)
+	if notice.Occasion != notification.Assigned || s.isCustom(notice, notification.Assigned) {
+		return text
+	}
+	lines, about := []string{text, ""}, notice.about
+	add := func(label i18n.Text, value string) {
+		if value != "" {
+			lines = append(lines, "- "+s.localize(notice, label)+": "+markdown.Escape(value))
+		}
+	}
+	add(i18n.T("notification.title", "Title"), about.Text(trait.FieldTitle))
+	add(i18n.T("notification.requester", "Requester"), s.desk.NameOf(about.Ref(trait.FieldCaller)))
+	if priority := about.Text(trait.FieldPriority); priority != "" {
+		label := i18n.Term(s.Services.Label(about.Kind, trait.FieldPriority, priority))
+		add(i18n.T("notification.priority", "Priority"), s.localize(notice, label))
+	}
+	add(i18n.T("notification.assignedBy", "Assigned by"), s.desk.NameOf(notice.Author))
+	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
+
+// withSalutations adds a greeting and the service desk's signature to the parts of a mail to a requester. Custom templates have their
+// own, and so do the messages of people outside the service desk. A mail that opens with a reply leaves the greeting to its author.
+func (s *mailSender) withSalutations(e envelope, parts []string) []string {
+	if slices.ContainsFunc(e, func(notice pendingNotice) bool {
+		return !notification.IsForRequester(notice.Occasion) || notice.Outside || s.isCustom(&notice, notice.Template())
+	}) {
+		return parts
+	}
+	first, last := &e[0], &e[len(e)-1]
+	signature := []string{s.localize(first, i18n.T("notification.regards", "Kind regards"))}
+	if last.Occasion == notification.Answer {
+		parts[len(parts)-1] = strings.TrimSpace(last.Text) // the author's name moves into the signature
+		if last.Author != (record.ID{}) {
+			signature = append(signature, markdown.Escape(s.desk.NameOf(last.Author)))
+		}
+	}
+	parts = append(parts, strings.Join(append(signature, markdown.Escape(s.connection.Text(trait.FieldTitle))), "\n"))
+	if first.Occasion == notification.Answer {
+		return parts
+	}
+	greeting := i18n.T("notification.greeting", "Hello,")
+	if name := first.to.Text(identity.FieldTitle); name != "" && !strings.Contains(name, "@") { // some people are known only by address
+		greeting = i18n.T("notification.greetingByName", "Hello {{.name}},", "name", markdown.Escape(name))
+	}
+	return slices.Insert(parts, 0, s.localize(first, greeting))
+}
+
+// replyInstructions returns the lines that say what a reply to a mail does. A custom footer replaces the line for requesters, but not
+// the one that tells everybody else who will read their reply.
+func (s *mailSender) replyInstructions(records *desk.RecordCache, e envelope) (lines []string) {
+	first := e.primaryNotice()
+	var effect i18n.Text
+	switch custom := s.isCustom(first, notification.Footer); {
+	case first.Occasion == notification.Reply:
+		effect = i18n.T("notification.replyIsPublic", "If you reply to this email, your reply is visible to the requester.")
+	case !notification.IsForRequester(first.Occasion):
+		effect = i18n.T("notification.replyIsNote", "If you reply to this email, your reply is added as an internal note.")
+	case !custom && s.replyReopens(records, e):
+		effect = i18n.T(
+			"notification.replyReopens",
+			"If the issue persists, reply to this email and we will reopen your ticket. Otherwise, there is no need to reply.",
+		)
+	default:
+		return []string{s.renderTemplate(first, notification.Footer, "")}
+	}
+	if s.isCustom(first, notification.Footer) {
+		lines = append(lines, s.renderTemplate(first, notification.Footer, ""))
+	}
+	return append(lines, s.localize(first, effect))
+}
+
+// replyReopens reports whether a mail announces the resolution of a ticket that its requester can still reopen.
+func (s *mailSender) replyReopens(records *desk.RecordCache, e envelope) bool {
+	resolved := e.find(notification.Resolved)
+	if resolved == nil {
+		return false
+	}
+	state := records.Get(resolved.Source)
+	return state != nil && s.desk.PhaseOf(state) == string(workflow.Resolved) && s.desk.Transitions().ResumeTransition(state).Op != ""
+}
