@@ -41,8 +41,10 @@ type recordView struct {
 	Messages       []message
 	Merged         []string // the numbers of the visitor's tickets that were merged into this one
 	Deciders       []string
-	Outcome        string
+	Resolution     string
+	Rejection      string
 	AcceptsReplies bool
+	ReplyReopens   bool
 	Survey         bool // the satisfaction survey is still open
 	Asked          *api.PendingApproval
 	state          *record.State
@@ -89,10 +91,12 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	for _, person := range state.Refs(trait.FieldDeciders) {
 		s.Deciders = append(s.Deciders, v.services.Desk.NameOf(person))
 	}
-	s.Outcome = cmp.Or(state.Text(trait.FieldResolutionText), markdown.Escape(state.Text(trait.FieldRejectReason)))
+	s.Resolution, s.Rejection = state.Text(trait.FieldResolutionText), markdown.Escape(state.Text(trait.FieldRejectReason))
 	s.Survey = ticketservice.IsRateable(v.services.Desk, state) && state.Ref(trait.FieldCaller) == v.person.ID &&
 		len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.AcceptsReplies = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
+	s.ReplyReopens = v.services.Desk.PhaseOf(current) == string(workflow.Resolved) &&
+		ticketservice.IsRequester(v.records, current, v.person.ID) && v.services.Desk.Transitions().ResumeTransition(current).Op != ""
 	return s, nil
 }
 
@@ -204,5 +208,5 @@ func (v *visit) submitVote() error {
 		v.ErrorMessage = fault.MessageOf(err)
 		return v.recordPage()
 	}
-	return v.redirect("?sent=1")
+	return v.redirect("?sent=decision")
 }

@@ -140,8 +140,8 @@ func (v *visit) signInByDirectory() error {
 }
 
 // startSession signs in the person whose record has the account in field, or else the person with the verified address, who is created
-// if necessary. It stores the account on the person, sets the session cookie and redirects. Inactive people and those tied to another
-// account are refused.
+// if necessary. It stores the account on the person, and the visitor's language if the person has none, so that their mail uses it. It
+// then sets the session cookie and redirects. Inactive people and those tied to another account are refused.
 func (v *visit) startSession(user mail.Address, field, account string) error {
 	book, err := v.node.AddressBook()
 	if err != nil {
@@ -159,10 +159,15 @@ func (v *visit) startSession(user mail.Address, field, account string) error {
 	if person == nil || !identity.IsActive(person) || cmp.Or(person.Text(field), account) != account {
 		return v.rejectSignIn(unknownVisitor)
 	}
+	fields := map[string]record.Value{}
 	if field != "" {
-		if err := v.save(v.services.Desk.UpsertDrafts(desk.Creation{
-			ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)},
-		})); err != nil {
+		fields[field] = record.Text(account)
+	}
+	if locale := v.preferredLocale(); person.Text(identity.FieldLanguage) == "" && !locale.IsZero() && locale.Tag() != i18n.PseudoTag {
+		fields[identity.FieldLanguage] = record.Text(locale.Tag())
+	}
+	if len(fields) > 0 {
+		if err := v.save(v.services.Desk.UpsertDrafts(desk.Creation{ID: person.ID, Fields: fields})); err != nil {
 			return err
 		}
 	}

@@ -153,5 +153,5 @@ func (v *visit) submitRating() error {
 	if err := v.save([]record.Draft{draft}, err); err != nil {
 		return err
 	}
-	return v.redirect("records/" + state.ID.String() + "?sent=1")
+	return v.redirect("records/" + state.ID.String() + "?sent=rating")
 }

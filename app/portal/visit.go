@@ -82,11 +82,15 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 // saved in the cookie.
 func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
-	chosen := v.r.URL.Query().Get("language")
-	v.Locale = i18n.For(chosen, v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language"), "en")
-	if chosen != "" {
+	v.Locale = cmp.Or(v.preferredLocale(), i18n.For("en"))
+	if v.r.URL.Query().Get("language") != "" {
 		v.setSignedCookie(languageCookie, v.Locale.Tag(), year)
 	}
+}
+
+// preferredLocale returns the language that the visitor or their browser asks for, or the zero Locale if Holdfast does not have it.
+func (v *visit) preferredLocale() i18n.Locale {
+	return i18n.For(v.r.URL.Query().Get("language"), v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language"))
 }
 
 // readForm parses the request's form. It keeps files in memory, because a temporary file would not be encrypted.
@@ -102,7 +106,7 @@ func (v *visit) readForm() error {
 			fault.Invalid, "portal",
 			i18n.T(
 				"portal.submissionTooLarge",
-				"Your message is too large. Attachments are limited to 25 MB in total. Please go back and shorten the text or remove some files.",
+				"Your message is too large. Attachments are limited to 25 MiB in total. Please go back and shorten the text or remove some files.",
 			),
 		)
 	}
@@ -147,7 +151,11 @@ func (v *visit) renderError(err error) {
 				"We cannot process your request at the moment. Please go back and try again later, or call the service desk.",
 			)
 	}
-	if v.renderWithStatus(status, "failed", v.Localize(i18n.T("portal.errorTitle", "Something went wrong")), nil) != nil {
+	title := i18n.T("portal.errorTitle", "Something went wrong")
+	if status == http.StatusNotFound {
+		title = i18n.T("portal.notFoundTitle", "Page not found")
+	}
+	if v.renderWithStatus(status, "failed", v.Localize(title), nil) != nil {
 		http.Error(v.w, v.Localize(v.ErrorMessage), status)
 	}
 }
@@ -227,6 +235,10 @@ func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), ran
 
 // FormatTime formats an instant in the time zone of the visitor's site.
 func (v *visit) FormatTime(at clock.Stamp) string {
-	local := at.Time().In(v.zone())
-	return v.Locale.DateTime(local) + " " + local.Location().String()
+	return v.Locale.DateTime(at.Time().In(v.zone()))
+}
+
+// ZoneNote names the time zone that FormatTime uses.
+func (v *visit) ZoneNote() string {
+	return v.Localize(i18n.T("portal.timeZone", "Time zone: {{.zone}}", "zone", v.zone().String()))
 }

@@ -70,7 +70,7 @@ journey('on a phone, one user reports and orders, and another approves', async (
 
     const eva = await signIn(browser, device.portal, 'eva@n.example');
     await fits(eva, 'How can we help?');
-    await eva.getByRole('link', { name: 'Report an issue' }).click();
+    await eva.getByRole('main').getByRole('link', { name: 'Report an issue' }).click();
     await fits(eva, 'Report an issue');
     await eva.getByLabel('Summary of the issue').fill('Scanner jams');
     await eva.reload();

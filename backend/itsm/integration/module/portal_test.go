@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/apptest"
 	"holdfast/app/portal"
 	"holdfast/app/remote/remotetest"
@@ -82,7 +84,7 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	p.Comment(t, id, "replies", "Which tray?")
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	seen := guest.open("records/"+id, "text=Tray+2", "Which tray?", "Tray 2", "In progress")
-	guest.open("articles", "", "page does not exist")
+	guest.open("articles", "", "Page not found", "page does not exist")
 
 	for _, wrong := range []string{"login=user1&password=", "login=user1&password=guess", "login=*1&password=" + remotetest.Password} {
 		colleague.open("sign-in/directory", wrong, "is incorrect")
@@ -106,6 +108,22 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	guest.open("records/"+id, "", "Send sign-in link")
 	o.Clock.Advance(9 * time.Hour)
 	colleague.open("", "", "Send sign-in link")
+}
+
+func TestPortalStoresTheLanguageAtTheFirstSignIn(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	eva := o.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example"})
+	integrationtest.Connect(t, o.App, "portal", apptest.Fields{"portal_directory": connectDirectory(t, o.App, 1)})
+	browser := servePortal(t, o.App)
+	for _, language := range []string{"de", "en"} {
+		guest := browser()
+		guest.open("sign-in?language="+language, "")
+		guest.open("sign-in/mail", "email=eva@k.example")
+		guest.open(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go")
+		if got := o.Desk().Records().Get(uuid.MustParse(eva)).Text("language"); got != "de" {
+			t.Errorf("after a sign-in in %s, the person's language is %q", language, got)
+		}
+	}
 }
 
 func TestPortalAcceptsTicketsWithoutQuorum(t *testing.T) {
