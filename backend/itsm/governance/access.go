@@ -116,9 +116,9 @@ func accessWorkflows() []workflow.Definition {
 		Transitions: []workflow.Transition{
 			{From: Requested, To: Approved, Label: "Approve", Roles: approverRoles},
 			{From: Requested, To: Rejected, Label: "Reject", Roles: approverRoles},
-			{From: Requested, To: Cancelled, Label: "Cancel"},
+			{From: Requested, To: Cancelled, Label: "Cancel access request"},
 			{From: Approved, To: Granted, Label: "Mark as granted", Required: []string{FieldGrantProof}},
-			{From: Approved, To: Cancelled, Label: "Cancel"},
+			{From: Approved, To: Cancelled, Label: "Cancel access request"},
 			{From: Granted, To: Revoking, Label: "Revoke access"},
 			{From: Revoking, To: Revoked, Label: "Mark as revoked"},
 			{From: Revoking, To: Granted, Label: "Keep access"},
@@ -133,9 +133,9 @@ func accessWorkflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Planned, To: UnderWay, Label: "Start review"},
-			{From: Planned, To: Cancelled, Label: "Cancel"},
+			{From: Planned, To: Cancelled, Label: "Cancel access review"},
 			{From: UnderWay, To: Closed, Label: "Close and revoke unconfirmed access", TakenAfter: trait.FieldDueOn},
-			{From: UnderWay, To: Cancelled, Label: "Cancel"},
+			{From: UnderWay, To: Cancelled, Label: "Cancel access review"},
 		},
 	}}
 }

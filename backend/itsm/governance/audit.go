@@ -73,7 +73,7 @@ func auditWorkflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Planned, To: UnderWay, Label: "Start work"},
-			{From: Planned, To: Cancelled, Label: "Cancel"},
+			{From: Planned, To: Cancelled, Label: "Cancel audit"},
 			{From: UnderWay, To: Closed, Label: "Close"},
 			{From: Closed, To: UnderWay, Label: "Reopen"},
 		},

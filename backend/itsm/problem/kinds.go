@@ -98,10 +98,10 @@ func Workflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess"},
-			{From: New, To: Cancelled, Label: "Cancel"},
+			{From: New, To: Cancelled, Label: "Cancel problem"},
 			{From: Assess, To: Analysis, Label: "Start analysis"},
 			{From: Assess, To: Duplicate, Label: "Mark as duplicate"},
-			{From: Assess, To: Cancelled, Label: "Cancel"},
+			{From: Assess, To: Cancelled, Label: "Cancel problem"},
 			{From: Analysis, To: Fixing, Label: "Start fix"},
 			{From: Analysis, To: Resolved, Label: "Accept risk", Required: []string{FieldResolutionText}},
 			{From: Fixing, To: Resolved, Label: "Resolve"},

@@ -59,7 +59,7 @@ const above = (ticket: string): Screenshot[] => [
   {
     name: 'step',
     show: showPath(`/tickets/${ticket}`, async (page) => {
-      await new TicketPage(page).step('Cancel');
+      await new TicketPage(page).step('Cancel ticket');
       await page.getByRole('dialog').waitFor();
     }),
   },

@@ -92,8 +92,8 @@ journey('a transition that was not applied is retried, then kept as a note on th
   const { a, b } = await world.office();
   const [here, there] = await shared(a, b, 'Since Monday');
   await apart(a, b, async () => {
-    await there.step('Cancel', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
-    await here.step('Cancel', { text: 'Cancellation reason', words: 'Bought a new one, says Ada' });
+    await there.step('Cancel ticket', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
+    await here.step('Cancel ticket', { text: 'Cancellation reason', words: 'Bought a new one, says Ada' });
   });
   await a.frame.goTo('Sync');
   await expect(a.page.getByText('Everything is synced. 1 sync conflict needs your decision.')).toBeVisible();

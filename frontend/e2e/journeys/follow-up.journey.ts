@@ -8,7 +8,7 @@ journey('a closed ticket is followed up by one click', async ({ world }) => {
   const ticket = new TicketPage(page);
   await expect(ticket.title).toHaveText('Screen flickers');
   const old = page.url();
-  await ticket.step('Cancel', { text: 'Cancellation reason', words: 'Stopped by itself' });
+  await ticket.step('Cancel ticket', { text: 'Cancellation reason', words: 'Stopped by itself' });
   await page.getByRole('button', { name: 'Create follow-up' }).click();
   await expect(page).not.toHaveURL(old);
   await expect(ticket.title).toHaveText('Screen flickers');

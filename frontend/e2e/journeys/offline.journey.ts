@@ -49,7 +49,7 @@ journey(
     await there.rename('Blank pages, says Blaise');
     await there.describe('The printer prints blank pages since Tuesday');
     await there.say('note', 'Blaise called the vendor');
-    await there.step('Cancel', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
+    await there.step('Cancel ticket', { text: 'Cancellation reason', words: 'The caller gave up, says Blaise' });
     await expect(here.pending).not.toHaveCount(0);
     await expect(a.frame.chip).toHaveText(/ · \d edits not synced$/);
 

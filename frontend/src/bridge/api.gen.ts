@@ -5310,6 +5310,8 @@ export interface components {
         ConnectionJob: {
             /** @description the remote system's response */
             answer?: string;
+            /** @description the only trouble is that no secret has been entered yet */
+            needsSecret?: boolean;
             /** @enum {string} */
             direction: "in" | "out";
             /** Format: date-time */
@@ -7820,6 +7822,8 @@ export interface components {
             statistics?: {
                 [key: string]: number;
             };
+            /** @description the subject and the grouping as a heading, such as Tickets created by category */
+            title?: string;
             /** @description the formatted total */
             text: string;
             /** Format: date-time */
@@ -7846,6 +7850,8 @@ export interface components {
         ReportRow: {
             /** Format: int64 */
             count: number;
+            /** @description what people are shown instead of the label, for a time interval or a missing value */
+            display?: string;
             key: string;
             label: string;
             text: string;

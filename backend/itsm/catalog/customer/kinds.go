@@ -61,7 +61,7 @@ func Workflows() []workflow.Definition {
 			{Key: "cancelled", Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: "planned", To: "held", Label: "Mark as held"}, {From: "planned", To: "cancelled", Label: "Cancel"},
+			{From: "planned", To: "held", Label: "Mark as held"}, {From: "planned", To: "cancelled", Label: "Cancel review"},
 		},
 	}}
 }

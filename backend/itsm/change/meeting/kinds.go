@@ -54,7 +54,7 @@ func Workflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Planned, To: InSession, Label: "Start meeting"},
-			{From: Planned, To: Cancelled, Label: "Cancel"},
+			{From: Planned, To: Cancelled, Label: "Cancel meeting"},
 			{From: InSession, To: Held, Label: "End meeting"},
 		},
 	}}

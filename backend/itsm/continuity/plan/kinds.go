@@ -172,7 +172,7 @@ func Workflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Active, To: Validated, Label: "Mark as restored"},
-			{From: Active, To: Cancelled, Label: "Cancel"},
+			{From: Active, To: Cancelled, Label: "Cancel event"},
 			{From: Validated, To: Closed, Label: "Close"},
 			{From: Validated, To: Active, Label: "Reopen"},
 			{From: Cancelled, To: Active, Label: "Reopen"},

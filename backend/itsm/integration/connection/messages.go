@@ -8,9 +8,9 @@ import (
 
 // Messages that jobs store, in English, in FieldError or FieldLastResponse. They have no arguments, so that StoredMessage can find them.
 var (
-	SecretMissing  = i18n.T("integration.secretMissing", "The secret has not been entered yet.")
+	SecretMissing  = i18n.T("integration.secretMissing", "Enter the password or secret on the integration's page.")
 	SecretOutdated = i18n.T(
-		"integration.secretOutdated", "The secret was entered for another server or certificate, or for other nodes. Enter it again.",
+		"integration.secretOutdated", "The server settings or the sync nodes have changed. Enter the password or secret again.",
 	)
 	UnreadableMail = i18n.T(
 		"integration.unreadableMail",

@@ -44,11 +44,12 @@ type ConnectionView struct {
 
 // ConnectionJob is the status of a connection's inbound or outbound job.
 type ConnectionJob struct {
-	Direction string    `json:"direction" enum:"in,out"`
-	Tried     bool      `json:"tried"`
-	Trouble   i18n.Text `json:"trouble,omitzero"`
-	Answer    string    `json:"answer,omitempty" doc:"the remote system's response"`
-	Since     time.Time `json:"since,omitzero"`
+	Direction   string    `json:"direction" enum:"in,out"`
+	Tried       bool      `json:"tried"`
+	Trouble     i18n.Text `json:"trouble,omitzero"`
+	Answer      string    `json:"answer,omitempty" doc:"the remote system's response"`
+	Since       time.Time `json:"since,omitzero"`
+	NeedsSecret bool      `json:"needsSecret,omitempty" doc:"the only trouble is that no secret has been entered yet"`
 }
 
 // Traffic lists inbound and outbound messages, newest first.
@@ -129,6 +130,7 @@ func connectionJob(r *api.ReadContext, conn *record.State, direction string) Con
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldError) != "" {
 		job.Trouble = connection.StoredMessage(progress.Text(connection.FieldError), remote.Messages()...)
+		job.NeedsSecret = job.Trouble.ID() == connection.SecretMissing.ID()
 		job.Answer, job.Since = progress.Text(connection.FieldLastResponse), progress.Origin(connection.FieldError).At.Time()
 		return job
 	}

@@ -77,7 +77,7 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	if err != nil {
 		return file, err
 	}
-	title := cmp.Or(in.Title, reports[0].Label)
+	title := cmp.Or(in.Title, reports[0].Title)
 	if in.Name == serviceReport {
 		title = cmp.Or(in.Title, localizer.Text(i18n.T("reporting.serviceReport", "Service report")))
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -63,7 +64,6 @@ func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 	text, count := b.localizer.Text, b.localizer.Number(float64(total.Count), 0)
 	statistic := func(key string) string { return b.formatValue(new(total.Statistics[key]), b.q.Unit) }
 	mean := func(value string) string { return text(i18n.T("reporting.mean", "mean {{.value}}", "value", value)) }
-	outOf := text(i18n.T("reporting.outOf", "of {{.total}}", "total", count))
 	switch {
 	case b.q.Event == metrics.Rated || b.q.Event == metrics.Recommended:
 		asked := b.q
@@ -86,15 +86,88 @@ func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || b.q.Event == metrics.Uptime:
 	case b.q.IsDuration():
-		return api.JoinNonEmpty(
-			" · ", text(i18n.T("reporting.median", "median {{.value}}", "value", statistic(metrics.Median))), mean(statistic(metrics.Mean)),
-			text(i18n.T("reporting.p90", "90th percentile {{.value}}", "value", statistic(metrics.P90))),
-			outOf,
-		)
+		return text(i18n.T(
+			"reporting.statistics", "Median {{.median}}, mean {{.mean}}, 90th percentile {{.p90}} ({{.sample}})",
+			"median", statistic(metrics.Median), "mean", statistic(metrics.Mean), "p90", statistic(metrics.P90),
+			"sample", b.sampleSize(total.Count),
+		))
 	case b.q.Unit == metrics.Percent:
-		return outOf
+		return text(i18n.T("reporting.basis", "Based on {{.sample}}", "sample", b.sampleSize(total.Count)))
 	}
 	return ""
+}
+
+// sampleSize names the number of things from which a percentage or a time was computed.
+func (b *reportBuilder) sampleSize(count int) i18n.Text {
+	switch n := int64(count); b.q.Event {
+	case metrics.SLAOutcome:
+		return i18n.N("reporting.sampleTargets", n, "{{.count}} SLA target", "{{.count}} SLA targets")
+	case metrics.ChangeClosed:
+		return i18n.N("reporting.sampleChanges", n, "{{.count}} change", "{{.count}} changes")
+	case metrics.Measured:
+		return i18n.N("reporting.sampleMeasurements", n, "{{.count}} measurement", "{{.count}} measurements")
+	case metrics.AreaEvent:
+		return i18n.N("reporting.sampleRecords", n, "{{.count}} value", "{{.count}} values")
+	default:
+		return i18n.N("reporting.sampleTickets", n, "{{.count}} ticket", "{{.count}} tickets")
+	}
+}
+
+// metricSubjects names the metrics whose label does not say what they count. The labels stay, because scripts read them.
+var metricSubjects = map[string]i18n.Text{
+	"created":    i18n.T("reporting.ticketsCreated", "Tickets created"),
+	"resolved":   i18n.T("reporting.ticketsResolved", "Tickets resolved"),
+	"cancelled":  i18n.T("reporting.ticketsCancelled", "Tickets cancelled"),
+	"reopened":   i18n.T("reporting.ticketsReopened", "Tickets reopened"),
+	"reassigned": i18n.T("reporting.ticketsReassigned", "Tickets reassigned"),
+}
+
+// subject returns the name of the report's metric for a heading.
+func (r *Report) subject(localizer api.Localizer) string {
+	if subject, found := metricSubjects[r.Name]; found {
+		return localizer.Text(subject)
+	}
+	return r.Label
+}
+
+// missingValueLabels names the row of the records that have no value in a dimension.
+var missingValueLabels = map[metrics.Dimension]i18n.Text{
+	metrics.Assignee:    i18n.T("reporting.unassigned", "Unassigned"),
+	metrics.Category:    i18n.T("reporting.noCategory", "No category"),
+	metrics.Subcategory: i18n.T("reporting.noSubcategory", "No subcategory"),
+	metrics.Service:     i18n.T("reporting.noService", "No service"),
+	metrics.Team:        i18n.T("reporting.noTeam", "No team"),
+}
+
+// rowDisplay returns what screens and PDFs show for a row whose label is meant for scripts, or "" if the label suits both.
+func (b *reportBuilder) rowDisplay(key string) string {
+	switch {
+	case b.q.By == nil:
+		return b.localizer.Text(intervalLabel(key))
+	case key != metrics.None || b.q.Event == metrics.Charged && *b.q.By == metrics.Customer:
+		return ""
+	}
+	if label, found := missingValueLabels[*b.q.By]; found {
+		return b.localizer.Text(label)
+	}
+	return b.localizer.Text(i18n.T("reporting.notSet", "Not set"))
+}
+
+// intervalLabel names the time interval with a key such as 2026-03-09, 2026-W11, 2026-03, 2026-Q1 or 2026.
+func intervalLabel(key string) i18n.Text {
+	if day, err := time.Parse(time.DateOnly, key); err == nil {
+		return i18n.Date(day)
+	}
+	switch year, part, _ := strings.Cut(key, "-"); {
+	case part == "":
+		return i18n.Verbatim(key)
+	case part[0] == 'W':
+		return i18n.T("reporting.week", "Week {{.week}}, {{.year}}", "week", strings.TrimLeft(part, "W0"), "year", year)
+	case part[0] == 'Q':
+		return i18n.T("reporting.quarter", "Q{{.quarter}} {{.year}}", "quarter", part[1:], "year", year)
+	default:
+		return i18n.T("reporting.month", "{{.month}}/{{.year}}", "month", part, "year", year)
+	}
 }
 
 // rowLabel returns the display label of a row's key. Without a grouping dimension, as for time intervals, the key is the label.
@@ -107,6 +180,10 @@ func (b *reportBuilder) rowLabel(key string) string {
 
 // filterLabel describes a filter with all the values that it stands for, such as every status of a phase.
 func (b *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
+	// Scripts name no language, and get the form "Field: None".
+	if label, found := missingValueLabels[d]; found && slices.Equal(keys, []string{metrics.None}) && !b.localizer.Locale.IsZero() {
+		return b.localizer.Text(label)
+	}
 	var labels []string
 	for _, key := range keys {
 		if label := b.keyLabel(d, key); !slices.Contains(labels, label) {

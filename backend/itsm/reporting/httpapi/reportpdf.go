@@ -43,7 +43,7 @@ func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title s
 
 // tile returns the report's summary tile: its total, the previous period's total and, for a survey, the number of answers.
 func (r *Report) tile(localizer api.Localizer) pdf.Tile {
-	tile := pdf.Tile{Label: r.Label, Value: r.Text}
+	tile := pdf.Tile{Label: r.subject(localizer), Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
 		tile.Below = localizer.Labelled(i18n.T("reporting.previousPeriod", "Previous period"), r.Before.Text)
 	}
@@ -61,25 +61,28 @@ func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return
 	}
-	p.Heading(api.JoinNonEmpty(" · ", r.Label, r.By))
+	p.Heading(r.Title)
 	var bars []pdf.ChartRow
 	for _, row := range r.Rows {
 		if alone || r.Ordered || len(bars) < maxBars {
-			bars = append(bars, pdf.ChartRow{Label: row.Label, Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
+			bars = append(bars, pdf.ChartRow{Label: cmp.Or(row.Display, row.Label), Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
 		}
 	}
 	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
 	if more := len(r.Rows) - len(bars); more > 0 {
 		p.Note(localizer.Labelled(i18n.T("reporting.moreRows", "Rows not shown"), strconv.Itoa(more)))
 	}
-	p.Note(api.JoinNonEmpty(
-		" ",
-		append(
-			[]string{
-				localizer.Labelled(i18n.T("reporting.total", "Total"), api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".",
-				localizer.Text(r.query.Definition),
-			},
-			r.Notes...,
-		)...,
-	))
+	p.Note(api.JoinNonEmpty(" ", append([]string{r.summary(localizer), localizer.Text(r.query.Definition)}, r.Notes...)...))
+}
+
+// summary returns the sentences that state the report's overall value and its basis. Only counts and amounts add up to a total.
+func (r *Report) summary(localizer api.Localizer) string {
+	label := i18n.T("reporting.overall", "Overall")
+	switch {
+	case r.query.IsDuration() && r.Detail != "":
+		return r.Detail + "."
+	case r.Unit == metrics.Count || r.Unit == metrics.Money:
+		label = i18n.T("reporting.total", "Total")
+	}
+	return api.JoinNonEmpty(". ", localizer.Labelled(label, r.Text), r.Detail) + "."
 }

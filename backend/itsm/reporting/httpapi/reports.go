@@ -20,6 +20,7 @@ import (
 type Report struct {
 	Name       string             `json:"name"`
 	Label      string             `json:"label"`
+	Title      string             `json:"title,omitempty" doc:"the subject and the grouping as a heading, such as Tickets created by category"`
 	Unit       string             `json:"unit" enum:"count,minutes,milliseconds,percent,score,money"`
 	Total      *float64           `json:"total" doc:"null if there is no data"`
 	Text       string             `json:"text" doc:"the formatted total"`
@@ -48,11 +49,12 @@ type Report struct {
 
 // ReportRow is the metric's value for one group.
 type ReportRow struct {
-	Key   string   `json:"key"`
-	Label string   `json:"label"`
-	Value *float64 `json:"value"`
-	Text  string   `json:"text"`
-	Count int      `json:"count"`
+	Key     string   `json:"key"`
+	Label   string   `json:"label"`
+	Display string   `json:"display,omitempty" doc:"what people are shown instead of the label, for a time interval or a missing value"`
+	Value   *float64 `json:"value"`
+	Text    string   `json:"text"`
+	Count   int      `json:"count"`
 }
 
 // ReportRecord is a record that contributes to a metric.
@@ -188,12 +190,15 @@ func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 	}
 	total, rows := b.q.Run(facts)
 	r := &b.report
+	r.Title = api.JoinNonEmpty(" ", r.subject(b.localizer), r.Grouping)
 	r.Total, r.Text, r.Count = total.Value, b.formatValue(total.Value, b.q.Unit), total.Count
 	r.Notes = append(r.Notes, b.availabilityNotes(facts)...)
 	r.Statistics, r.Spread = total.Statistics, total.Distribution
 	r.Detail, r.RowUnit = b.describeDetail(total, facts), b.q.RowUnit()
 	for _, row := range rows {
-		r.Rows = append(r.Rows, ReportRow{row.Key, b.rowLabel(row.Key), row.Value, b.formatValue(row.Value, r.RowUnit), row.Count})
+		r.Rows = append(r.Rows, ReportRow{
+			row.Key, b.rowLabel(row.Key), b.rowDisplay(row.Key), row.Value, b.formatValue(row.Value, r.RowUnit), row.Count,
+		})
 	}
 	if err := b.checkRow(facts, rows, drillDown.Row); err != nil {
 		return err
@@ -206,7 +211,7 @@ func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 		earlier.Period, earlier.By, earlier.Buckets = b.q.Previous(), nil, nil
 		before, _ := earlier.Run(b.factsFor(&earlier, cached))
 		r.Before = &ReportRow{
-			"before", b.localizer.Period(earlier.Period), before.Value, b.formatValue(before.Value, b.q.Unit), before.Count,
+			"before", b.localizer.Period(earlier.Period), "", before.Value, b.formatValue(before.Value, b.q.Unit), before.Count,
 		}
 	}
 	if drillDown.Explain {

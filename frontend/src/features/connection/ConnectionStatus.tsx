@@ -20,6 +20,7 @@ export function useConnection(id: string) {
 const stateBadges = {
   works: { tone: 'good', icon: IconCheck },
   fails: { tone: 'bad', icon: IconCircleX },
+  needsSecret: { tone: 'idle', icon: IconClock },
   untried: { tone: 'idle', icon: IconClock },
 } as const;
 
@@ -32,8 +33,9 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
     return <span>{view.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
     <Stack gap={4}>
-      {view.jobs.map(({ direction, tried, trouble, answer, since }) => {
-        const state = trouble !== undefined ? 'fails' : tried ? 'works' : 'untried';
+      {view.jobs.map(({ direction, tried, trouble, needsSecret, answer, since }) => {
+        const state =
+          needsSecret === true ? 'needsSecret' : trouble !== undefined ? 'fails' : tried ? 'works' : 'untried';
         return (
           <div key={direction}>
             <Group gap="sm">

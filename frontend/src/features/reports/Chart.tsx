@@ -2,7 +2,8 @@ import { Link } from '@tanstack/react-router';
 import type { CSSProperties, KeyboardEvent } from 'react';
 import type { Report } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
-import { useText } from '@/state/language';
+import { formatLocale } from '@/lib/i18n';
+import { useLanguage, useText } from '@/state/language';
 import { MetricTable } from '@/entities/reports/MetricTable';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import classes from './reports.module.css';
@@ -29,8 +30,12 @@ function moveFocus(event: KeyboardEvent<HTMLElement>) {
 /** Draws a report as a zero-based bar chart or a table. Each bar is labelled and links to its records. */
 export function Chart({ report, question, table = false, wide = false }: ChartProps) {
   const t = useText();
+  const locale = formatLocale(useLanguage());
   const paging = useShowMore(report.rows, wide ? 20 : 6);
-  const rows = report.ordered ? report.rows : paging.shown;
+  const rows = (report.ordered ? report.rows : paging.shown).map((row) => ({
+    ...row,
+    label: row.display ?? t.term(row.label),
+  }));
   const more =
     !report.ordered &&
     (wide ? (
@@ -59,7 +64,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
             key,
             cells: [
               <Link key={key} to={explorerPath} search={{ ...question, row: key }}>
-                {t.term(label)}
+                {label}
               </Link>,
               text,
               count,
@@ -70,7 +75,13 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
       </>
     );
   const axisMax = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
-  const shortLabel = (label: string) => (report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.term(label));
+  const shortLabel = (key: string, label: string) => {
+    const week = /^\d{4}-W(\d\d)$/.exec(key)?.[1];
+    if (report.ordered && week !== undefined) return t.reports.week({ week: Number(week) });
+    if (!report.ordered || !/^\d{4}(-\d\d){1,2}$/.test(key)) return label;
+    const parts: Intl.DateTimeFormatOptions = key.length > 'yyyy-mm'.length ? { day: 'numeric' } : { year: 'numeric' };
+    return new Date(key).toLocaleDateString(locale, { ...parts, month: 'short', timeZone: 'UTC' });
+  };
   const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
   // If not all labels fit, those of the highest and lowest values take priority. The others appear on hover.
   const ranked = [...rows.keys()]
@@ -87,7 +98,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
     report.ordered && report.unit === 'money' ? text.replace(/[.,]\d\d(\D*)$/, '') : text,
   );
   const [labelClass, valueClass] = [
-    labelVisibility(rows.map(({ label }) => shortLabel(label))),
+    labelVisibility(rows.map(({ key, label }) => shortLabel(key, label))),
     labelVisibility(texts),
   ];
   return (
@@ -104,11 +115,11 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
               search={{ ...question, row: key }}
               tabIndex={i === 0 ? 0 : -1}
               onKeyDown={moveFocus}
-              aria-label={`${t.term(label)}: ${text}`}
-              title={`${t.term(label)}: ${text}`}
+              aria-label={`${label}: ${text}`}
+              title={`${label}: ${text}`}
               className={key === question.row ? classes.chosen : undefined}
             >
-              <span className={report.ordered ? `muted ${labelClass(i)}` : 'ellipsis'}>{shortLabel(label)}</span>
+              <span className={report.ordered ? `muted ${labelClass(i)}` : 'ellipsis'}>{shortLabel(key, label)}</span>
               <span className={classes.track}>
                 <span
                   className={classes.bar}

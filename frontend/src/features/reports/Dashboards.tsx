@@ -56,7 +56,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
           )
         }
       >
-        {title}
+        {t.reports.exportServiceReport}
       </Button>
       <Button
         variant="default"

@@ -58,7 +58,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
   const set = (change: object) => {
     setSearch({ ...chosen, row: '', ...change });
   };
-  const title = query.data?.label ?? '';
+  const title = query.data?.title ?? '';
   const row = query.data?.rows.find(({ key }) => key === reportQuery.row);
   const count = (row ?? query.data)?.count ?? 0;
   return (
@@ -96,7 +96,9 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
             <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
             <Section
               title={messages.records}
-              hint={[row && t.term(row.label), count.toLocaleString(formatLocale(language))].filter(Boolean).join(': ')}
+              hint={[row && (row.display ?? t.term(row.label)), count.toLocaleString(formatLocale(language))]
+                .filter(Boolean)
+                .join(': ')}
               action={
                 row !== undefined && (
                   <Group gap="xs">

@@ -132,19 +132,19 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                                 minutes: Math.round(Math.abs(device.clockOff ?? 0) / 60),
                               })}
                             />
+                          ) : (device.leftBehind ?? '') === '' ? (
+                            t.sync.deviceActive
                           ) : (
-                            (device.leftBehind ?? '') !== '' && (
-                              <LeftBehindBadge
-                                device={device}
-                                onRejoin={
-                                  canManage && device.id !== ownDeviceId
-                                    ? () => {
-                                        setRejoining(device);
-                                      }
-                                    : undefined
-                                }
-                              />
-                            )
+                            <LeftBehindBadge
+                              device={device}
+                              onRejoin={
+                                canManage && device.id !== ownDeviceId
+                                  ? () => {
+                                      setRejoining(device);
+                                    }
+                                  : undefined
+                              }
+                            />
                           )}
                         </td>
                         <td className={classes.ways}>

@@ -74,6 +74,7 @@ export function Invites() {
         {role === 'desktop' && (
           <RefInput
             label={t.sync.invitePerson}
+            description={t.sync.invitePersonHint}
             target="person"
             value={person?.id ?? null}
             display={person?.name ?? ''}

@@ -621,6 +621,14 @@ export interface Messages {
     invitation: (values: { time: string }) => string;
     asChange: string;
     quoted: string;
+    needsSecret: string;
+    fieldHelp: {
+      senderName: string;
+      imap: string;
+      smtp: string;
+      colour: string;
+      address: string;
+    };
   };
   continuity: {
     title: string;
@@ -2650,6 +2658,8 @@ export interface Messages {
     notAllowed: string;
     internalNote: string;
     notes: string;
+    createdBy: (values: { person: string }) => string;
+    createdElsewhere: string;
   };
   records: {
     resultCount: (values: { count: number }) => string;
@@ -2877,6 +2887,8 @@ export interface Messages {
     recommended: (values: { score: number }) => string;
     due: string;
     past: (values: { count: number; currentPercent: string; draftPercent: string }) => string;
+    week: (values: { week: number }) => string;
+    exportServiceReport: string;
   };
   requests: {
     title: string;
@@ -3504,6 +3516,8 @@ export interface Messages {
     downloadRate: (values: { duration: string; perSecond: number }) => string;
     initialSyncHint: string;
     historyDownloading: string;
+    invitePersonHint: string;
+    deviceActive: string;
   };
   synonyms: {
     screens: {
@@ -3646,7 +3660,6 @@ export interface Messages {
     changeStatus: string;
     moveTo: (values: { status: string }) => string;
     notAllowed: string;
-    through: (values: { states: string }) => string;
     people: string;
     classification: string;
     slas: string;
@@ -3720,6 +3733,7 @@ export interface Messages {
     nobody: string;
     reason: string;
     counted: string;
+    holdReasonHidden: string;
   };
   ticketMerge: {
     open: string;

@@ -99,7 +99,7 @@ export function FieldInput(given: FieldInputProps) {
     case 'flag':
       return (
         <Switch
-          label={spec.label}
+          {...(props.hideLabel === true ? { 'aria-label': spec.label } : { label: spec.label })}
           checked={value === true}
           onChange={(e) => {
             onChange(e.currentTarget.checked);

@@ -97,7 +97,8 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
 /** Shows a field's formatted value: a placeholder if it is empty, and one chip for each member of a set of choices or tags. */
 function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; text: string }) {
   const t = useText();
-  if (text === '') return <span className={classes.unset}>{t.common.noValue}</span>;
+  if (text === '')
+    return <span className={classes.unset}>{spec.type === 'flag' ? t.common.no : t.common.noValue}</span>;
   if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
     return (
       <span className={classes.chips}>

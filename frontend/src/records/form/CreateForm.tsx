@@ -13,6 +13,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import classes from './CreateForm.module.css';
+import { fieldHelp } from './fieldHelp';
 import { isFieldApplicable } from '../fields/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
@@ -225,6 +226,7 @@ export function CreateForm({
               spec={spec}
               value={value}
               display={draft.names[spec.name] ?? (draft.values[spec.name] === undefined ? names[spec.name] : undefined)}
+              description={fieldHelp(t, kind, spec.name)}
               autoFocus={i === 0}
               onChange={(next, display) => {
                 set(spec, next, display);

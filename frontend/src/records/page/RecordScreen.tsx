@@ -241,10 +241,10 @@ function LoadedRecordScreen({
 function CreationInfo({ record }: { record: RecordDetail }) {
   const t = useText();
   const isImported = record.fields.some((field) => field.name === 'source' && field.value !== null);
-  const openedBy = record.createdBy?.title ?? (isImported ? '' : t.common.system);
+  const author = record.createdBy?.title ?? (isImported ? '' : t.common.system);
   return (
     <div className={classes.opened}>
-      <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: openedBy })}</span>
+      <span>{author === '' ? t.record.createdElsewhere : t.record.createdBy({ person: author })}</span>
       <RelativeTime at={record.createdAt} />
       {record.duplicateOf.map((original) => (
         <span key={original.id}>

@@ -74,11 +74,6 @@ export function StatusControl({ record, status, next: available, edits, open, se
               }}
             >
               {t.term(next.label)}
-              {next.allowed && (next.through ?? []).length > 0 && (
-                <div className={classes.reason}>
-                  {t.ticket.through({ states: (next.through ?? []).map(t.term).join(', ') })}
-                </div>
-              )}
               {!next.allowed && (
                 <div className={classes.reason}>{next.reason === undefined ? t.ticket.notAllowed : next.reason}</div>
               )}

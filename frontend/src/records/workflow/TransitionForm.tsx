@@ -116,7 +116,9 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
           />
         ))}
         {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
-          <p className="muted">{t.ticket.holdEnds}</p>
+          <p className="muted">
+            {t.ticket.holdReasonHidden} {t.ticket.holdEnds}
+          </p>
         )}
         {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
         <Group gap={8}>

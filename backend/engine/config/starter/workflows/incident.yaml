@@ -41,7 +41,7 @@ transitions:
     label: Put on hold
   - from: new
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: assigned
     to: in_progress
     label: Start work
@@ -50,7 +50,7 @@ transitions:
     label: Put on hold
   - from: assigned
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: in_progress
     to: resolved
     label: Resolve
@@ -62,13 +62,13 @@ transitions:
     label: Reassign
   - from: in_progress
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: on_hold
     to: in_progress
     label: Resume
   - from: on_hold
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: resolved
     to: closed
     label: Close

@@ -43,7 +43,7 @@ transitions:
     label: Request approval
   - from: new
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: awaiting_approval
     to: approved
     label: Approve
@@ -54,19 +54,19 @@ transitions:
     roles: [service-owner, service-manager, administrator]
   - from: awaiting_approval
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: approved
     to: in_fulfilment
     label: Start fulfilment
   - from: approved
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: rejected
     to: new
     label: Resubmit
   - from: rejected
     to: cancelled
-    label: Cancel
+    label: Cancel ticket
   - from: in_fulfilment
     to: on_hold
     label: Put on hold
