@@ -24,7 +24,7 @@ it.each([
   ['waiting', 'status', /as soon as it is committed/],
   ['merged', 'status', /were merged/],
   ['conflict', 'alert', /same lines.*Your draft is kept/],
-  ['refused', 'alert', /problems listed.*Your draft is kept/],
+  ['refused', 'alert', /errors listed.*Your draft is kept/],
   ['nothing', 'status', /nothing to publish/],
 ] as const)('describes the outcome: %s', (state, role, words) => {
   renderOutcome({ state, commit: 'a' });

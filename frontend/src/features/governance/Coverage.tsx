@@ -100,6 +100,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
               {t.governance.entries({ count: entries.length })}:{' '}
               {tiers.map(({ count, label }) => `${String(count)} ${label}`).join(', ')}
             </p>
+            {tiers.some(({ key }) => key === 'data') && <p className="muted">{t.governance.tierLegend}</p>}
             <ul className={shared.lines}>
               {entries
                 .filter(({ number, title }) =>

@@ -1336,6 +1336,7 @@ export interface Messages {
     };
     sampleSourcesHint: string;
     sampleSeedHint: string;
+    tierLegend: string;
   };
   help: {
     manual: string;
