@@ -169,7 +169,12 @@ func tallyResult(r *api.ReadContext, found indicatorTally, localizer api.Localiz
 			"governance.passing", "{{.passing}} of {{.total}} passed", "passing", found.all-failing-unknown, "total", found.all,
 		)),
 	}
-	if unknown > 0 {
+	if unknown > 0 && unknown == found.all {
+		// "0 of 2 passed" would read as a failure.
+		result.Text = localizer.Text(i18n.N(
+			"governance.noDataForAny", unknown, "no data for {{.count}} record", "no data for {{.count}} records",
+		))
+	} else if unknown > 0 {
 		result.Text += ", " + localizer.Text(i18n.T("governance.withoutData", "no data for {{.records}}", "records", unknown))
 	}
 	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, maxFailingShown)] {

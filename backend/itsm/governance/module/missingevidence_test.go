@@ -54,7 +54,7 @@ func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
 		"findings_closed", "policies_read",
 	} {
 		a.control = a.create("control", apptest.Fields{"title": key, "indicator": key})
-		a.assertLight(governance.Unrated, "0 of 1 passed, no data for 1")
+		a.assertLight(governance.Unrated, "no data for 1 record")
 	}
 	a.control = a.createTestedControl(apptest.Fields{"title": "Patching", "indicator": "assets_patched"})
 	a.assertLight(governance.Unrated, "1 of 10 passed, no data for 9", "PC-3")
