@@ -18,7 +18,10 @@ func TestSnippetHighlightsMatches(t *testing.T) {
 		{"A C++ build & more", "C++", "A <mark>C++</mark> build &amp; more"},
 		{"Host 10.4.0.17 is down", "10.4.0.1", "Host <mark>10</mark>.<mark>4</mark>.<mark>0</mark>.<mark>17</mark> is down"},
 		{"The second floor", `"second fl"`, "The <mark>second</mark> floor"},
-		{"Edits wait.\n\n## The CAB\n\n- Choose **Reset** in [the client](https://example.org)", "cab", "Edits wait. The <mark>CAB</mark> Choose Reset in the client"},
+		{
+			"Edits wait.\n\n## The CAB\n\n- Choose **Reset** in [the client](https://example.org)", "cab",
+			"Edits wait. The <mark>CAB</mark> Choose Reset in the client",
+		},
 		{"> Run `ping` *twice*\n```sh\n2 * 3 * 4\n```", "ping", "Run <mark>ping</mark> twice 2 * 3 * 4"},
 		{"Nothing of it", "zebra", "Nothing of it"},
 		{

@@ -167,8 +167,9 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 		return a, fault.New(
 			fault.Invalid, "command.field",
 			i18n.T(
-				"command.removalNeedsSet", "-= cannot be used with “{{.field}}”. It only removes a value from a set, such as tags or roles.",
-				"field", i18n.Term(a.field.Label),
+				"command.removalNeedsSet",
+				"-= cannot be used with “{{.field}}”. It only removes a value from a set, such as tags or roles.", "field",
+				i18n.Term(a.field.Label),
 			),
 		)
 	}
@@ -254,7 +255,8 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 			return nil, fault.New(
 				fault.Invalid, "command.field",
 				i18n.T(
-					"command.removalFromNewRecord", "A new record has no values to remove. Leave out “{{.argument}}”.", "argument", argument,
+					"command.removalFromNewRecord", "A new record has no values to remove. Leave out “{{.argument}}”.", "argument",
+					argument,
 				),
 			)
 		}

@@ -319,7 +319,9 @@ func (e *environment) doctorCommand() *cobra.Command {
 					table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 					defer table.Flush()
 					for _, check := range report.Checks {
-						fmt.Fprintf(table, "%s\t%s\t%s\n", w.text(checkLabel(check.Name)), w.text(checkResultLabel(check.OK)), check.Sentence)
+						fmt.Fprintf(
+							table, "%s\t%s\t%s\n", w.text(checkLabel(check.Name)), w.text(checkResultLabel(check.OK)), check.Sentence,
+						)
 					}
 				})
 				if err == nil && unhealthy {

@@ -300,9 +300,13 @@ func printPlan(w printer, plan *api.ImportPlan, kinds kindLabels, dryRun bool) {
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
 		if dryRun {
-			w.println(i18n.T("command.importWouldCreate", "{{.kinds}} to create: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind]))
+			w.println(i18n.T(
+				"command.importWouldCreate", "{{.kinds}} to create: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind],
+			))
 		} else {
-			w.println(i18n.T("command.importCreated", "{{.kinds}} created: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind]))
+			w.println(i18n.T(
+				"command.importCreated", "{{.kinds}} created: {{.number}}", "kinds", kinds.plural(kind), "number", plan.Create[kind],
+			))
 		}
 	}
 	w.println(i18n.T(
@@ -370,12 +374,14 @@ func printMatches(w printer, matches []api.ImportMatch, kinds kindLabels) {
 			continue
 		}
 		w.println(i18n.T(
-			"command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing record {{.title}} ({{.kind}})", "line", match.Line, "kind",
-			kinds.singular(match.Kind), "name", match.Name, "title", match.Title,
+			"command.importMatch", "Line {{.line}}: “{{.name}}” matches the existing record {{.title}} ({{.kind}})", "line", match.Line,
+			"kind", kinds.singular(match.Kind), "name", match.Name, "title", match.Title,
 		))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(same)) {
-		w.println(i18n.T("command.importMatchedByName", "{{.kinds}} matched by name: {{.number}}", "number", same[kind], "kinds", kinds.plural(kind)))
+		w.println(i18n.T(
+			"command.importMatchedByName", "{{.kinds}} matched by name: {{.number}}", "number", same[kind], "kinds", kinds.plural(kind),
+		))
 	}
 }
 

@@ -45,7 +45,9 @@ func printProposal(w printer, table *api.ImportTable, kinds kindLabels) {
 		return
 	}
 	if table.Kind != "" { // the kind is unknown until the file can be read
-		w.println(i18n.T("command.importRowKind", "Each row is imported as a record of type “{{.kind}}”.", "kind", kinds.singular(table.Kind)))
+		w.println(i18n.T(
+			"command.importRowKind", "Each row is imported as a record of type “{{.kind}}”.", "kind", kinds.singular(table.Kind),
+		))
 	}
 	for _, column := range table.Columns {
 		into := column.Field
@@ -62,7 +64,8 @@ func printProposal(w printer, table *api.ImportTable, kinds kindLabels) {
 	}
 	for _, word := range table.Words {
 		fmt.Fprintf(
-			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, w.text(describeValueMapping(kinds.singular(table.Kind), &word)),
+			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word,
+			w.text(describeValueMapping(kinds.singular(table.Kind), &word)),
 			word.Count,
 		)
 	}

@@ -40,7 +40,9 @@ func (e *environment) mergeCommand() *cobra.Command {
 func (e *environment) merge(ctx context.Context, conn *client, words []string, into string) error {
 	var value any // nil separates them
 	shown := words[0]
-	confirmation := i18n.N("command.unmerged", len(words), "Undid the merge of {{.count}} ticket.", "Undid the merge of {{.count}} tickets.")
+	confirmation := i18n.N(
+		"command.unmerged", len(words), "Undid the merge of {{.count}} ticket.", "Undid the merge of {{.count}} tickets.",
+	)
 	if into != "" {
 		target, err := findRecord(ctx, conn, into, "")
 		if err != nil {

@@ -168,8 +168,9 @@ func explainMissingKey(err error, key string) error {
 		return err
 	}
 	return fault.New(enrol.NotARecoveryKey, "command.recover", i18n.T(
-		"command.keyMissing", "No recovery key was given. Add --recovery-key with the key or a file that contains it, or set {{.variable}}.",
-		"variable", recoveryKeyVariable,
+		"command.keyMissing",
+		"No recovery key was given. Add --recovery-key with the key or a file that contains it, or set {{.variable}}.", "variable",
+		recoveryKeyVariable,
 	))
 }
 

@@ -83,7 +83,10 @@ func (e *environment) reportCommand() *cobra.Command {
 		"statistic": i18n.T("command.reportStatisticFlag", "statistic for durations: median, mean or p90"),
 		"row":       i18n.T("command.reportRowFlag", "with --explain: key of the row to explain"),
 		"zone":      i18n.T("command.reportZoneFlag", "time zone in which days begin (default: the site's)"),
-		"language":  i18n.T("command.reportLanguageFlag", "language of the report: {{.languages}} (default: your language; English for CSV and JSON)", "languages", languageChoices()),
+		"language": i18n.T(
+			"command.reportLanguageFlag", "language of the report: {{.languages}} (default: your language; English for CSV and JSON)",
+			"languages", languageChoices(),
+		),
 	} {
 		queryFlags[name] = c.Flags().String(name, "", e.text(usage))
 	}

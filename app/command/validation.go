@@ -30,7 +30,8 @@ func describeViolation(name i18n.Text, message string) i18n.Text {
 	if list, is := strings.CutPrefix(message, "expected value to be one of "); is {
 		choices := strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(`", `, r) })
 		return i18n.T(
-			"command.mustBeOneOf", "{{.name}} must be {{.choices}}.", "name", name, "choices", i18n.Or(i18n.Each(i18n.Verbatim, choices)...),
+			"command.mustBeOneOf", "{{.name}} must be {{.choices}}.", "name", name, "choices",
+			i18n.Or(i18n.Each(i18n.Verbatim, choices)...),
 		)
 	}
 	if limit, is := strings.CutPrefix(message, "expected number >= "); is {
@@ -69,6 +70,7 @@ func describeInvalidFlag(flag *pflag.Flag, value string) i18n.Text {
 		rule = i18n.T("command.flagNeedsList", "--{{.flag}} must be a list separated by commas.", "flag", name)
 	}
 	return i18n.Join(
-		" ", i18n.T("command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}}.", "value", value, "flag", flag.Name), rule,
+		" ", i18n.T("command.invalidFlagValue", "“{{.value}}” is not a valid value for --{{.flag}}.", "value", value, "flag", flag.Name),
+		rule,
 	)
 }

@@ -143,7 +143,9 @@ func (s *mailSender) footer(records *desk.RecordCache, e envelope) string {
 		)))
 	}
 	if number != "" && !notification.IsForRequester(first.Occasion) && s.desk.IsAgent(first.to.ID) {
-		lines = append(lines, s.localize(first, i18n.T("notification.appLink", "Open in Holdfast: {{.link}}", "link", "holdfast://"+number)))
+		lines = append(
+			lines, s.localize(first, i18n.T("notification.appLink", "Open in Holdfast: {{.link}}", "link", "holdfast://"+number)),
+		)
 	}
 	shown := first.Occasion == notification.Approval ||
 		ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)

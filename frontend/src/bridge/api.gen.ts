@@ -5310,10 +5310,10 @@ export interface components {
         ConnectionJob: {
             /** @description the remote system's response */
             answer?: string;
-            /** @description the only trouble is that no secret has been entered yet */
-            needsSecret?: boolean;
             /** @enum {string} */
             direction: "in" | "out";
+            /** @description the only trouble is that no secret has been entered yet */
+            needsSecret?: boolean;
             /** Format: date-time */
             since?: string;
             tried: boolean;
@@ -7822,10 +7822,10 @@ export interface components {
             statistics?: {
                 [key: string]: number;
             };
-            /** @description the subject and the grouping as a heading, such as Tickets created by category */
-            title?: string;
             /** @description the formatted total */
             text: string;
+            /** @description the subject and the grouping as a heading, such as Tickets created by category */
+            title?: string;
             /** Format: date-time */
             to: string;
             /**
