@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -92,7 +93,7 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	if seconds == 0 {
 		return nil
 	}
-	if !e.waitIsValid() {
+	if !isValidWait(e.wait) {
 		return fault.New(
 			fault.Invalid, "command.wait",
 			i18n.T("command.waitInvalid", "--wait must be between 0 and 10m. The edits were saved, but may not be committed yet."),
@@ -126,8 +127,8 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 // maxWaitSeconds is the longest wait that the API accepts.
 const maxWaitSeconds = 600
 
-func (e *environment) waitIsValid() bool {
-	seconds := int(e.wait.Seconds())
+func isValidWait(wait time.Duration) bool {
+	seconds := int(wait.Seconds())
 	return seconds >= 0 && seconds <= maxWaitSeconds
 }
 

@@ -235,7 +235,7 @@ func (e *environment) statusCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return e.print(status, func(w printer) { printStatus(w, &status, zone, e.kindLabels(c.Context(), conn)) })
+				return e.print(status, func(w printer) { printStatus(w, &status, zone, fetchKindLabels(c.Context(), e, conn)) })
 			})
 		},
 	}

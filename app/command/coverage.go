@@ -31,7 +31,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 				if err := conn.call(c.Context(), http.MethodGet, path, nil, &coverage); err != nil {
 					return err
 				}
-				return e.print(coverage, func(w printer) { writeCoverage(w, &coverage, e.kindLabels(c.Context(), conn)) })
+				return e.print(coverage, func(w printer) { writeCoverage(w, &coverage, fetchKindLabels(c.Context(), e, conn)) })
 			})
 		},
 	}

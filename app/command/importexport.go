@@ -109,7 +109,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	}
 	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
 		err := e.print(x, func(w printer) {
-			kinds := e.kindLabels(ctx, conn)
+			kinds := fetchKindLabels(ctx, e, conn)
 			printProposal(w, x.Table, kinds)
 			if question == nil {
 				printPlan(w, x.Plan, kinds, true)
@@ -130,7 +130,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		return err
 	}
 	if err := e.print(x, func(w printer) {
-		printPlan(w, x.Result, e.kindLabels(ctx, conn), false)
+		printPlan(w, x.Result, fetchKindLabels(ctx, e, conn), false)
 		printUnmappedColumns(w, x.Table)
 	}); err != nil {
 		return err

@@ -12,9 +12,9 @@ import (
 // kindLabels names record types in output for people. An unknown type is shown by its key.
 type kindLabels map[string]api.KindView
 
-// kindLabels fetches the labels of all record types, except for JSON and CSV output. A failure is ignored, because it must not hide the
-// command's result.
-func (e *environment) kindLabels(ctx context.Context, conn *client) kindLabels {
+// fetchKindLabels fetches the labels of all record types, except for JSON and CSV output. A failure is ignored, because it must not
+// hide the command's result.
+func fetchKindLabels(ctx context.Context, e *environment, conn *client) kindLabels {
 	var all api.KindList
 	if e.asJSON || e.asCSV || conn.call(ctx, http.MethodGet, "/kinds", nil, &all) != nil {
 		return nil

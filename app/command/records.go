@@ -105,7 +105,7 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 	}
 	var labels kindLabels
 	if findColumn(columns, columnKind) != nil {
-		labels = e.kindLabels(ctx, conn)
+		labels = fetchKindLabels(ctx, e, conn)
 	}
 	if err := e.print(list, func(w printer) { writeTable(w, columns, list.Records, zone, labels) }); err != nil {
 		return err

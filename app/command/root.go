@@ -79,7 +79,7 @@ func Execute(ctx context.Context, p Program, args []string) int {
 	root.SetErr(p.Stderr)
 	err := root.ExecuteContext(ctx)
 	if err == nil {
-		if !e.waitIsValid() {
+		if !isValidWait(e.wait) {
 			e.stderr().println(i18n.T("command.waitIgnored", "Warning: --wait was ignored, because it must be between 0 and 10m."))
 		}
 		return ExitDone

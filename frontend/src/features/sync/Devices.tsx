@@ -340,7 +340,6 @@ export function ClusterMembers() {
                     <th>{t.sync.address}</th>
                     <th>{t.sync.voter}</th>
                     <th>{t.sync.state}</th>
-                    <th className={classes.number}>{t.sync.lag}</th>
                     <th>
                       <span className="srOnly">{t.common.actions}</span>
                     </th>
@@ -411,7 +410,7 @@ export function ClusterMembers() {
 }
 
 /**
- * One cluster member with its address, role, health and lag. Unless `readOnly`, a non-voter can be promoted, and any member but the leader
+ * One cluster member with its address, role and health. Unless `readOnly`, a non-voter can be promoted, and any member but the leader
  * readdressed or removed.
  */
 function MemberRow({
@@ -452,7 +451,6 @@ function MemberRow({
           <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.sync.unhealthy} />
         )}
       </td>
-      <td className={classes.number}>{member.lag === '' ? t.common.unset : member.lag}</td>
       <td>
         <Group gap={6} wrap="nowrap">
           {!readOnly && !member.voter && (

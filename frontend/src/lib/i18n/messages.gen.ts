@@ -3485,7 +3485,6 @@ export interface Messages {
     leader: string;
     healthy: string;
     unhealthy: string;
-    lag: string;
     promote: string;
     remove: string;
     confirmRemove: (values: { name: string }) => string;
