@@ -78,7 +78,7 @@ func TestAForecastIgnoresThePeriod(t *testing.T) {
 
 func TestReportsLocaliseWhatPeopleSeeAndKeepWhatScriptsRead(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
-	p.Create(t, "incident", apptest.Fields{"title": "Scanner jams"})
+	p.CreateIncident(t, apptest.Fields{"title": "Scanner jams"})
 	p.Clock.Advance(time.Hour)
 	for question, wanted := range map[string][]string{
 		"created?period=7d&by=day&language=de":  {`"label":"2026-10-20"`, `"display":"20.10.2026"`, "Erstellte Tickets im Zeitverlauf"},

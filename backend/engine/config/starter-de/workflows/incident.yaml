@@ -41,7 +41,7 @@ transitions:
     label: Zurückstellen
   - from: new
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: assigned
     to: in_progress
     label: Bearbeitung starten
@@ -50,7 +50,7 @@ transitions:
     label: Zurückstellen
   - from: assigned
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: in_progress
     to: resolved
     label: Lösen
@@ -62,13 +62,13 @@ transitions:
     label: Neu zuweisen
   - from: in_progress
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: on_hold
     to: in_progress
     label: Fortsetzen
   - from: on_hold
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: resolved
     to: closed
     label: Schließen

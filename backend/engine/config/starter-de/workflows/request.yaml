@@ -43,7 +43,7 @@ transitions:
     label: Genehmigung anfordern
   - from: new
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: awaiting_approval
     to: approved
     label: Genehmigen
@@ -54,19 +54,19 @@ transitions:
     roles: [service-owner, service-manager, administrator]
   - from: awaiting_approval
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: approved
     to: in_fulfilment
     label: Umsetzung starten
   - from: approved
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: rejected
     to: new
     label: Erneut einreichen
   - from: rejected
     to: cancelled
-    label: Abbrechen
+    label: Ticket abbrechen
   - from: in_fulfilment
     to: on_hold
     label: Zurückstellen
