@@ -128,7 +128,7 @@ func (l raftLogger) Trace(string, ...any) {}
 // Debug implements hclog.Logger.
 func (l raftLogger) Debug(string, ...any) {}
 
-// Info implements hclog.Logger.
+// Info implements hclog.Logger. Log lowers the message's level.
 func (l raftLogger) Info(message string, args ...any) { l.Log(hclog.Info, message, args...) }
 
 // Warn implements hclog.Logger.

@@ -84,7 +84,7 @@ func readMarker(dir string, into *cleanMarker) error {
 }
 
 // finalOutcome returns the outcome of an edit. If another edit was committed under the same ID, it returns the outcome of the edit's
-// resubmission under a new ID.
+// resubmission and counts that in the tally. An edit without either is an error, unless its device is gone.
 func (ch checker) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
 	if o := outcomes[e.id]; o != nil && o.Hash == e.hash {
 		return o, nil

@@ -394,7 +394,8 @@ func (b *recordBuilder) addStep(step *sampleStep) error {
 	return nil
 }
 
-// transitionTo moves the record to a state and records the phase that it enters, so that its SLA clocks are right.
+// transitionTo moves the record to a state. On entering a new phase it records that phase, and when the record was resolved or closed,
+// so that its SLA timers are right.
 func (b *recordBuilder) transitionTo(state string) error {
 	field := b.kind.Fields[slices.IndexFunc(b.kind.Fields, func(f record.Definition) bool { return f.Rule == record.RuleState })].Name
 	before, phase := b.desk.Phase(b.kind.Name, b.state), b.desk.Phase(b.kind.Name, state)

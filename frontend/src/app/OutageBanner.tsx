@@ -10,7 +10,10 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import classes from './frame.module.css';
 
-/** Tells users of an offline device which peers are reachable, how many edits are not synced and that decisions must wait. */
+/**
+ * Tells users of an offline device which peers are reachable, how many edits are not synced and that decisions must wait. It can be
+ * dismissed until the next outage.
+ */
 export function OutageBanner() {
   const t = useText();
   const language = useLanguage();

@@ -107,7 +107,7 @@ func priceHistory(r *api.ReadContext, state *record.State, source string, price 
 	}
 }
 
-// partPrice returns the price on a day of the supply with a name, or 0 if there was none.
+// partPrice returns what the supply with a name cost on a day, in the currency's smallest unit, or 0. Archived supplies count too.
 func partPrice(r *api.ReadContext, name string, day sla.Date) int64 {
 	stocked := []*record.State{r.Cache.Get(cmp.Or(r.Tables.For(supply.Supply).FindByTitle(name)...))}
 	for _, state := range r.Archived {
