@@ -23,6 +23,7 @@ import (
 // version is set at build time with -ldflags "-X main.version=…".
 var version = "dev"
 
+// main runs the command given on the command line, or opens the desktop window if there is none, and exits with its status.
 func main() {
 	os.Exit(run())
 }

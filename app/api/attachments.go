@@ -400,6 +400,7 @@ func filePolicyView(v *Services) (FilePolicy, error) {
 	return view, err
 }
 
+// getFilePolicy responds with which attachments this device stores (all, recent ones, or only on request), with counts and sizes.
 func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], error) {
 	v, err := s.Services("api.getFilePolicy")
 	if err != nil {

@@ -35,6 +35,7 @@ const (
 	commitPollInterval = 25 * time.Millisecond
 )
 
+// registerCommitWait adds the routes that wait until this device's edits are committed, and return a marker for its edits so far.
 func (s syncRoutes) registerCommitWait(router huma.API) {
 	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until this device's edits are committed", s.waitForCommit)
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)

@@ -25,6 +25,7 @@ const (
 	maxCrashFrames = 40
 )
 
+// registerDiagnostics adds the route that returns this device's diagnostics, without personal data.
 func (s deviceRoutes) registerDiagnostics(router huma.API) {
 	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "Get this device's diagnostics, without personal data", s.diagnostics)
 }

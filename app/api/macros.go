@@ -34,6 +34,7 @@ type macrosInput struct {
 	Kind []string `query:"kind,explode" minItems:"1" doc:"the kinds of the selected records"`
 }
 
+// registerMacros adds the route that lists the macros.
 func (s *Server) registerMacros(router huma.API) {
 	Handle(router, http.MethodGet, "/macros", "list-macros", "List the macros", s.listMacros)
 }

@@ -69,6 +69,7 @@ func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], e
 	return Respond(response, nil)
 }
 
+// manualPageSummary returns the name, title, guide, part and language of a page of the user manual, without its text.
 func manualPageSummary(page docs.Page) ManualPage {
 	return ManualPage{Name: page.Name, Title: page.Title, Guide: page.Guide, Part: page.Part, Language: page.Language}
 }

@@ -17,6 +17,7 @@ type numberInput struct {
 	Number string `path:"name" doc:"such as INC-LYO-00042"`
 }
 
+// registerNumbers adds the route that finds a record by its number, such as a ticket number.
 func (s *Server) registerNumbers(router huma.API) {
 	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "Find a record by its number", s.lookUpNumber)
 }

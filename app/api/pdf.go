@@ -36,6 +36,7 @@ type runbookPDFInput struct {
 	Path string `query:"path" required:"true" doc:"the runbook's path, such as runbooks/restore.md"`
 }
 
+// registerPDFs adds the routes that export a record or a runbook as a PDF.
 func (s *Server) registerPDFs(router huma.API) {
 	HandleDownload(router, "/records/{id}/paper", "record-paper", "Export a record as a PDF", MediaPDF, s.recordPDF)
 	HandleDownload(router, "/runbooks/paper", "runbook-paper", "Export a runbook as a PDF", MediaPDF, s.runbookPDF)

@@ -42,6 +42,7 @@ type presenceInput struct {
 
 var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "writes": presence.Typing, "left": presence.Left}
 
+// registerPresence adds the route that announces that a record is open on this device, and lists who else has it open.
 func (s *Server) registerPresence(router huma.API) {
 	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
 		"Announce that a record is open on this device, and list who else has it open; nothing is stored", s.announcePresence)

@@ -68,6 +68,7 @@ func parseDateBounds(word string, now time.Time, start func(sla.Date) time.Time)
 	return clock.At(start(day)), clock.At(start(day.Add(1))), nil
 }
 
+// invalidDateError returns the error for a filter value that is not a valid date range, with examples of the syntax.
 func invalidDateError(word string) error {
 	return fault.New(
 		fault.Invalid, "api.spanOf",
@@ -120,6 +121,7 @@ func parseNumber(word string, money bool) (number int64, ok bool) {
 	return int64(read), err == nil && read == math.Trunc(read) && math.Abs(read) < maxFilterNumber
 }
 
+// invalidNumberError returns the error for a filter value that is not a valid number or range, with examples of the syntax.
 func invalidNumberError(word string) error {
 	return fault.New(
 		fault.Invalid, "api.figuresOf",

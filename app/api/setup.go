@@ -97,6 +97,7 @@ func (s deviceRoutes) registerSetup(router huma.API) {
 	)
 }
 
+// getSetup responds with the first-run status, such as whether this device has a site yet and whether its data folder is locked.
 func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error) {
 	return Respond(s.currentSetup())
 }

@@ -312,6 +312,7 @@ func (s syncRoutes) syncPause(ctx context.Context, _ *None) (*Body[SyncStatus], 
 	return s.switchSync(ctx, "api.syncPause", Sync.Pause)
 }
 
+// syncResume resumes synchronisation after a pause, and responds with the sync status.
 func (s syncRoutes) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncResume", Sync.Resume)
 }

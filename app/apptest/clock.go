@@ -47,6 +47,8 @@ const pollInterval = 100 * time.Millisecond
 // manualTimers never ticks, so however long a test takes, periodic jobs run only at the start and in [App.RunJobs].
 type manualTimers struct{}
 
+// After waits in real time, like time.After. Advancing the test clock does not affect it.
 func (manualTimers) After(d time.Duration) <-chan time.Time { return time.After(d) }
 
+// Tick returns a nil channel, which never fires, so that periodic jobs do not repeat on their own during a test.
 func (manualTimers) Tick(time.Duration) <-chan time.Time { return nil }

@@ -19,10 +19,12 @@ func formatCommitNumber(n uint64) string {
 	return strconv.FormatUint(n, 10)
 }
 
+// errorView converts an error to its API form: a code and a message for users.
 func errorView(err error) *api.SyncError {
 	return &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}
 }
 
+// exportView converts the result of exporting an offline bundle to its API form.
 func exportView(w *bundle.ExportResult) *api.BundleWriteResult {
 	return &api.BundleWriteResult{
 		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spaceViews(w.Spaces), Files: w.Files,

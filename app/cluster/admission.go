@@ -62,6 +62,7 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	return r.AwaitInviteUse(ctx, device.Invite, a.Device)
 }
 
+// errInactiveInvitee returns the error for an attempt to enrol a device for a deactivated person.
 func errInactiveInvitee(op string) error {
 	return fault.New(
 		desk.PersonInactive, op,

@@ -59,6 +59,7 @@ func (d *divergence) nodesIn(generation uint64) []record.DeviceID {
 	return d.nodes
 }
 
+// newDivergenceDetector returns an empty detector, which tells peers with a different commit history from those that merely lag.
 func newDivergenceDetector() *divergenceDetector {
 	return &divergenceDetector{stalled: map[peerSpace]stalledFrontiers{}, refused: map[record.DeviceID]time.Time{}}
 }

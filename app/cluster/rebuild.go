@@ -39,6 +39,7 @@ var rebuildingMessage = i18n.T(
 // yet.
 func (r rebuildState) needsEmptyStore() bool { return r.Free && !r.Begun }
 
+// rebuildStateFile returns the path of the file that tracks a damaged node's progress in fetching all data again from other nodes.
 func (r *Replica) rebuildStateFile() string { return r.folder.Path("device", "rebuilding.json") }
 
 // loadRebuildState reads the rebuild's progress. An unreadable file counts as a stopped node.

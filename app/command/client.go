@@ -58,6 +58,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	return e.newClient(inProcessTransport{p.Handler()}, p.Close), nil
 }
 
+// newClient returns an API client that sends a command's requests through transport and is closed with closeFunc.
 func (e *environment) newClient(transport http.RoundTripper, closeFunc func() error) *client {
 	return &client{http: &http.Client{Transport: transport}, close: closeFunc, locale: e.locale(), language: e.Language, flags: e.flags}
 }
@@ -127,6 +128,7 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 // maxWaitSeconds is the longest wait that the API accepts.
 const maxWaitSeconds = 600
 
+// isValidWait reports whether a timeout, truncated to whole seconds, is between 0 and maxWaitSeconds.
 func isValidWait(wait time.Duration) bool {
 	seconds := int(wait.Seconds())
 	return seconds >= 0 && seconds <= maxWaitSeconds

@@ -109,6 +109,7 @@ func writeImpact(w printer, graph *assetapi.ImpactView) {
 	}
 }
 
+// numberAndTitle returns a record's number, or its provisional number if it has none yet, followed by its title.
 func numberAndTitle(summary api.RecordSummary) string {
 	return strings.TrimSpace(cmp.Or(summary.Number, summary.Provisional) + " " + summary.Title)
 }

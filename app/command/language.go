@@ -27,6 +27,7 @@ func (e *environment) locale() i18n.Locale {
 	return e.Language
 }
 
+// text translates a message into the language of the command's output.
 func (e *environment) text(text i18n.Text) string { return e.locale().Text(text) }
 
 // languageTags returns the languages in which a site can be created.

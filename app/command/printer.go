@@ -14,10 +14,13 @@ type printer struct {
 	locale i18n.Locale
 }
 
+// stdout returns a printer that writes translated messages to standard output.
 func (e *environment) stdout() printer { return printer{e.Stdout, e.locale()} }
 
+// stderr returns a printer that writes translated messages to standard error.
 func (e *environment) stderr() printer { return printer{e.Stderr, e.locale()} }
 
+// text translates a message into the printer's language without printing it.
 func (p printer) text(text i18n.Text) string { return p.locale.Text(text) }
 
 func (p printer) println(text i18n.Text) { fmt.Fprintln(p, p.text(text)) }
@@ -39,10 +42,12 @@ func yesNo(is bool) i18n.Text {
 	return i18n.T("command.no", "no")
 }
 
+// attachmentCount returns a translatable phrase such as "3 attachments".
 func attachmentCount(count int) i18n.Text {
 	return i18n.N("command.attachments", count, "{{.count}} attachment", "{{.count}} attachments")
 }
 
+// pendingEditCount returns a translatable phrase such as "3 pending edits".
 func pendingEditCount(count int) i18n.Text {
 	return i18n.N("command.pendingEdits", count, "{{.count}} pending edit", "{{.count}} pending edits")
 }

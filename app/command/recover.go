@@ -283,6 +283,7 @@ func writeRecoveryKeyFile(file, key string) error {
 	)
 }
 
+// printRecoveryKey prints the cluster's recovery key, with the advice to write it down because it is not shown again.
 func printRecoveryKey(w printer, key string) {
 	w.println(i18n.T(
 		"command.recoveryKey",

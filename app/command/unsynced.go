@@ -55,6 +55,7 @@ func (e *environment) fetchStatus(ctx context.Context) (status api.Status, err e
 	return status, err
 }
 
+// pendingEditsWarning returns the warning that count edits are not synced yet and may exist only on this device.
 func pendingEditsWarning(count int) i18n.Text {
 	return i18n.N(
 		"command.unsyncedEdits", count, "{{.count}} edit is not synced yet and may exist only on this device.",

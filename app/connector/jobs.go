@@ -64,6 +64,7 @@ func (s *supervisor) reconcileJobs(ctx context.Context) error {
 	return records.Err()
 }
 
+// stopAll stops the connector's background jobs one by one, and waits for each to end.
 func (s *supervisor) stopAll() {
 	for _, j := range s.jobs {
 		j.stopAndWait()

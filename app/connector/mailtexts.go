@@ -22,6 +22,7 @@ import (
 // replyPrefixes matches the start of a title that was taken from the subject of a reply.
 var replyPrefixes = regexp.MustCompile(`(?i)^((re|aw) ?:\s*)+`)
 
+// templates returns the notification templates of the published configuration.
 func (s *mailSender) templates() notification.Templates {
 	return peopleconfig.Wording(s.Services.Config.Published().Configuration())
 }
@@ -31,10 +32,12 @@ func (s *mailSender) language(notice *pendingNotice) string {
 	return cmp.Or(notice.to.Text(identity.FieldLanguage), s.connection.Text(identity.FieldLanguage))
 }
 
+// localize translates text into the language of the notice's recipient, or else the mailbox's, falling back to English.
 func (s *mailSender) localize(notice *pendingNotice, text i18n.Text) string {
 	return i18n.For(s.language(notice), "en").Text(text)
 }
 
+// isCustom reports whether the organisation has replaced a built-in mail template for the language in which the notice is sent.
 func (s *mailSender) isCustom(notice *pendingNotice, template string) bool {
 	return s.templates().IsCustom(s.language(notice), template)
 }

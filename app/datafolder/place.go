@@ -47,6 +47,7 @@ func readPlace(path string) (at Place, err error) {
 	return at, nil
 }
 
+// placeFile returns the path of the file that holds this device's cluster settings, such as its listen address and Raft generation.
 func (f *Folder) placeFile() string { return f.Path("device", "place.json") }
 
 // LoadPlace reads what the device remembers of its part in the cluster, such as its listen address and Raft generation. The error wraps

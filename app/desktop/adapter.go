@@ -136,8 +136,10 @@ func (a *adapter) setTheme(theme string) {
 	}
 }
 
+// position returns the window's position on the screen.
 func (a *adapter) position() (x, y int) { return runtime.WindowGetPosition(a.ctx) }
 
+// setPosition moves the window to coordinates relative to the monitor that it is on.
 func (a *adapter) setPosition(x, y int) { runtime.WindowSetPosition(a.ctx, x, y) }
 
 // toFront raises the window above all others, even if it was minimised or is on another desktop.

@@ -130,6 +130,7 @@ func (f *fileWriter) serve(handler http.Handler, r *http.Request) {
 
 func (f *fileWriter) Header() http.Header { return f.head }
 
+// WriteHeader implements http.ResponseWriter. It remembers the first status code and writes nothing to the file.
 func (f *fileWriter) WriteHeader(status int) {
 	if f.status == 0 {
 		f.status = status

@@ -23,6 +23,7 @@ func (a *adapter) monitors() []monitorBounds {
 	return nil
 }
 
+// moveTo moves the window to a position on the monitor that it is on.
 func (a *adapter) moveTo(x, y int) { a.setPosition(x, y) }
 
 // allowForeground does nothing, because on these systems a window may raise itself.

@@ -27,6 +27,7 @@ func (a *adapter) monitors() (found []monitorBounds) {
 	return found
 }
 
+// moveTo moves the window to desktop coordinates, whichever monitor it is on.
 func (a *adapter) moveTo(x, y int) { moveTo(a, x, y) }
 
 // allowForeground lets another process bring its window to the front.

@@ -104,6 +104,7 @@ func (p *portal) pageHandler(level access, handle func(*visit) error) http.Handl
 	}
 }
 
+// serveStatic serves the portal's embedded static file that the request's path names.
 func serveStatic(w http.ResponseWriter, r *http.Request) {
 	http.ServeFileFS(w, r, frontend.Portal, "portal/"+r.PathValue("file"))
 }

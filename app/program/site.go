@@ -245,6 +245,7 @@ func (s *site) prepareJobs(context.Context) error {
 	return nil
 }
 
+// provisionalNumber returns the temporary number that a record shows until the leader assigns its real one.
 func (s *site) provisionalNumber(state *record.State) string {
 	return desk.ProvisionalNumber(s.kinds, state)
 }

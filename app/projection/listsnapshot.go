@@ -47,6 +47,7 @@ type snapshotHeader struct {
 	Looked        []byte                   `cbor:"6,keyasint,omitempty"` // a scheduler.CheckCache snapshot
 }
 
+// path returns the path of the file that caches the record lists between starts.
 func (f *snapshotFile) path() string { return filepath.Join(f.folder, snapshotFileName) }
 
 // removeLeftovers deletes temporary files that a crash left behind.

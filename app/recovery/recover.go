@@ -48,6 +48,7 @@ type recovery struct {
 	beforeSalvage map[record.Space]record.Frontier // where the store stood before the Raft log was salvaged
 }
 
+// newRecovery returns the working state for one call of Recover or Restore. It opens nothing yet.
 func newRecovery(c Config) *recovery {
 	return &recovery{config: c, folder: &c.Folder}
 }

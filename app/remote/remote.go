@@ -44,6 +44,7 @@ func NewTrust(certificates string) (Trust, error) {
 	return Trust{roots}, nil
 }
 
+// tlsConfig returns client TLS settings that verify the certificate of host against the trusted root certificates.
 func (t Trust) tlsConfig(host string) *tls.Config {
 	return &tls.Config{ServerName: host, RootCAs: t.roots}
 }

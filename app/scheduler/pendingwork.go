@@ -115,6 +115,7 @@ func (q *Queue) recordIDs() []record.ID {
 	return ids
 }
 
+// remove takes a record off the queue of records that the scheduler checks for pending work.
 func (q *Queue) remove(id record.ID) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -138,6 +138,7 @@ func writeRelease(folder, release string) error {
 	return diskfile.Replace(filepath.Join(folder, releaseFile), []byte(release+"\n"), 0o600)
 }
 
+// exists reports whether a path exists. A path that cannot be examined, for example for lack of permission, counts as existing.
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return !errors.Is(err, fs.ErrNotExist)

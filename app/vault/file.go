@@ -42,6 +42,7 @@ type passphraseSeal struct {
 	Lanes     uint8  `json:"lanes"`
 }
 
+// vaultPath returns the path of the file that holds a data folder's encryption key in encrypted form.
 func vaultPath(folder string) string { return filepath.Join(folder, "device", "vault.json") }
 
 // checksum returns the SHA-256 of the file's JSON without its Checksum field.

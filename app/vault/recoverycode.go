@@ -45,6 +45,7 @@ func parseRecoveryCode(text string) ([]byte, error) {
 	return raw[:codeBytes], nil
 }
 
+// codeChecksum returns the truncated SHA-256 checksum that reveals a mistyped recovery code.
 func codeChecksum(code []byte) []byte {
 	sum := sha256.Sum256(append([]byte("holdfast recovery code"), code...))
 	return sum[:checksumBytes]

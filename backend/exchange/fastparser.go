@@ -26,6 +26,7 @@ const (
 	internedBytesMax = 64
 )
 
+// newFastParser returns a parser for the JSON lines of Holdfast's own exports, which is faster than encoding/json.
 func newFastParser() *fastParser {
 	return &fastParser{authors: map[string]record.ID{}, interned: map[string]string{}}
 }

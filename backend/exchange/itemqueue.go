@@ -16,6 +16,7 @@ type itemQueue struct {
 	queued map[record.ID]bool // referenced records that were already queued
 }
 
+// newItemQueue returns an empty queue of items to import into a space. views is used to find the records that already exist.
 func newItemQueue(space record.Space, views Views) itemQueue {
 	return itemQueue{space: space, views: views, queued: map[record.ID]bool{}}
 }

@@ -161,6 +161,7 @@ type peopleIndex struct {
 	logins    map[personRef]string
 }
 
+// newPeopleIndex returns an empty index of the names, email addresses and accounts that belong together in an imported table.
 func newPeopleIndex() peopleIndex {
 	return peopleIndex{addresses: map[string][]string{}, names: map[string]string{}, spellings: map[string]string{},
 		accounts: map[string]string{},

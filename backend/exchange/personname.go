@@ -30,6 +30,7 @@ func parsePerson(cell string) personRef {
 	return personRef{name: givenNameFirst(cell)}
 }
 
+// isAddress reports whether text is a bare email address, without a display name or angle brackets.
 func isAddress(text string) bool {
 	parsed, err := mail.ParseAddress(text)
 	return err == nil && parsed.Address == text

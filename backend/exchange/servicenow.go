@@ -247,4 +247,5 @@ func (l *Log) title(row *logRow) string {
 	return strings.Join(parts, " · ")
 }
 
+// stamp converts a time to the timestamp type that records store.
 func stamp(at time.Time) clock.Stamp { return clock.At(at) }

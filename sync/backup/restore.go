@@ -212,6 +212,11 @@ func trialRestore(ctx context.Context, file string, key age.Identity, scratch st
 // trialSigner is the throwaway device of a trial restore. It writes no edits.
 type trialSigner struct{ key ed25519.PrivateKey }
 
-func (s trialSigner) ID() record.DeviceID          { return record.DeviceOf(s.PublicKey()) }
-func (s trialSigner) Sign(message []byte) []byte   { return ed25519.Sign(s.key, message) }
+// ID returns the id of the throwaway device that verifies a backup by restoring it, derived from its public key.
+func (s trialSigner) ID() record.DeviceID { return record.DeviceOf(s.PublicKey()) }
+
+// Sign signs a message with the throwaway Ed25519 key of a test restore.
+func (s trialSigner) Sign(message []byte) []byte { return ed25519.Sign(s.key, message) }
+
+// PublicKey returns the public half of the throwaway key of a test restore.
 func (s trialSigner) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.PublicKey) }

@@ -9,6 +9,7 @@ import (
 	"holdfast/sync/session"
 )
 
+// timeOf converts Unix milliseconds to a time in UTC.
 func timeOf(milliseconds int64) time.Time { return time.UnixMilli(milliseconds).UTC() }
 
 // countSection reads the rest of a section and adds its messages to counts, without importing them.

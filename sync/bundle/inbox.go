@@ -136,6 +136,7 @@ func (i *Inbox) storePart(path string, part *Part) (bool, error) {
 	return true, diskfile.SyncFolder(folder)
 }
 
+// partFileName returns the name under which one part of a split offline bundle is stored, such as "2.part".
 func partFileName(number int) string { return strconv.Itoa(number) + ".part" }
 
 // readMarkerName returns the name of the file that marks a part as imported.

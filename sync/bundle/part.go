@@ -139,6 +139,7 @@ func alteredError(why string) error {
 		)}
 }
 
+// truncatedError returns the error for a part of an offline bundle whose file is incomplete.
 func truncatedError() error {
 	return fault.New(
 		Truncated, "bundle.part",

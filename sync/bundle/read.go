@@ -71,6 +71,7 @@ func Inspect(ctx context.Context, cfg Config, from io.ReadSeeker) (Part, Inspect
 	return part, inspection, nil
 }
 
+// notForThisDeviceError returns the error for an offline bundle in which nothing is encrypted for this device.
 func notForThisDeviceError() error {
 	return fault.New(
 		NotForThisDevice,

@@ -107,6 +107,7 @@ func (se *Service) SetSearching(on bool) {
 	}
 }
 
+// isSearching reports whether multicast queries for nearby devices are switched on.
 func (se *Service) isSearching() bool {
 	se.mu.Lock()
 	defer se.mu.Unlock()

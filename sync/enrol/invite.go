@@ -233,6 +233,7 @@ func checkAddresses(addresses []string) error {
 	return nil
 }
 
+// inviteEncoding returns the unpadded base32 encoding in which invitations are written as text.
 func inviteEncoding() *base32.Encoding {
 	return base32.NewEncoding(inviteAlphabet).WithPadding(base32.NoPadding)
 }

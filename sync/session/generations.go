@@ -42,11 +42,22 @@ func validateStatements(statements [][]byte) string {
 // noRecoveries is a Generations that knows of no recovery and never learns of one.
 type noRecoveries struct{}
 
-func (noRecoveries) Statements() [][]byte                             { return nil }
-func (noRecoveries) Learn(context.Context, [][]byte) error            { return nil }
-func (noRecoveries) Generation() uint64                               { return 0 }
-func (noRecoveries) IsAbandoned(record.Frontier) bool                 { return false }
-func (noRecoveries) NextGeneration(record.Frontier) uint64            { return 0 }
+// Statements returns nil, because there are no signed statements of cluster recoveries to pass on.
+func (noRecoveries) Statements() [][]byte { return nil }
+
+// Learn ignores a peer's statements of cluster recoveries.
+func (noRecoveries) Learn(context.Context, [][]byte) error { return nil }
+
+// Generation returns 0, which means that the cluster was never recovered.
+func (noRecoveries) Generation() uint64 { return 0 }
+
+// IsAbandoned returns false, because only a cluster recovery abandons commits.
+func (noRecoveries) IsAbandoned(record.Frontier) bool { return false }
+
+// NextGeneration returns 0, because no cluster recovery starts a new generation at any frontier.
+func (noRecoveries) NextGeneration(record.Frontier) uint64 { return 0 }
+
+// LastCommonCommit returns 0, because there is no recovered history to compare the frontier with.
 func (noRecoveries) LastCommonCommit(record.Frontier) (commit uint64) { return 0 }
 
 // learnRecoveries stores the peer's recovery statements and advances each space into any generation that starts at its frontier. It

@@ -59,6 +59,7 @@ type spaceState struct {
 	sink  Sink
 }
 
+// newSpaceState returns a session's initial sync progress for one space, with nothing sent to or confirmed by the peer.
 func newSpaceState(space record.Space) *spaceState {
 	return &spaceState{
 		space:          space,

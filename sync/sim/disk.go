@@ -32,6 +32,7 @@ const (
 
 var errPowerCut = errors.New("the power is gone")
 
+// newDisk returns a simulated disk that can fill up or lose power. The seed determines which data a power cut loses.
 func newDisk(seed uint64) *disk {
 	return &disk{random: rand.New(newRandomSource(seed).from), synced: map[string]int64{}}
 }

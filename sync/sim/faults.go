@@ -139,6 +139,7 @@ func (f faults) toggleFullDisk() error {
 	return nil
 }
 
+// freeDisk ends a simulated shortage of disk space on a device.
 func (f faults) freeDisk(d *device) error {
 	f.tracef("the disk of %s has room again", d.name)
 	d.disk.limitedSpace = 0

@@ -40,6 +40,7 @@ type assignment struct {
 	seen  []record.EditID
 }
 
+// newModel returns an empty reference model of the merge rules, against which the simulation checks the committed records.
 func newModel() *model {
 	return &model{
 		sets: map[fieldKey][]assignment{}, adds: map[fieldKey]map[string][]record.EditID{}, removed: map[fieldKey]map[setAddition]bool{},

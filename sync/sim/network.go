@@ -26,6 +26,7 @@ type endpoint struct {
 	link    *link
 }
 
+// peer returns the other end of this endpoint's simulated connection.
 func (e *endpoint) peer() *endpoint {
 	if e.link.ends[0] == e {
 		return e.link.ends[1]
@@ -254,6 +255,7 @@ func (n network) isExpectedError(e *endpoint, err error) bool {
 	return n.isExpectedDiskFull(e.device, err)
 }
 
+// pollRandomDevice lets the sync sessions of a random device look for local changes and send them to their peers.
 func (n network) pollRandomDevice() error { return n.poll(pick(n.world, n.devices)) }
 
 // poll tells a device's sessions that its replica may have changed, sends what they return, and cuts the links whose session ended.

@@ -51,13 +51,16 @@ type recovery struct {
 	lostNumbers     map[record.ID]map[string]bool    // former numbers that may have been lost with a device's data
 }
 
+// newRecovery returns the state that tracks a run's cluster recoveries, with a signing key derived from the seed.
 func newRecovery(seed uint64) recovery {
 	return recovery{authority: memory.Key(fmt.Sprint("authority", seed)), formerNumbers: map[record.ID]map[string]bool{},
 		lostNumbers: map[record.ID]map[string]bool{}, beforeIsolation: map[record.Space]record.Frontier{}, tail: map[record.Hash]bool{}}
 }
 
+// hasHappened reports whether the Raft cluster has been through a disaster recovery in this run.
 func (r *recovery) hasHappened() bool { return len(r.signed) > 0 }
 
+// verify reports whether a message was signed by the simulated cluster's authority, which signs recovery statements.
 func (r *recovery) verify(message, signature []byte) bool {
 	return ed25519.Verify(r.authority.Public().(ed25519.PublicKey), message, signature)
 }
@@ -336,6 +339,7 @@ func (w *world) collectAbandonedNumbers(d *device, into map[record.ID]map[string
 	return nil
 }
 
+// addNumber adds a number, such as a ticket number, to the set of numbers that a record has had.
 func addNumber(numbers map[record.ID]map[string]bool, id record.ID, number string) {
 	if numbers[id] == nil {
 		numbers[id] = map[string]bool{}

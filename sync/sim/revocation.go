@@ -19,6 +19,7 @@ type revocation struct {
 	uncreated map[record.ID]bool
 }
 
+// newRevocation returns the empty state that tracks the one device that a run may revoke, and the consequences for its edits.
 func newRevocation() revocation {
 	return revocation{plannedAt: map[record.Hash][]uint64{}, unsynced: map[*savedEdit]bool{}, uncreated: map[record.ID]bool{}}
 }

@@ -42,6 +42,7 @@ type savedEdit struct {
 	possiblyLost bool
 }
 
+// newLedger returns an empty list of the edits that simulated users were told are saved, and which therefore must not be lost.
 func newLedger() ledger {
 	return ledger{records: map[record.Space][]record.ID{}}
 }
@@ -124,6 +125,7 @@ func (u users) addToLedger(entry *savedEdit, saved *record.Edit) {
 	u.tracef("%s writes %s: %s of %s", entry.by.name, shortID(entry.id), entry.op, entry.record.String()[:8])
 }
 
+// has reports whether an edit with the same id and hash is listed as acknowledged to a user.
 func (l *ledger) has(saved *record.Edit) bool {
 	return slices.ContainsFunc(l.edits, func(e *savedEdit) bool { return e.id == saved.ID && e.hash == saved.Sealed.Hash() })
 }
@@ -150,6 +152,7 @@ func (s *unacknowledgedSave) matches(e *record.Edit) bool {
 	})
 }
 
+// shortID abbreviates an edit id for traces and errors, as device prefix, incarnation number and sequence.
 func shortID(id record.EditID) string {
 	return fmt.Sprintf("%s.%x.%d", id.Device.String()[:6], id.Number, id.Sequence)
 }
@@ -180,6 +183,7 @@ func (u users) newID() record.ID {
 	return id
 }
 
+// uniqueValue advances a counter and returns a text such as "value 7", which is unique within the run.
 func (u users) uniqueValue() record.Value {
 	u.ledger.valueCount++
 	return record.Text(fmt.Sprintf("value %d", u.ledger.valueCount))
@@ -280,6 +284,7 @@ var contendedMutations = []func(w *world, e *savedEdit, v *record.State) record.
 
 const contendedTag = "tag 0"
 
+// addTag returns a mutation that adds the one tag that simulated users add and remove concurrently to provoke conflicts.
 func addTag(*world, *savedEdit, *record.State) record.Mutation {
 	return record.Mutation{Op: record.OpAdd, Field: "tags", Value: record.Text(contendedTag)}
 }

@@ -103,6 +103,7 @@ type world struct {
 	convergedOnce bool // healing has converged once, so every surviving edit is back
 }
 
+// newWorld returns the initial state of a simulation run, with a seeded random source, a fixed start time and no devices yet.
 func newWorld(ctx context.Context, cfg Config) *world {
 	return &world{
 		ctx: ctx, seed: cfg.Seed, rand: rand.New(rand.NewPCG(cfg.Seed, 7)), dir: cfg.Dir,
@@ -194,6 +195,7 @@ var events = []struct {
 // chance returns true with a probability given in percent.
 func (w *world) chance(percent int) bool { return w.rand.IntN(100) < percent }
 
+// pick returns a random element, using the simulation's seeded random source.
 func pick[T any](w *world, from []T) T { return from[w.rand.IntN(len(from))] }
 
 // nodes returns the devices that are active in a Raft cluster.
@@ -201,10 +203,12 @@ func (w *world) nodes() []*device {
 	return slices.DeleteFunc(slices.Clone(w.devices), func(d *device) bool { return d.activeIn == nil })
 }
 
+// desktops returns the simulated devices that are not Raft nodes.
 func (w *world) desktops() []*device {
 	return slices.DeleteFunc(slices.Clone(w.devices), func(d *device) bool { return d.node })
 }
 
+// tracef appends a formatted line with the simulated time to the run's trace. It prints nothing.
 func (w *world) tracef(format string, args ...any) {
 	w.trace = append(w.trace, fmt.Sprintf("%s  ", w.now.Format("15:04:05"))+fmt.Sprintf(format, args...))
 }

@@ -84,6 +84,7 @@ func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now t
 	return checkExpiry(peer, now)
 }
 
+// revokedError returns the error with which a connection is refused because the named device has been revoked.
 func revokedError(device string) error {
 	return fault.New(
 		enrol.DeviceRevoked,

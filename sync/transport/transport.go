@@ -121,6 +121,7 @@ func checkExpected(peer enrol.Identity, protocol string, own, expect record.Devi
 	return nil
 }
 
+// notANodeError returns the error for a Raft connection in which one of the two devices is a desktop instead of a node.
 func notANodeError(op string) error {
 	return fault.New(
 		fault.Forbidden, op,

@@ -55,6 +55,7 @@ var contestants = []struct {
 
 var errNotInstalled = errors.New("it is not installed")
 
+// main benchmarks Holdfast against SQLite, PouchDB and Fossil on the same tickets, and prints the results.
 func main() {
 	r := benchmark{out: json.NewEncoder(os.Stdout)}
 	flag.StringVar(&r.program, "program", "build/bin/holdfast", "the program to measure")

@@ -56,6 +56,7 @@ func (s *sqliteShell) execute(statements string) (rows int, err error) {
 	return rows, errors.Join(s.out.Err(), errors.New("sqlite3 ended"))
 }
 
+// close closes the input of the SQLite process and waits for it to exit.
 func (s *sqliteShell) close() error { return errors.Join(s.in.Close(), s.process.Wait()) }
 
 func quoteSQL(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }

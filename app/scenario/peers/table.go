@@ -80,6 +80,7 @@ func (g goal) text(unit string) string {
 	return strings.Join(wanted, ", ")
 }
 
+// verdict returns "reached" or "MISSED" for a benchmark goal in the results table.
 func verdict(met bool) string {
 	if met {
 		return "reached"

@@ -96,6 +96,7 @@ func readTerms(files fs.FS, folder string) *termTable {
 	return table
 }
 
+// glob returns the names of the files that match pattern. It panics if the pattern is malformed.
 func glob(files fs.FS, pattern string) []string {
 	names, err := fs.Glob(files, pattern)
 	mustRead(pattern, err)

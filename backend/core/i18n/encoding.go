@@ -23,6 +23,7 @@ func (t Text) Encode() string {
 	return string(encoded)
 }
 
+// stored converts the text and its arguments to their serialisable form. name is its name as an argument, or "" at the top level.
 func (t Text) stored(name string) storedText {
 	s := storedText{Name: name, Kind: t.kind, ID: t.id, Text: t.text, Singular: t.singular, Number: t.number}
 	for _, a := range t.arguments {

@@ -259,6 +259,7 @@ func (c *Configuration) SLAChoices() []Choice {
 	return choices
 }
 
+// levelChoices converts the levels of a scale, such as priority, to the options of a choice field.
 func levelChoices(levels []priority.Level) []Choice {
 	choices := make([]Choice, len(levels))
 	for i, l := range levels {

@@ -178,6 +178,7 @@ func sortByTypeAndHash(objects map[plumbing.Hash]packObject) []plumbing.Hash {
 	return order
 }
 
+// invalidPackError returns the error for a git packfile of published configuration that fails validation.
 func invalidPackError(why string) error {
 	return fault.New(
 		fault.Invalid, "config.Unpack",

@@ -124,4 +124,5 @@ func commitLinks(content []byte) ([]link, error) {
 	return links, nil
 }
 
+// isHash reports whether text is a git object hash of 40 lower-case hexadecimal digits.
 func isHash(text string) bool { return len(text) == 40 && strings.Trim(text, "0123456789abcdef") == "" }

@@ -297,6 +297,7 @@ func (r *Repository) RestoreBranch(ctx context.Context, branch string) (Hash, er
 // backupFolder returns the folder beside the repository in which BackUpBranch stores its files.
 func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".git") + BackupSuffix }
 
+// backupFile returns the path of the file beside the git repository that holds a branch's backup.
 func (r *Repository) backupFile(branch string) string { return filepath.Join(r.backupFolder(), branch) }
 
 // legacyBackupFile is where older releases stored the backup.

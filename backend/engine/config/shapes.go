@@ -409,6 +409,7 @@ func runbookShape() Shape {
 	)
 }
 
+// weekdays returns the lower-case English names of all seven days, from Monday to Sunday.
 func weekdays() []string {
 	return []string{"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"}
 }

@@ -209,6 +209,7 @@ func newRowSet(rows *roaring.Bitmap) rowSet {
 	return set
 }
 
+// has reports whether the row with the number at is in the set.
 func (s rowSet) has(at uint32) bool {
 	word := int(at / 64)
 	return word < len(s) && s[word]&(1<<(at%64)) != 0

@@ -29,6 +29,7 @@ const (
 	headerBytes   = dueOffset + 8
 )
 
+// id returns the id of the row's record without unpacking the rest of the row.
 func (p packedRow) id() record.ID { return record.ID([]byte(p[:idBytes])) }
 
 // stamp reads the big-endian stamp at a byte offset in the header.

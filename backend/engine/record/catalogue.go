@@ -50,6 +50,7 @@ func (c Catalogue) Understands(e *Edit) bool {
 	return true
 }
 
+// errInvalidCatalogue returns the error for incorrectly defined record types, with a formatted detail.
 func errInvalidCatalogue(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid, "record.Check",

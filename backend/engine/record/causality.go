@@ -121,6 +121,7 @@ func newSeenSet(ids []EditID) seenSet {
 	return s
 }
 
+// has reports whether an edit is among those that the author of a mutation had seen.
 func (s *seenSet) has(id EditID) bool {
 	if s.set != nil {
 		_, ok := s.set[id]

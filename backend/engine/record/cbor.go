@@ -47,14 +47,17 @@ func appendText(out []byte, key byte, text string) []byte {
 	return append(appendHead(append(out, key), majorText, uint64(len(text))), text...)
 }
 
+// appendBytes appends a map entry with a byte string value. key must be less than 24.
 func appendBytes(out []byte, key byte, b []byte) []byte {
 	return append(appendHead(append(out, key), majorBytes, uint64(len(b))), b...)
 }
 
+// appendUint appends a map entry with an unsigned integer value. key must be less than 24.
 func appendUint(out []byte, key byte, n uint64) []byte {
 	return appendHead(append(out, key), majorUint, n)
 }
 
+// appendValue appends a map entry whose value is already encoded as CBOR. key must be less than 24.
 func appendValue(out []byte, key byte, v Value) []byte { return append(append(out, key), v...) }
 
 // appendInt appends a map entry with a signed integer value.
@@ -141,6 +144,7 @@ func (r *cborReader) text() string {
 	return string(raw)
 }
 
+// uint reads an unsigned integer. A null counts as 0, and any other item marks the reader as failed.
 func (r *cborReader) uint() uint64 { return r.expect(majorUint) }
 
 // int reads a signed integer that fits into 64 bits.

@@ -235,6 +235,7 @@ func (u *unpacker) redaction() *Redaction {
 	return r
 }
 
+// hash reads the next 32 bytes of the input as a hash.
 func (u *unpacker) hash() (h Hash) {
 	copy(h[:16], u.take(16))
 	copy(h[16:], u.take(16))

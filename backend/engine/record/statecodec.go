@@ -82,6 +82,7 @@ func DecodeState(raw []byte) (*State, error) {
 	return s, nil
 }
 
+// errDamaged returns the fault.Corrupt error for a stored record that cannot be decoded.
 func errDamaged(op string) error {
 	return fault.New(
 		fault.Corrupt, op,

@@ -53,6 +53,7 @@ func (e *evaluation) updateUniqueField(s *State, name string) error {
 	return nil
 }
 
+// containsValue reports whether one of a field's stored values equals value, whoever wrote it.
 func containsValue(values []Held, value Value) bool {
 	return slices.ContainsFunc(values, func(h Held) bool { return h.Value.Equal(value) })
 }

@@ -33,6 +33,7 @@ const flushWords = 2_000_000
 // maxBacklogFactor limits a memtable to this multiple of flushWords while the previous one is still being flushed.
 const maxBacklogFactor = 3
 
+// newMemtable returns an empty in-memory part of the search index, which receives new documents until it is written to disk.
 func newMemtable() *memtable {
 	return &memtable{docTable: newDocTable(0), termNumbers: map[string]uint32{}}
 }

@@ -51,6 +51,7 @@ func (s *segment) readPositions(e postingsRef, into []byte) ([]byte, error) {
 // footerBytes is the size of the three offsets that end a segment file.
 const footerBytes = 3 * 8
 
+// segmentPath returns the path of the file that holds a numbered segment of the search index.
 func segmentPath(dir string, number uint64) string {
 	return filepath.Join(dir, strconv.FormatUint(number, 10)+".shelf")
 }

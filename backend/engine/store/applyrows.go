@@ -153,6 +153,7 @@ func (s *Store) finishApply(a *applier, at RaftPosition) error {
 	return nil
 }
 
+// sortedUniqueIDs sorts ids and removes duplicates in place, and returns the shortened slice.
 func sortedUniqueIDs(ids []record.ID) []record.ID {
 	slices.SortFunc(ids, compareIDs)
 	return slices.Compact(ids)

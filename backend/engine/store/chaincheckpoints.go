@@ -64,6 +64,7 @@ func (r *reader) checkpointBefore(space record.Space, before uint64, checkpoints
 	return 0, record.Hash{}, nil
 }
 
+// checkpoint returns the key under which the chain hash after this commit is cached. number is the commit's number.
 func (c *Commit) checkpoint(number uint64) chainCheckpoint {
 	return chainCheckpoint{number, c.Generation, c.Time, c.Sealed.Hash()}
 }

@@ -281,6 +281,7 @@ func (w *writeSet) put(key, value []byte) {
 	w.bytes += len(key) + len(value) + 32
 }
 
+// remove adds the deletion of a key to the set. The row is deleted when the set is written.
 func (w *writeSet) remove(key []byte) {
 	w.rows = append(w.rows, Row{Key: key})
 	w.bytes += len(key) + 32

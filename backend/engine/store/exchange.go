@@ -112,6 +112,7 @@ func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, inclu
 	return out, r.db.readFault(err, op)
 }
 
+// errLogTrimmed returns the error for a request for commits that were already trimmed from a space's log, so that a snapshot is needed.
 func errLogTrimmed(op string, from uint64, space record.Space) error {
 	return fault.New(
 		Trimmed, op,

@@ -144,6 +144,7 @@ func (r *reader) referencedBlobsIn(space record.Space) (refs []BlobRef, err erro
 	return refs, r.db.readFault(err, "store.Blobs.Named")
 }
 
+// isIndexBuilt reports whether the index of blobs that edits reference but this device lacks has been built.
 func (b *Blobs) isIndexBuilt() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -33,6 +33,7 @@ type pendingSet struct {
 	count   int
 }
 
+// newPendingSet returns an empty in-memory index of the edits that are not committed yet.
 func newPendingSet() *pendingSet {
 	return &pendingSet{
 		tails:   map[spaceIncarnation][]*record.Edit{},

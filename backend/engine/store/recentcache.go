@@ -19,6 +19,7 @@ func (r *recentCache) find(id record.ID) *record.State {
 	return r.older[id]
 }
 
+// drop evicts a record from the cache of recently committed records.
 func (r *recentCache) drop(id record.ID) {
 	delete(r.newer, id)
 	delete(r.older, id)

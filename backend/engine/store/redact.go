@@ -383,6 +383,7 @@ func (b *Blobs) isRedacted(h record.Hash) bool {
 	return b.redacted[h]
 }
 
+// errBlobErased returns the error for an attempt to attach a file again that was erased permanently.
 func errBlobErased(op string) error {
 	return fault.New(fault.Forbidden, op, i18n.T("store.blobErased", "This file was erased permanently, so it cannot be attached again."))
 }

@@ -198,6 +198,7 @@ func (s *viewScan) fail(err error) {
 	s.stopOnce.Do(func() { close(s.stop) })
 }
 
+// firstError returns the first error that occurred in this concurrent scan of all records, or nil.
 func (s *viewScan) firstError() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

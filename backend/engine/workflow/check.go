@@ -203,6 +203,7 @@ func (c *checker) reachableFrom(starts []string, ends func(Transition) (from, to
 	return reached
 }
 
+// phaseNames returns the names of the phases into which workflow states are grouped, such as open, paused and closed.
 func phaseNames() []string {
 	names := make([]string, 0, len(Phases()))
 	for _, p := range Phases() {

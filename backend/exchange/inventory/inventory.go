@@ -195,6 +195,7 @@ func (r *agentReport) addSecurityFields(device Row) {
 	}
 }
 
+// collapseSpaces trims text and replaces each run of white space with one space.
 func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // set stores a value with its white space collapsed. A blank value leaves the row unchanged.

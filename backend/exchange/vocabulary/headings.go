@@ -79,6 +79,7 @@ func Headings(kind, heading string) []string {
 	return slices.Concat(listOrNil(governanceHeadings[kind][plain]), german, otherFields[plain], listOrNil(ticketHeadings[plain]))
 }
 
+// listOrNil returns a slice that holds only field, or nil if field is empty.
 func listOrNil(field string) []string {
 	if field == "" {
 		return nil

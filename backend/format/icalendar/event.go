@@ -37,6 +37,7 @@ type occurrence struct {
 	length time.Duration
 }
 
+// end returns when this occurrence of a calendar event ends: its start plus its length.
 func (o occurrence) end() moment { return o.start.add(o.length) }
 
 // readEvent converts a VEVENT into an event with its start, length, recurrence rules and exceptions. It returns nil for an event

@@ -290,4 +290,5 @@ func escapeFragment(text string) string {
 	return lead + markdown.Escape(words) + trail
 }
 
+// imageMarkdown returns a Markdown image without alternative text, whose address is the placeholder.
 func imageMarkdown(placeholder string) string { return "![](" + placeholder + ")" }

@@ -192,6 +192,7 @@ func (m *markdownWriter) textOf(node *ast.Text) string {
 	return html.UnescapeString(resolved.String())
 }
 
+// plainText joins pieces of styled text into one string without their formatting.
 func plainText(runs []run) string {
 	var all strings.Builder
 	for _, r := range runs {

@@ -19,6 +19,7 @@ type Planned struct {
 	Emergency   bool
 }
 
+// hasDates reports whether the change has a planned start and a later planned end.
 func (p *Planned) hasDates() bool { return !p.Start.IsZero() && p.Start.Before(p.End) }
 
 // Reason is the cause of a schedule conflict.
@@ -52,6 +53,7 @@ type Window struct {
 	AssetFilter func(record.ID) bool // selects the assets that the window applies to; nil means all
 }
 
+// appliesTo reports whether the maintenance window or blackout covers an asset. One without a filter covers all assets.
 func (w *Window) appliesTo(asset record.ID) bool { return w.AssetFilter == nil || w.AssetFilter(asset) }
 
 // Schedule is the change schedule against which a change is checked for conflicts.

@@ -175,6 +175,7 @@ func OfferMetrics(kinds record.Catalogue, known metrics.Catalogue) {
 	}
 }
 
+// metricChoices returns the name and label of each report metric as the options of a choice field.
 func metricChoices(known metrics.Catalogue) (choices []record.Choice) {
 	for _, metric := range known {
 		choices = append(choices, record.Choice{Key: metric.Name, Label: metric.Label.String()})

@@ -64,6 +64,7 @@ type historyGenerator struct {
 	workdays []time.Time
 }
 
+// pick returns a random one of the values, using the generator's random source.
 func pick[T any](c *historyGenerator, from ...T) T { return from[c.random.IntN(len(from))] }
 
 // fieldsOf builds an ordered list of fields from alternating names and values.
@@ -74,8 +75,10 @@ func fieldsOf(pairs ...any) (fields yaml.MapSlice) {
 	return fields
 }
 
+// personKey returns the key that identifies the n-th generated person in the sample data, such as "person-7".
 func personKey(n int) string { return "person-" + strconv.Itoa(n) }
 
+// computerKey returns the key that identifies the n-th generated computer in the sample data, such as "computer-7".
 func computerKey(n int) string { return "computer-" + strconv.Itoa(n) }
 
 // agentKey returns the sample key of the agent who works for a team at the site with the given index.
@@ -146,6 +149,7 @@ func (g *historyGenerator) budgets() (records []sampleRecord) {
 // computerCount returns how many laptops to generate: one for each person, or one for every ten tickets if that is more.
 func (g *historyGenerator) computerCount() int { return max(pastPeople, g.tickets/10) }
 
+// computerName returns the host name of the n-th sample computer, made of its site and a number, such as "lyo-nb-107".
 func (g *historyGenerator) computerName(n int) string {
 	return fmt.Sprintf("%s-nb-%d", strings.ToLower(g.sites[n%pastPeople%pastSites]), 100+n)
 }

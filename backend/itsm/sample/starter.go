@@ -194,6 +194,7 @@ func (s *starter) addArticles() error {
 	return nil
 }
 
+// serviceRefs returns references to the starter pack's service records that have the given keys.
 func (s *starter) serviceRefs(keys []string) []record.Value {
 	var values []record.Value
 	for _, key := range keys {

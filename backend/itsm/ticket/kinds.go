@@ -52,10 +52,12 @@ func Kinds() []record.Kind {
 // IsTicket reports whether a kind is an incident or a request.
 func IsTicket(kind string) bool { return kind == Incident || kind == Request }
 
+// majorField returns the definition of the flag that marks a major incident.
 func majorField() record.Definition {
 	return record.Definition{Name: FieldMajor, Label: "Major incident", Rule: record.RuleRegister, Type: record.TypeFlag}
 }
 
+// paperNumberField returns the definition of the unique field that holds the form number of an incident first logged on paper.
 func paperNumberField() record.Definition {
 	return record.Definition{
 		Name: FieldPaperNumber, Label: "Paper form number", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true,

@@ -69,6 +69,7 @@ type dueCalculator struct {
 	explanation Explanation
 }
 
+// newDueCalculator returns a calculator for the due time of an SLA that runs from start in a business calendar, excluding pauses.
 func newDueCalculator(c *Calendar, start time.Time, pauses []Span) *dueCalculator {
 	return &dueCalculator{
 		calendar: c, pauses: normalizePauses(start, pauses),

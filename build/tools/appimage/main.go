@@ -25,6 +25,7 @@ const help = `Holdfast's AppImage unpacks itself once into the folder holdfast-a
   --help               Holdfast's own commands
 `
 
+// main unpacks the AppImage into the user's cache folder if necessary and starts Holdfast, or handles an --appimage- option.
 func main() {
 	if err := run(os.Args[1:]); err != nil {
 		fmt.Fprintf(os.Stderr, "Holdfast's AppImage cannot start: %v.\n", err)

@@ -21,6 +21,7 @@ import (
 	"time"
 )
 
+// main runs the selected Go benchmarks and prints their results, or only lists them with -list. It exits with 1 on a failure.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	only := flag.String("only", "", "take only the measurements whose name or package contains this text")

@@ -76,6 +76,7 @@ func encodeSVG() []byte {
 	return out.Bytes()
 }
 
+// String returns the colour in the form #rrggbb.
 func (c rgb) String() string { return fmt.Sprintf("#%02x%02x%02x", c.r, c.g, c.b) }
 
 // samplesPerSide is the number of anti-aliasing samples along each side of a pixel.
@@ -112,6 +113,7 @@ func colourAt(p point) (c rgb, inside bool) {
 	return c, true
 }
 
+// isInRoundedSquare reports whether a point lies inside the rounded square that forms the logo's background.
 func isInRoundedSquare(p point) bool {
 	low, high := margin+cornerRadius, canvasSize-margin-cornerRadius
 	dx := math.Max(math.Max(low-p.x, p.x-high), 0)

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 )
 
+// main draws Holdfast's logo and writes it into the repository as SVG, PNG, ICO and ICNS files.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	flag.Parse()

@@ -17,6 +17,7 @@ type finding struct {
 	message string
 }
 
+// String formats a rule violation as "path:line: message", or without the line if it has none.
 func (f finding) String() string {
 	if f.line == 0 {
 		return f.path + ": " + f.message

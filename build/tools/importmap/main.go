@@ -16,6 +16,7 @@ import (
 	"strings"
 )
 
+// main checks the repository against its import and style rules, prints each violation, and exits with 1 if there is any.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	flag.Parse()

@@ -23,6 +23,7 @@ type packageSurvey struct {
 	methods    map[string]int  // by folder and type, as in storeType
 }
 
+// newPackageSurvey returns an empty tally of which packages have a doc comment and how many methods each type has.
 func newPackageSurvey() *packageSurvey {
 	return &packageSurvey{documented: map[string]bool{}, methods: map[string]int{}}
 }

@@ -38,6 +38,7 @@ func isExplanatoryComment(line string) bool {
 	return comment && len(strings.Fields(line)) >= 5
 }
 
+// isCode reports whether a file's extension is that of Go, TypeScript or a shell script.
 func isCode(file string) bool {
 	switch path.Ext(file) {
 	case ".go", ".ts", ".tsx", ".sh":
@@ -46,6 +47,7 @@ func isCode(file string) bool {
 	return false
 }
 
+// isScript reports whether a file's extension is that of TypeScript or JavaScript. Shell scripts do not count.
 func isScript(file string) bool {
 	ext := path.Ext(file)
 	return ext == ".ts" || ext == ".tsx" || ext == ".js" || ext == ".mjs"

@@ -17,6 +17,7 @@ import (
 // localesFolder holds one folder for each language.
 const localesFolder = "build/locales"
 
+// main checks the translations against the messages in the Go source or, with -new, creates the folder of a new language.
 func main() {
 	root := flag.String("root", ".", "the repository's top folder")
 	tag := flag.String("new", "", "create the folder of this language, such as fr, from the English texts")
@@ -49,6 +50,7 @@ func run(root, newTag string, out io.Writer) error {
 // report collects problems, each with the place where it was found.
 type report []string
 
+// addf adds a formatted problem to the report, prefixed with place, the file or source position where it was found.
 func (r *report) addf(place, format string, args ...any) {
 	*r = append(*r, place+": "+fmt.Sprintf(format, args...))
 }

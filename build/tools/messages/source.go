@@ -16,6 +16,7 @@ import (
 // wording holds a message's templates by plural form. A message without a count has only the form "".
 type wording map[string]string
 
+// isPlural reports whether a message has plural forms that depend on a count, instead of a single template.
 func (w wording) isPlural() bool {
 	_, isSimple := w[""]
 	return !isSimple

@@ -11,6 +11,7 @@ import (
 	"os"
 )
 
+// main writes one file with the licences of all third-party code in the programs that the arguments name.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	output := flag.String("o", "third-party-licences.txt", "file to write")

@@ -29,6 +29,7 @@ type options struct {
 	wait    time.Duration
 }
 
+// main runs the smoke test of the native window: it starts the desktop program on a virtual display and checks its first screen.
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

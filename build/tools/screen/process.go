@@ -90,6 +90,7 @@ func (p *program) Write(b []byte) (int, error) {
 	return p.log.Write(b)
 }
 
+// output returns what the desktop program under test has printed so far.
 func (p *program) output() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

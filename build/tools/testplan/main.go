@@ -21,6 +21,7 @@ import (
 	"strings"
 )
 
+// main prints the Go packages or the test name pattern that build/test.sh asks for, such as the slow or the affected ones.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	flag.Parse()

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
+// main type-checks all of the module's packages for the platform in GOOS and GOARCH, without compiling them.
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	flag.Parse()

@@ -87,6 +87,7 @@ const isNumberingStopped = (status: SyncStatus): boolean =>
 
 const hasNoPeers = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
 
+/** Returns the status text of a device's first sync: the percentage of records received, then that history is loading. */
 function initialSyncLabel(t: Catalogue, { records, of }: InitialSyncProgress): string {
   return records < of
     ? t.frame.chip.initialSync({ percent: Math.floor((100 * records) / of) })

@@ -66,6 +66,7 @@ export function countDiffLines(lines: readonly DiffedLine[]): { added: number; r
   return { added: lines.filter((one) => one.op === '+').length, removed: lines.filter((one) => one.op === '-').length };
 }
 
+/** Returns how many leading elements all the lists have in common. */
 function commonPrefixLength(parts: readonly (readonly string[])[]): number {
   const [first = []] = parts;
   const end = first.findIndex((part, i) => parts.some((one) => one[i] !== part));

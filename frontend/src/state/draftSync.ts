@@ -138,6 +138,7 @@ export async function fetchDrafts(signal?: AbortSignal): Promise<void> {
 /** The key prefix of the drafts that earlier versions kept in the browser's storage. */
 const legacyPrefix = 'draft:';
 
+/** Reports whether a value is a timestamped draft in the form that earlier versions kept in the browser's storage. */
 function isLegacyDraft(value: unknown): value is { at: number; value: unknown } {
   return (
     typeof value === 'object' && value !== null && 'at' in value && typeof value.at === 'number' && 'value' in value

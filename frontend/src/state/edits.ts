@@ -26,6 +26,7 @@ export interface RecordEdits {
   dismiss: (edit: string) => Promise<boolean>;
 }
 
+/** Reports whether a value has the shape of a full record, such as a ticket, as the API returns it. */
 function isRecord(value: unknown): value is RecordView {
   return typeof value === 'object' && value !== null && 'fields' in value && 'provisional' in value;
 }

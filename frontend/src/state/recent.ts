@@ -33,6 +33,7 @@ export async function fetchOpened(signal?: AbortSignal): Promise<void> {
 /** The key under which earlier versions kept the list in the browser's storage. */
 const legacyKey = 'recent';
 
+/** Reports whether a stored value is a list of recently opened records, each with an id. */
 function isOpenedList(value: unknown): value is { id: string }[] {
   return (
     Array.isArray(value) &&

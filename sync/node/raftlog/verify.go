@@ -301,6 +301,11 @@ func isAscending(keys [][]byte, low, high []byte) bool {
 	return true
 }
 
+// u16 reads a uint16 at a byte offset, in this machine's byte order.
 func u16(b []byte, at int) uint16 { return binary.NativeEndian.Uint16(b[at:]) }
+
+// u32 reads a uint32 at a byte offset, in this machine's byte order.
 func u32(b []byte, at int) uint32 { return binary.NativeEndian.Uint32(b[at:]) }
+
+// u64 reads a uint64 at a byte offset, in this machine's byte order.
 func u64(b []byte, at int) uint64 { return binary.NativeEndian.Uint64(b[at:]) }

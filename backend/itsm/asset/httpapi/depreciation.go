@@ -108,6 +108,7 @@ func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "Get an asset's depreciation schedule", s.getDepreciationSchedule)
 }
 
+// depreciationYearView converts one fiscal year of an asset's depreciation schedule to its API form.
 func depreciationYearView(entry depreciation.Entry) DepreciationYear {
 	return DepreciationYear{
 		Year: fiscalYearLabel(entry.Year), First: api.FormatDate(entry.Year.First), Last: api.FormatDate(entry.Year.Last),

@@ -66,6 +66,7 @@ type impactInput struct {
 	Limit     int      `query:"limit" default:"500" minimum:"1" maximum:"2000" doc:"the maximum number of records returned; all are counted"`
 }
 
+// registerImpact adds the route that lists the records that are affected if a record fails, or those on which it depends.
 func (s routes) registerImpact(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/records/{id}/impact", "impact",

@@ -226,6 +226,7 @@ func (t *stocktakeTally) seenAssets() map[record.ID][]string {
 	return seen
 }
 
+// assetsSeenIn returns the assets recorded as seen in a round, which is one person's count at a location.
 func (t *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
 	return t.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
 }

@@ -88,6 +88,7 @@ func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyLi
 	return api.Respond(list, nil)
 }
 
+// supplyView converts a consumable to its API form, with its location, its quantity in stock and whether it needs reordering.
 func supplyView(v *api.Services, state *record.State) SupplyView {
 	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
 	return SupplyView{

@@ -170,6 +170,7 @@ func findForm(v *api.Services, op, key string) (*form.Form, error) {
 	)
 }
 
+// checkForm validates a request form's answers and returns the errors, visible questions, price and approvers. It saves nothing.
 func (s routes) checkForm(_ context.Context, in *answersInput) (*api.Body[FormState], error) {
 	const op = "api.checkForm"
 	v, err := s.Services(op)

@@ -24,6 +24,7 @@ type GoLiveGate struct {
 	Missing []api.NamedID `json:"missing" doc:"the missing fields with their labels"`
 }
 
+// registerServices adds the routes that list the catalogue's services, and return one with the fields that it needs to go live.
 func (s routes) registerServices(router huma.API) {
 	s.HandleList(router, "services", "Services", catalog.Service)
 	api.Handle(

@@ -229,6 +229,7 @@ func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Bod
 	return api.Respond(all, nil)
 }
 
+// getRisk returns a change's risk assessment: its questions and answers, its score and its risk level.
 func (s routes) getRisk(ctx context.Context, in *api.ByID) (*api.Body[RiskView], error) {
 	v, state, err := s.loadChange(ctx, "api.risk", in.ID)
 	if err != nil {

@@ -247,6 +247,7 @@ func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueRev
 	return api.Respond(due, nil)
 }
 
+// incidentsCausedBy counts the incidents that are linked to a change as caused by it.
 func incidentsCausedBy(v *api.Services, id record.ID) int {
 	return v.Tables.For(change.Change).CountLinked(id, new(change.IncidentCount()))
 }

@@ -85,6 +85,7 @@ func referencedRecords(v *api.Services, state *record.State, field string) ([]*r
 	return all, nil
 }
 
+// releaseItem returns a record's number and title as an entry for the release notes.
 func releaseItem(v *api.Services, state *record.State) release.Item {
 	kind, _ := v.Kinds.Kind(state.Kind)
 	return release.Item{Number: state.Shown(record.FieldNumber).AsText(), Title: state.Shown(kind.Title).AsText()}

@@ -62,6 +62,7 @@ func (s routes) registerContacts(router huma.API) {
 	)
 }
 
+// getCallTree returns the contact details of all emergency roles, ordered by who calls whom, and the user's own emergency number.
 func getCallTree(_ context.Context, r *api.ReadContext, _ *api.None) (CallTree, error) {
 	return CallTree{Contacts: callTreeContacts(r), Own: emergencyContact(r, r.Actor.Person)}, nil
 }

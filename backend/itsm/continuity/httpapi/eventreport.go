@@ -80,6 +80,7 @@ func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID,
 	return api.DownloadPDF(letter.Title, p)
 }
 
+// numberedTitle returns the step's title after its number, as in "3. Restore the database".
 func (step *RecoveryStep) numberedTitle() string {
 	return strconv.Itoa(step.Number) + ". " + step.Title
 }

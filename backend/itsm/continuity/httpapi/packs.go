@@ -57,6 +57,7 @@ func packStatus(v *api.Services) PackSettings {
 	return PackSettings{Order: settings.Order, Encrypted: settings.Lock != nil, Written: settings.Written, Trouble: settings.Trouble}
 }
 
+// getPackSettings returns the settings and status of this device's emergency pack, the continuity plans' offline PDF and HTML copy.
 func getPackSettings(_ context.Context, r *api.ReadContext, _ *api.None) (PackSettings, error) {
 	return packStatus(r.Services), nil
 }

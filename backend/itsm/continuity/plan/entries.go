@@ -136,6 +136,7 @@ func decodeLines(value record.Value) []string {
 	return strings.FieldsFunc(value.AsText(), func(r rune) bool { return r == '\n' })
 }
 
+// encodeIDs encodes ids as one text value with one id per line.
 func encodeIDs(ids ...record.ID) record.Value { return encodeLines(uuid.UUIDs(ids).Strings()) }
 
 // decodeIDs decodes one id per line, skipping malformed ones.

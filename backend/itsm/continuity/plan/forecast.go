@@ -204,6 +204,7 @@ func (p *Progress) readyAt(start time.Time) time.Time {
 	return start
 }
 
+// plannedDuration returns how long the step of the continuity plan is planned to take.
 func (p *Progress) plannedDuration() time.Duration { return time.Duration(p.Minutes) * time.Minute }
 
 // schedule computes the times of the steps, always taking next the one that can start earliest among those whose predecessors are
@@ -245,6 +246,7 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	return order
 }
 
+// isNotStarted reports whether the step is still waiting or ready to begin.
 func (p *Progress) isNotStarted() bool { return p.Status == Waiting || p.Status == Ready }
 
 // earliestStart returns when a step can begin: once it is ready and its person is free, and not before now. It is zero for a step that

@@ -162,6 +162,7 @@ func stepCycleFinding(cycle []*record.State) Finding {
 	}
 }
 
+// planCycleFinding returns the blocking validation error for plans that include each other.
 func planCycleFinding(cycle []*record.State) Finding {
 	return Finding{
 		Blocking: true,
@@ -172,6 +173,7 @@ func planCycleFinding(cycle []*record.State) Finding {
 	}
 }
 
+// missingPlanFinding returns the blocking validation error for a step that includes a plan that is retired or no longer exists.
 func missingPlanFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
@@ -182,6 +184,7 @@ func missingPlanFinding(step *record.State) Finding {
 	}
 }
 
+// missingAnswerFinding returns the blocking validation error for a step that depends on an answer that its decision does not offer.
 func missingAnswerFinding(step *record.State) Finding {
 	return Finding{
 		Blocking: true, About: step.ID,
@@ -192,6 +195,7 @@ func missingAnswerFinding(step *record.State) Finding {
 	}
 }
 
+// tooManyStepsFinding returns the blocking validation error for a plan with more than MaxSteps steps.
 func tooManyStepsFinding() Finding {
 	return Finding{
 		Blocking: true,

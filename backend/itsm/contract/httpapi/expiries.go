@@ -81,6 +81,7 @@ func (s routes) registerExpiries(router huma.API) {
 	api.HandleDownload(router, "/endings/export", "export-endings", "Export the upcoming expiries as a table", "text/csv", s.exportExpiries)
 }
 
+// listExpiries returns the contracts, licences, certificates, domains and warranties that expire soon, with their cost.
 func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[ExpiryList], error) {
 	v, err := s.Services("api.endings")
 	if err != nil {

@@ -134,6 +134,7 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	return connection.Noted, drafts
 }
 
+// isClosed reports whether a record is in the closed phase of its workflow. A record that is only resolved is not.
 func (r *mailRouter) isClosed(state *record.State) bool {
 	return r.desk.PhaseOf(state) == string(workflow.Closed)
 }

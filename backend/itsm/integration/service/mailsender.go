@@ -23,6 +23,7 @@ func (r *mailRouter) sentByAgent() bool {
 	return r.isAgent(r.From) || r.Relayed && r.isAgent(r.OnBehalfOf)
 }
 
+// isMailboxAddress reports whether an email address is one of the service desk's own.
 func (r *mailRouter) isMailboxAddress(address mail.Address) bool {
 	return slices.Contains(r.Own, address.Email)
 }

@@ -21,6 +21,7 @@ type ArticleView struct {
 	Approval  *api.ApprovalView `json:"approval,omitempty" doc:"the approvers and their votes"`
 }
 
+// registerArticles adds the routes that list knowledge articles, and return one rendered.
 func (s routes) registerArticles(router huma.API) {
 	s.HandleList(router, "articles", "Articles", knowledge.Article)
 	api.Handle(router, http.MethodGet, "/articles/{id}", "get-article", "Get a rendered article", s.getArticle)

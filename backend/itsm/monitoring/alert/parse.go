@@ -87,6 +87,7 @@ func detectAndParse(body []byte) ([]Signal, error) {
 	return parsePlain(fields)
 }
 
+// invalidPayload returns the fault.Invalid error for an incoming alert that cannot be parsed.
 func invalidPayload(err error, message i18n.Text) error {
 	return &fault.Fault{Code: fault.Invalid, Op: "alert.Read", Message: message, Err: err}
 }

@@ -38,6 +38,7 @@ type SiteCheckResult struct {
 	Hours       []int     `json:"hours" doc:"the last 24 hours: the slowest response in milliseconds, -1 if a probe failed, 0 without data"`
 }
 
+// registerChecks adds the route that lists the monitoring checks with their latest results.
 func (s routes) registerChecks(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/checks", "check-board", "List the checks with their latest results",

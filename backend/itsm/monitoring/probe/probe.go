@@ -37,10 +37,12 @@ func (p Prober) Probe(ctx context.Context, c check.Check) check.Result {
 	return result
 }
 
+// unknown returns the result of a monitoring check that could not tell whether its target works.
 func unknown(reason i18n.Text) check.Result {
 	return check.Result{Outcome: check.Unknown, Reason: reason}
 }
 
+// failed returns the result of a monitoring check that failed for the given reason.
 func failed(reason i18n.Text) check.Result {
 	return check.Result{Outcome: check.Failed, Reason: reason}
 }

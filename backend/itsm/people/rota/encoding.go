@@ -17,6 +17,7 @@ import (
 // PersonLookup returns a person's record, or nil if there is none.
 type PersonLookup func(record.ID) *record.State
 
+// isActive reports whether a person exists and has not been deactivated.
 func (p PersonLookup) isActive(id record.ID) bool { return p(id) != nil && identity.IsActive(p(id)) }
 
 // Keys in the maps of FieldOrder and of a FieldSchedule item.
@@ -163,6 +164,7 @@ func decodeTime(value record.Value) time.Time {
 	return value.AsInstant().Time()
 }
 
+// encodeIDs encodes ids as one text value, separated by spaces.
 func encodeIDs(ids []record.ID) record.Value {
 	return record.Text(strings.Join(uuid.UUIDs(ids).Strings(), " "))
 }

@@ -214,6 +214,7 @@ func (s Schedule) withVersion(v Version, active func(record.ID) bool, now time.T
 	return updated
 }
 
+// byPerson groups shifts by the person who is on call, keeping their order.
 func byPerson(shifts []Shift) map[record.ID][]Shift {
 	all := map[record.ID][]Shift{}
 	for _, shift := range shifts {

@@ -52,6 +52,7 @@ func (s routes) registerSiteMoves(router huma.API) {
 	)
 }
 
+// listMoveTargets returns the sites to which this device may move tickets.
 func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[MoveTargets], error) {
 	v, err := s.Services("api.places")
 	if err != nil {

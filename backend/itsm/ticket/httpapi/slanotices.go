@@ -41,6 +41,7 @@ type SLANotices struct {
 // maxNoticeTickets limits the tickets examined. Those due first are kept.
 const maxNoticeTickets = 100
 
+// registerSLANotices adds the route that lists SLA warnings and breaches for the user's tickets and their teams' unassigned ones.
 func (s routes) registerSLANotices(router huma.API) {
 	api.Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
 		"List SLA warnings and breaches for the user's tickets and their teams' unassigned tickets", s.listSLANotices)

@@ -56,6 +56,7 @@ const (
 	maxPastTickets = 1000
 )
 
+// registerSLAPreview adds the route that previews how the draft configuration would affect the SLAs of open tickets.
 func (s routes) registerSLAPreview(router huma.API) {
 	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
 		"Preview how the draft configuration, with one unsaved file, would affect open tickets", s.previewSLAImpact)

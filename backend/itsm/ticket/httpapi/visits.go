@@ -290,6 +290,7 @@ func loadVisits(v *api.Services, of record.ID) (reports []visit.Report, pending 
 	return reports, pending, nil
 }
 
+// loadVisitViews returns the technicians' field service visits for a ticket or task, in their API form.
 func loadVisitViews(v *api.Services, of record.ID) ([]VisitView, error) {
 	reports, pending, err := loadVisits(v, of)
 	return visitViews(v, reports, pending), err

@@ -68,6 +68,7 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 	return append(events, replyEvents(state)...)
 }
 
+// isCancelled reports whether a record's current status counts as a cancellation.
 func isCancelled(d *desk.Desk, state *record.State) bool {
 	return outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Cancelled
 }

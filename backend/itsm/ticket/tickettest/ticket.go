@@ -46,6 +46,7 @@ type generator struct {
 	words []any // the arguments of the sentence templates
 }
 
+// pick returns a random one of the strings.
 func (g *generator) pick(of []string) string { return of[g.IntN(len(of))] }
 
 // fillTemplate formats a sentence template with the current ticket's random words.

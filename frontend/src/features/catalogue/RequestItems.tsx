@@ -66,6 +66,7 @@ interface Draft {
   caller: { id: string; title: string } | null;
 }
 
+/** Reports whether a stored value has the shape of an unsubmitted request form: its id, answers and requester. */
 function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
 }

@@ -24,6 +24,7 @@ interface UnsavedText {
   from: string;
 }
 
+/** Reports whether a stored value is the unsaved text of a configuration file with its base version, or null for none. */
 function isUnsavedText(value: unknown): value is UnsavedText | null {
   if (value === null) return true;
   return (

@@ -47,6 +47,7 @@ interface Draft {
   behind?: string;
 }
 
+/** Reports whether a stored value has the shape of an unsubmitted new-ticket form. */
 function isDraft(value: unknown): value is Draft {
   return (
     typeof value === 'object' &&

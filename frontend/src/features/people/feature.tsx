@@ -55,6 +55,7 @@ export const people: Feature = {
   ],
 };
 
+/** Shows the initials of the person in a list row. */
 function Avatar({ row }: RowProps) {
   return <Initials name={row.title} />;
 }

@@ -132,6 +132,7 @@ interface StartDraft {
   encrypt: boolean;
 }
 
+/** Reports whether a stored value has the shape of the unsubmitted form that creates a new site. */
 function isStartDraft(value: unknown): value is StartDraft {
   return (
     typeof value === 'object' &&
@@ -309,6 +310,7 @@ interface JoinDraft {
   encrypt: boolean;
 }
 
+/** Reports whether a stored value has the shape of the unsubmitted form that joins a site with an invitation. */
 function isJoinDraft(value: unknown): value is JoinDraft {
   return (
     typeof value === 'object' &&

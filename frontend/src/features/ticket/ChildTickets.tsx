@@ -80,6 +80,7 @@ interface Draft {
   itself: boolean;
 }
 
+/** Reports whether a stored value has the shape of an unsent reply to all open child tickets. */
 function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'text' in value && 'resolve' in value && 'itself' in value;
 }

@@ -161,6 +161,7 @@ export function TransferNotice({ ticket }: { ticket: TicketView }) {
   );
 }
 
+/** Reports whether a value is neither null nor undefined. */
 function isSet<T>(value: T | null | undefined): value is T {
   return value !== null && value !== undefined;
 }

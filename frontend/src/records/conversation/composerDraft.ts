@@ -15,6 +15,7 @@ export interface Draft {
   files?: DraftFile[];
 }
 
+/** Reports whether a stored value has the shape of an unsent reply or note. */
 export function isDraft(value: unknown): value is Draft {
   return (
     typeof value === 'object' && value !== null && 'item' in value && 'text' in value && typeof value.text === 'string'

@@ -12,6 +12,7 @@ interface FieldDraft {
   seen: Seen;
 }
 
+/** Reports whether a stored value is an unsaved edit of one field, with the value and the edits on which it is based. */
 function isFieldDraft(value: unknown): value is FieldDraft {
   return (
     typeof value === 'object' &&

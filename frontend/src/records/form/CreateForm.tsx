@@ -29,6 +29,7 @@ interface Draft {
   template?: string;
 }
 
+/** Reports whether a stored value has the shape of an unsubmitted form for a new record. */
 function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'id' in value && 'values' in value && 'names' in value;
 }

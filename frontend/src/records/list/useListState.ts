@@ -6,6 +6,7 @@ import type { RecordColumn } from './columns';
 
 type Visibility = Readonly<Record<string, boolean>>;
 
+/** Reports whether a stored value maps a list's columns to booleans that say whether each is shown. */
 function isVisibility(value: unknown): value is Visibility {
   return typeof value === 'object' && value !== null && Object.values(value).every((one) => typeof one === 'boolean');
 }

@@ -89,6 +89,7 @@ export function RecordSidebar({
   );
 }
 
+/** Renders one section of the record's sidebar under a heading. */
 function Group({ title, children }: { title: string; children: ReactNode }) {
   return (
     <section aria-label={title}>

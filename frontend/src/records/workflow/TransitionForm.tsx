@@ -14,6 +14,7 @@ import { resolveFieldSpec } from '../fields/spec';
 import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { LinkedIncidentsNotice } from './LinkedIncidentsNotice';
 
+/** Reports whether a stored draft is an object that can hold a form's values by field name. They are not checked. */
 function isValues(value: unknown): value is Values {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
