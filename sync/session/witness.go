@@ -111,7 +111,9 @@ func (s *Session) isDownloadOver() bool {
 	return space != s.downloading
 }
 
-// reportDownloadFailed tells the witness that the peer cannot send the wanted commits. It returns false in an ordinary session.
+// reportDownloadFailed tells the witness that the peer cannot send the wanted commits. trimmed is true if the peer said that it has
+// removed them from its log, and false if it offered a snapshot instead or reported a different history. It returns true if this
+// session is limited to downloading lost commits, so that the witness was told. In an ordinary session it does nothing and returns false.
 func (s *Session) reportDownloadFailed(trimmed bool) bool {
 	if s.downloading != "" {
 		s.cfg.Witness.Unavailable(s.downloading, trimmed)
