@@ -202,6 +202,8 @@ type ShownWhen struct {
 type Meta struct {
 	Kinds []KindView `json:"kinds"`
 	Sites []SiteName `json:"sites"`
+	// Currency is the organisation's currency, which applies to amounts that have none of their own.
+	Currency string `json:"currency,omitempty"`
 }
 
 // meta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
@@ -213,6 +215,9 @@ func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
 	meta := Meta{Kinds: make([]KindView, 0, len(v.Kinds))}
 	for i := range v.Kinds {
 		meta.Kinds = append(meta.Kinds, kindView(v, &v.Kinds[i]))
+	}
+	if v.Currency != nil {
+		meta.Currency = v.Currency(v.Config.Published().Configuration())
 	}
 	meta.Sites, err = listSiteNames(v)
 	return Respond(meta, err)

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
@@ -104,6 +105,8 @@ type Services struct {
 	Now         func() time.Time
 	// ComputerZone is this computer's time zone under its IANA name. Use Zone for showing and reading times.
 	ComputerZone *time.Location
+	// Currency returns the organisation's currency, "" if none is configured.
+	Currency func(*config.Configuration) string
 	// Extensions is what the ITSM areas add to the generic views.
 	Extensions Extensions
 	Markdown   *markdown.Renderer

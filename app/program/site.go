@@ -30,6 +30,7 @@ import (
 	"holdfast/backend/exchange"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/sync/enrol"
 	"holdfast/sync/node"
 )
@@ -352,6 +353,7 @@ func (s *site) newServices() *api.Services {
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
+		Currency: func(c *config.Configuration) string { return financeconfig.BooksOf(c).Currency },
 	}
 }
 

@@ -6884,6 +6884,7 @@ export interface components {
             watchers?: string[];
         };
         Meta: {
+            currency?: string;
             kinds: components["schemas"]["KindView"][];
             sites: components["schemas"]["SiteName"][];
         };

@@ -73,7 +73,7 @@ func Workflows() []workflow.Definition {
 			{From: Candidate, To: Active, Label: "Accept"},
 			{From: Candidate, To: Rejected, Label: "Reject proposal"},
 			{From: Active, To: Resolved, Label: "Mark as restored"},
-			{From: Active, To: Rejected, Label: "Reject proposal"},
+			{From: Active, To: Rejected, Label: "Downgrade to incident"},
 			{From: Resolved, To: Reviewed, Label: "Complete review"},
 			{From: Resolved, To: Active, Label: "Reopen"},
 			{From: Reviewed, To: Closed, Label: "Close"},

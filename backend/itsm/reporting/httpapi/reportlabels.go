@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -59,6 +58,29 @@ func (b *reportBuilder) formatValue(value *float64, unit string) string {
 	}
 }
 
+// describeDistribution summarises survey responses, given as counts from the lowest rating up: 1 to 5 for CSAT, 0 to 10 for NPS.
+func (b *reportBuilder) describeDistribution(counts []int) string {
+	sum := func(from, to int) string {
+		total := 0
+		for i, count := range counts {
+			if from <= i && i <= to {
+				total += count
+			}
+		}
+		return b.localizer.Number(float64(total), 0)
+	}
+	if b.q.Event == metrics.Recommended {
+		return b.localizer.Text(i18n.T(
+			"reporting.npsGroups", "promoters: {{.promoters}}, passives: {{.passives}}, detractors: {{.detractors}}",
+			"promoters", sum(9, 10), "passives", sum(7, 8), "detractors", sum(0, 6),
+		))
+	}
+	return b.localizer.Text(i18n.T(
+		"reporting.distribution", "satisfied: {{.satisfied}}, neutral: {{.neutral}}, dissatisfied: {{.dissatisfied}}",
+		"satisfied", sum(3, 4), "neutral", sum(2, 2), "dissatisfied", sum(0, 1),
+	))
+}
+
 // describeDetail returns the context of a percentage, time or survey result: its sample size and statistics.
 func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Facts) string {
 	text, count := b.localizer.Text, b.localizer.Number(float64(total.Count), 0)
@@ -77,11 +99,7 @@ func (b *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 			)),
 		}
 		if total.Value != nil {
-			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Distribution), "[]"), " ", "/")
-			parts = append(
-				parts, mean(b.localizer.Number(total.Statistics[metrics.Mean], 2)),
-				text(i18n.T("reporting.distribution", "worst to best {{.counts}}", "counts", spread)),
-			)
+			parts = append(parts, mean(b.localizer.Number(total.Statistics[metrics.Mean], 2)), b.describeDistribution(total.Distribution))
 		}
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || b.q.Event == metrics.Uptime:

@@ -29,9 +29,11 @@ export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incid
       tone={tone}
       icon={IconClock}
       label={
-        minutesOverdue >= 0
+        minutesOverdue > 0
           ? t.majorIncidents.overdue({ duration: formatDurationMinutes(t, minutesOverdue) })
-          : t.majorIncidents.updateDue({ time: formatClockTime(due, now, language) })
+          : minutesOverdue === 0
+            ? t.majorIncidents.dueNow
+            : t.majorIncidents.updateDue({ time: formatClockTime(due, now, language) })
       }
     />
   );

@@ -119,7 +119,9 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
               title={`${label}: ${text}`}
               className={key === question.row ? classes.chosen : undefined}
             >
-              <span className={report.ordered ? `muted ${labelClass(i)}` : 'ellipsis'}>{shortLabel(key, label)}</span>
+              <span className={report.ordered ? `muted ${labelClass(i)}` : classes.barLabel}>
+                {shortLabel(key, label)}
+              </span>
               <span className={classes.track}>
                 <span
                   className={classes.bar}

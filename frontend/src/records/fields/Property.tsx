@@ -13,7 +13,7 @@ import { FieldConflict } from './ConflictCard';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
-import { type FieldSpec, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
+import { type FieldSpec, currencyOf, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
 import { type FieldEdit, useFieldEdit } from './useFieldEdit';
 import { findIncompleteInput } from './useSubmission';
 import { PropertyValue } from './PropertyValue';
@@ -23,6 +23,8 @@ interface PropertyProps {
   kind: string;
   field: FieldView;
   edits: RecordEdits;
+  /** all fields of the record, for kinds whose amounts have their own currency */
+  siblings?: readonly FieldView[];
   /** rendered instead of the plain value */
   show?: ReactNode;
   /** rendered next to the value */
@@ -56,7 +58,8 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
   const spec = resolveFieldSpec(t, meta, kind, field);
   const edit = useFieldEdit(recordId, field, edits);
   const fixed = field.readOnly === true || derivedRules.includes(spec.rule) || spec.type === 'entry';
-  const words = formatFieldValue(t, language, field, spec.choices);
+  const currency = currencyOf(meta, of.siblings?.find(({ name }) => name === 'currency')?.value);
+  const words = formatFieldValue(t, language, field, spec.choices, currency);
   const begin = edit.begin;
   const handledSignal = useRef(openSignal);
   useEffect(() => {

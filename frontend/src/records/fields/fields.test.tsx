@@ -10,7 +10,7 @@ import { makeField, meta, mia, errorResponse, mockApi, makeRecord, renderWithPro
 import { LongText } from './LongText';
 import { ParkedCard } from './ParkedCard';
 import { Property } from './Property';
-import { withDefaultValue, formatFieldValue } from './spec';
+import { withDefaultValue, currencyOf, formatFieldValue } from './spec';
 import { TitleField } from './TitleField';
 import { textsIn } from '@/lib/i18n';
 
@@ -307,5 +307,13 @@ describe('valueText', () => {
     [{ type: 'text' as const, value: null }, ''],
   ])('%j is "%s"', (value, words) => {
     expect(formatFieldValue(t, 'en', value, [{ key: 'low', label: 'Low' }])).toBe(words);
+  });
+
+  it.each([
+    [null, '6.90\u00a0EUR'],
+    ['usd', '6.90\u00a0USD'],
+  ])('shows an amount whose own currency is %j as "%s"', (own, words) => {
+    const currency = currencyOf({ kinds: [], sites: [], currency: 'EUR' }, own);
+    expect(formatFieldValue(t, 'en', { type: 'money', value: 690 }, [], currency)).toBe(words);
   });
 });

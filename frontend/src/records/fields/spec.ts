@@ -83,12 +83,19 @@ export function withDefaultValue<Field extends Pick<FieldView, 'name' | 'value'>
   return value !== undefined && field.value === null ? { ...field, value } : field;
 }
 
+/** Returns the currency of a record's amounts: the value of its own currency field, or else the organisation's currency. */
+export function currencyOf(meta: Meta | undefined, own: FieldValue | undefined): string {
+  const code = typeof own === 'string' ? own.trim().toUpperCase() : '';
+  return code === '' ? (meta?.currency ?? '') : code;
+}
+
 /** Formats a field's value for display. References use the display name from the server. */
 export function formatFieldValue(
   t: Catalogue,
   language: string,
   field: Pick<FieldView, 'type' | 'value' | 'display' | 'day'> & { name?: string },
   choices: readonly Choice[],
+  currency = '',
 ): string {
   const { value, type, display } = field;
   if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return '';
@@ -108,7 +115,7 @@ export function formatFieldValue(
       return field.day === true ? formatDate(storedDateToInstant(at), language) : formatDateOrTime(at, language);
     }
     case 'money':
-      return formatAmount(Number(value), language);
+      return formatAmount(Number(value), language, currency);
     case 'integer':
       return isMinutesField(field)
         ? formatDurationMinutes(t, Number(value))

@@ -7,8 +7,9 @@ import { textWidth } from '@/lib/textWidth';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
+import { useMeta } from '@/state/metadata';
 import { RelativeTime } from '@/ui/RelativeTime';
-import { formatFieldValue } from '@/records/fields/spec';
+import { currencyOf, formatFieldValue } from '@/records/fields/spec';
 import { useKindConfig } from '@/records/kinds';
 import { numberOf, RecordLink, RowLink } from '@/records/links';
 import { PersonName, PriorityBadge, StatusBadge } from '@/ui/badges';
@@ -33,6 +34,8 @@ export interface RecordColumn {
   always?: boolean;
   /** the field that must be requested from the server for this column */
   field?: string;
+  /** the column shows amounts, which need the row’s currency */
+  money?: boolean;
 }
 
 const checkWidth = 36;
@@ -80,11 +83,14 @@ export function computeGridLayout(
   });
   const others = sized.filter(({ id }) => id !== 'title');
   const left = (taken: readonly number[]) => smallListWidth - checkWidth - sum(taken);
-  // A status is hard to recognise from its beginning, so it takes spare width before the other columns do.
+  // A status, a priority or an amount is hard to recognise from its beginning, so these take spare width before the other columns do.
   const status = others.find(({ id }) => id === 'status' || id === 'stage');
-  if (status !== undefined) {
+  const priority = others.find(({ id }) => id === 'priority');
+  const amounts = others.filter(({ id }) => columns.some((column) => column.id === id && column.money === true));
+  for (const column of [status, priority, ...amounts]) {
+    if (column === undefined) continue;
     const spare = left(others.map(({ least }) => least)) - titleMinWidth;
-    status.least = Math.max(status.least, Math.min(status.most, statusMaxWidth, status.least + spare));
+    column.least = Math.max(column.least, Math.min(column.most, statusMaxWidth, column.least + spare));
   }
   const title = Math.max(
     titleMinWidth,
@@ -178,14 +184,26 @@ const isRelativeTime = (field: FieldMeta): boolean =>
   field.type === 'instant' && field.day !== true && !['start', 'end'].includes(field.name);
 
 /** Formats a row's value of a field as text; '' if it is empty. */
-function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
+function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta, currency = ''): string {
   const value = row.values[field.name] ?? null;
   return formatFieldValue(
     t,
     language,
     { name: field.name, type: field.type, value, display: row.words[field.name] ?? '', day: field.day === true },
     field.choices ?? [],
+    currency,
   );
+}
+
+/** Stands in for the currency code when a column of amounts is measured. */
+const wideCurrency = 'MXN';
+
+/** The cell of an amount, in the row's currency or else the organisation's. */
+function Amount({ row, field }: { row: RecordRow; field: FieldMeta }) {
+  const t = useText();
+  const language = useLanguage();
+  const meta = useMeta();
+  return cellText(t, language, row, field, currencyOf(meta, row.values['currency']));
 }
 
 /** The cell of any field: a relative time or the formatted value, with an icon if the choice has one. */
@@ -196,6 +214,7 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   if (isRelativeTime(field)) return <RelativeTime at={typeof value === 'string' ? value : null} />;
   const text = cellText(t, language, row, field);
   if (text === '') return <span className="faint">{t.common.unset}</span>;
+  if (field.type === 'money') return <Amount row={row} field={field} />;
   const picture = field.choices?.find((choice) => choice.key === value)?.icon;
   if (!hasAssetIcon(picture)) return text;
   return (
@@ -352,10 +371,11 @@ export function columnsOf(
           label: isMinutesField(field) ? withoutMinutesUnit(fieldLabel(t, field.label)) : fieldLabel(t, field.label),
           unsorted: !kind.sorts.includes(field.name),
           field: field.name,
+          money: field.type === 'money',
           cellText: (row) =>
             isRelativeTime(field)
               ? widestTimeText(language, row.values[field.name])
-              : cellText(t, language, row, field),
+              : cellText(t, language, row, field, wideCurrency),
           extraWidth: (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0,
           cell: (row) => <Value row={row} field={field} />,
         },

@@ -34,6 +34,8 @@ export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): 
   }, [columns, choice, named]);
   const ids = seen.filter((column) => column.always !== true).map((column) => column.id);
   const fields = seen.flatMap((column) => column.field ?? []);
+  const needsCurrency = seen.some(({ money }) => money === true) && columns.some(({ field }) => field === 'currency');
+  if (needsCurrency && !fields.includes('currency')) fields.push('currency');
   return {
     columns,
     seen,

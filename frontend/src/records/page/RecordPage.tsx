@@ -141,7 +141,16 @@ export function RecordPage({
                 const field = fieldNamed(record, name);
                 return field === undefined
                   ? []
-                  : [<Property key={name} recordId={record.id} kind={record.kind} field={field} edits={edits} />];
+                  : [
+                      <Property
+                        key={name}
+                        recordId={record.id}
+                        kind={record.kind}
+                        field={field}
+                        siblings={record.fields}
+                        edits={edits}
+                      />,
+                    ];
               })}
             </div>
           )}

@@ -160,6 +160,7 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
       recordId={record.id}
       kind={record.kind}
       field={field}
+      siblings={record.fields}
       edits={edits}
       {...(refers ? { show: <RefValue field={field} person={person} /> } : {})}
       {...(field.names === undefined || field.names === null
