@@ -178,7 +178,7 @@ journey('a ticket is created with attachments and answered with an article', asy
     await page.keyboard.press('Control+k');
     await page.keyboard.type('automation');
     await page.getByRole('option', { name: 'Automation rules' }).click();
-    await page.getByRole('button', { name: 'Add Automation rules' }).click();
+    await page.getByRole('button', { name: 'Add: Automation rules' }).click();
     await page.keyboard.type('route\n');
     await expect(page.getByRole('button', { name: 'Test on past tickets' })).toBeVisible();
   });

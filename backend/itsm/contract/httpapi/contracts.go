@@ -113,7 +113,8 @@ func termsView(v *api.Services, state *record.State, today sla.Date, zone *time.
 	view := TermsView{
 		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice),
 		NoticeGiven: api.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
-		Yearly:      state.Shown(contract.FieldAnnualCost).AsInteger(), Currency: books.Currency, Chain: []api.RecordSummary{},
+		Yearly:      state.Shown(contract.FieldAnnualCost).AsInteger(), Chain: []api.RecordSummary{},
+		Currency: cmp.Or(state.Text(contract.FieldCurrency), books.Currency),
 	}
 	if !notice.IsZero() {
 		view.SendBy, view.DaysLeft = api.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
