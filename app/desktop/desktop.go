@@ -90,6 +90,3 @@ func noWindow(op string, why i18n.Text, cause error) error {
 			"desktop.useBrowser", "{{.reason}} Run “holdfast serve” and open the address that it prints in a browser.", "reason", why,
 		)}
 }
-
-// locale returns the language that the settings name, or else the system's.
-func (o Options) locale() i18n.Locale { return i18n.For(o.Prefs.Get().Language, o.Language.Tag()) }

@@ -71,6 +71,9 @@ func Run(ctx context.Context, o Options) (err error) {
 	return nil
 }
 
+// locale returns the language that the settings name, or else the system's.
+func (o Options) locale() i18n.Locale { return i18n.For(o.Prefs.Get().Language, o.Language.Tag()) }
+
 // host ties one window to its options, and owns the goroutines that serve it.
 type host struct {
 	o       Options
