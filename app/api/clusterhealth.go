@@ -65,7 +65,8 @@ func numbersOfSite(site string, numbers []string) []string {
 	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
 }
 
-// importedSiteHint returns the error message for a filter by the site from which an imported export came.
+// importedSiteHint returns the error message for a list filter that names a site whose records were imported into this one. It advises
+// searching for that site's code, which the records' former numbers still contain.
 func importedSiteHint(site string) i18n.Text {
 	return i18n.T(
 		"api.importedSite",

@@ -41,8 +41,8 @@ func (s syncRoutes) registerCommitWait(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
 }
 
-// waitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. Given an edit
-// mark, it also lists the later edits that were parked.
+// waitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. If the request
+// has a mark (the device's newest edit ids at an earlier time, from getEditMark), it also lists the edits since then that were parked.
 func (s syncRoutes) waitForCommit(ctx context.Context, in *commitWaitInput) (*Body[CommitWaitResult], error) {
 	v, err := s.Services("api.settle")
 	if err != nil {

@@ -37,8 +37,8 @@ func (s deviceRoutes) diagnostics(ctx context.Context, _ *None) (*Body[Diagnosti
 	return Respond(Diagnose(s.program.Version(), s.program.DataFolder(), statusLines, err), nil)
 }
 
-// Diagnose builds the report from the status lines and the logs in the data folder. failed explains why the status is missing or
-// incomplete, and is otherwise nil.
+// Diagnose builds a support report from the program version, statusLines, and the last crash and end of the log in the data folder at
+// the path data. failed is the error that prevented reading the device's status, or nil.
 func Diagnose(version, data string, statusLines []string, failed error) Diagnostics {
 	lines := slices.Concat([]string{
 		"Holdfast diagnostics, version " + version,

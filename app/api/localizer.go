@@ -49,7 +49,8 @@ func (l Localizer) Text(text i18n.Text) string { return l.Override(l.Locale.Text
 // Term returns the override or the translation of the label of a kind, field, state or choice.
 func (l Localizer) Term(label string) string { return cmp.Or(l.Overrides[label], l.Locale.Term(label)) }
 
-// Override applies only the requested overrides and does not translate, because programs read exported tables back.
+// Override returns the replacement that the request supplied for the label word, or else word itself. It does not translate, because
+// it is used for exported tables, which programs read back.
 func (l Localizer) Override(word string) string { return cmp.Or(l.Overrides[word], word) }
 
 // DateTime formats an instant as a date and time in the reader's time zone and language.

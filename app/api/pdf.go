@@ -291,7 +291,7 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	return DownloadPDF(runbooks[at].Title, p)
 }
 
-// LabelSheet returns the layout in pdf.Sheets with the given key, which must exist.
+// LabelSheet returns the page layout for printing adhesive labels that has the given key in pdf.Sheets. It panics for an unknown key.
 func LabelSheet(key string) pdf.Sheet {
 	sheets := pdf.Sheets()
 	return sheets[slices.IndexFunc(sheets, func(s pdf.Sheet) bool { return s.Key == key })]

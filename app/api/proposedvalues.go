@@ -77,8 +77,9 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	return views, nil
 }
 
-// addProposal applies a mutation to the proposed values of its field, and returns the proposals. It appends a proposal for a field's
-// first mutation and for each list entry, and ignores create and settle operations. state is nil for a record that does not exist.
+// addProposal adds the mutation m to proposals, a preview of each field's values before and after an edit, and returns the result.
+// Mutations of one field share a proposal, except in a list field. Creating a record and dismissing a parked edit add nothing. state is
+// the record's current state, or nil if it does not exist.
 func addProposal(proposals []*fieldProposal, kind *record.Kind, state *record.State, m *record.Mutation) []*fieldProposal {
 	if m.Op == record.OpCreate || m.Op == record.OpSettle {
 		return proposals
@@ -119,7 +120,8 @@ func addProposal(proposals []*fieldProposal, kind *record.Kind, state *record.St
 	return proposals
 }
 
-// newProposal returns a proposal for the mutation's field that still holds the current values.
+// newProposal starts the before-and-after preview of the field that m changes. Both sides hold the field's current values, since m is
+// not applied yet. state is nil for a record that does not exist.
 func newProposal(kind *record.Kind, state *record.State, m *record.Mutation) *fieldProposal {
 	definition, known := kind.Field(m.Field)
 	if m.Op == record.OpArchive || m.Op == record.OpRestore {

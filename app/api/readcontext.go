@@ -98,8 +98,8 @@ func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, 
 	return r.Cache.Get(id), err
 }
 
-// ArchivedAmong returns the records whose facts contain event, which is one that marks archiving, such as metrics.PersonArchived. No list
-// holds archived records, but metrics of past months depend on them.
+// ArchivedAmong finds archived records through facts, the per-record data for metrics, because lists omit them and metrics of past
+// months still need them. event is the metrics event that marks the wanted records as archived, such as metrics.PersonArchived.
 func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, event metrics.Event) (states []*record.State) {
 	for i := range facts.Packed {
 		if f := &facts.Packed[i]; f.Tells&(1<<event) != 0 && r.Cache.Get(f.ID) != nil {

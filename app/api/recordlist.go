@@ -188,7 +188,8 @@ func addImportFilter(v *Services, q *query.Request, id string) error {
 	return err
 }
 
-// addImportFacet adds the import by which a list is filtered to counts, so that clients show it like any other filter.
+// addImportFacet adds an "import" entry to a list's facet counts if one of filters limits the list to the records of an import job. The
+// entry has the import's name and total, the list's size, so that clients show it like any other filter.
 func addImportFacet(v *Services, filters []string, total int, counts map[string][]FacetCount) {
 	for _, filter := range filters {
 		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {

@@ -546,7 +546,8 @@ func historyEntry(v *Services, kindName string, change *record.Change) HistoryEn
 	return view
 }
 
-// Edit saves one edit and responds with the updated record.
+// Edit saves mutations of a record as one edit by the current user, and responds with the updated record. action names the operation
+// that the user is performing.
 func (se *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
 	state, err := se.Desk.Edit(ctx, se.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
 	if err != nil {

@@ -171,8 +171,8 @@ func (se *Services) concurrentValue(kind string, definition record.Definition, w
 	}
 }
 
-// resolveOrigin returns who wrote a value and when. An edit that keeps a concurrently archived record live is stored by its id alone,
-// so it is looked up.
+// resolveOrigin returns who wrote a field value and when. A value that was stored with only its edit's id, as happens in a conflict
+// between archiving and editing a record, gets its author and time from that edit, if the store still has it.
 func (se *Services) resolveOrigin(written record.Held) record.Origin {
 	if written.At != 0 {
 		return written.Origin

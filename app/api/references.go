@@ -19,7 +19,8 @@ func resolveRecordIDs(v *Services, kind, file string, values map[string]any) {
 	}
 }
 
-// resolveRecordID returns the id of the record that value names, or value unchanged.
+// resolveRecordID converts a record name, which the configuration file at the path file gives as the value of a kind's reference field,
+// to that record's id. It returns value unchanged unless exactly one record matches.
 func resolveRecordID(v *Services, kind, file, field string, value any) any {
 	name, _ := value.(string)
 	if id, found := v.resolveReference(kind, file, field, name); found {

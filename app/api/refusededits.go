@@ -51,7 +51,8 @@ func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMar
 	return Respond(mark, err)
 }
 
-// refusedAfter returns the parked edits that the actor made on this device after a mark.
+// refusedAfter returns the current user's edits on this device that the leader refused (parked) and that are newer than the edit ids in
+// mark, which a script fetched before it began writing.
 func refusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
 	earlier := map[record.Incarnation]uint64{}
 	for _, text := range mark.After {

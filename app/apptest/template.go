@@ -25,7 +25,8 @@ type templateEntry struct {
 // templates maps options to their *template.
 var templates sync.Map
 
-// cloneTemplate returns a new data folder that holds a copy of the template for o.
+// cloneTemplate returns a temporary data folder with a ready-made test site for the options o. The site is created once for each set
+// of options and then copied, which is faster than creating one for every test.
 func cloneTemplate(t testing.TB, o options) string {
 	t.Helper()
 	shared, _ := templates.LoadOrStore(o, &template{})
@@ -44,7 +45,8 @@ func cloneTemplate(t testing.TB, o options) string {
 	return folder
 }
 
-// load returns the template's entries, founding the site on the first call. If that fails the calling test, the next caller tries again.
+// load returns the files and folders of the ready-made data folder that tests copy. The first call creates a site with the options o
+// and keeps its files in memory. If that fails the calling test, the next caller tries again.
 func (tp *template) load(t testing.TB, o options) []templateEntry {
 	t.Helper()
 	tp.mu.Lock()

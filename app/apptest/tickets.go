@@ -39,7 +39,8 @@ func (a *App) CreateIncident(t testing.TB, fields Fields) string {
 	return id
 }
 
-// Resolve resolves a ticket against a service. It does not wait for the commit.
+// Resolve moves a ticket to "resolved", with serviceID as its service and a fixed resolution code and text. It does not wait for the
+// commit.
 func (a *App) Resolve(t testing.TB, id, serviceID string) {
 	t.Helper()
 	with := Fields{"service": serviceID, "resolution_code": "solved", "resolution_text": "Restarted"}

@@ -159,7 +159,8 @@ func (b *Bundles) countRunning() (n int) {
 	return n
 }
 
-// pruneJobs drops the finished jobs, except the one whose parts are on disk. The caller holds mu.
+// pruneJobs forgets the finished import and export jobs, except the latest export, whose files can still be downloaded. The caller
+// holds mu.
 func (b *Bundles) pruneJobs() {
 	for id, j := range b.jobs {
 		if j.view.State != "running" && id != b.lastExport {
@@ -182,7 +183,7 @@ func setFinalState(view *api.BundleJob, err error) {
 	}
 }
 
-// update changes a job's view under the lock.
+// update calls change, with mu held, to modify the state and progress that the API reports for a bundle import or export job.
 func (b *Bundles) update(j *job, change func(*api.BundleJob)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

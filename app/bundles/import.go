@@ -153,8 +153,8 @@ type importer struct {
 	found   []bundle.ID
 }
 
-// addToInbox checks a file, moves it into the inbox and notes its bundle for importAll. An invalid file is recorded as refused and does
-// not end the job.
+// addToInbox checks an uploaded part of an offline bundle, moves it into the inbox (the folder where parts are collected) and notes its
+// bundle for importAll. An invalid file is listed as refused in the job's result and does not end the job.
 func (i *importer) addToInbox(ctx context.Context, a *upload) error {
 	part, fresh, err := bundle.Part{}, false, a.checkComplete()
 	if err == nil {
@@ -205,7 +205,8 @@ func fileView(a *upload, part *bundle.Part) api.BundleFileResult {
 	return api.BundleFileResult{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
 }
 
-// importAll imports, from the inbox, the bundles that the files belong to.
+// importAll imports every offline bundle of which this job has received a part, and adds each outcome to the job's result. A bundle
+// that fails does not stop the others; only cancellation or an internal error does.
 func (i *importer) importAll(ctx context.Context) error {
 	done := int64(0)
 	for _, id := range i.found {

@@ -56,7 +56,8 @@ func (b *Bundles) info(w *bundle.PendingBundle) api.BundleInfo {
 	}
 }
 
-// addAuthor adds the details from the author's certificate.
+// addAuthor fills info with who wrote an offline bundle: the device's name, site and person, and how far it is trusted. It does nothing
+// if the author is unknown.
 func (b *Bundles) addAuthor(info *api.BundleInfo, a *bundle.Author) {
 	if a.Device.IsZero() {
 		return
@@ -70,7 +71,8 @@ func (b *Bundles) addAuthor(info *api.BundleInfo, a *bundle.Author) {
 	}
 }
 
-// addInspected adds the content of an inspected part to the totals.
+// addInspected adds what one part of an offline bundle contains (its author, its file count and its edit counts for each space) to
+// info, the summary of the whole bundle.
 func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inspection) {
 	b.addAuthor(info, &inside.Author)
 	info.Files += inside.Files

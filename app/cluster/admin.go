@@ -11,7 +11,8 @@ import (
 // It implements api.Sync.
 type Admin struct{ *Service }
 
-// checkMayManage fails with fault.Forbidden unless the operator may manage nodes, devices and backups.
+// checkMayManage fails with fault.Forbidden unless this device's user may manage nodes, devices and backups. op names the calling
+// operation in the error.
 func (a Admin) checkMayManage(op string) error {
 	may, err := a.canManage()
 	if err == nil && !may {

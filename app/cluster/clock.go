@@ -29,7 +29,8 @@ type correctedClock struct {
 // Smaller changes of a lag are not saved.
 const clockAdjustmentTolerance = time.Minute
 
-// now returns the corrected time. It drops the correction once the wall clock has jumped forward by about the lag.
+// now returns this computer's time plus the amount by which it was measured to be behind the sync nodes. It drops that correction once
+// the system clock has jumped forward by about the same amount, which means that the clock has been set right.
 func (c *correctedClock) now() time.Time {
 	now := c.wall()
 	c.mu.Lock()

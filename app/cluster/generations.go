@@ -79,7 +79,8 @@ func (s *Service) followRecoveries(ctx context.Context) {
 	}
 }
 
-// fencedMessage tells the user that a recovery left this node behind, and what to do.
+// fencedMessage tells the user that the cluster was recovered without this node. edits is the number of edits that the node still has
+// to send to the other nodes; if it is zero, the message explains how to rejoin.
 func (s *Service) fencedMessage(edits int) i18n.Text {
 	message := i18n.T("cluster.fenced", "The cluster was recovered without this node, so it no longer commits edits.")
 	if edits > 0 {
@@ -155,7 +156,8 @@ func (r *Replica) watchWithdrawnNumbers(ctx context.Context) {
 	}
 }
 
-// saveFormerNumbers saves the withdrawn number of each record that has a new one. It returns true if some remain.
+// saveFormerNumbers adds each record number that a disaster recovery invalidated to that record's former numbers, so that search still
+// finds it. It returns true if it must be called again, because a record has no new number yet or saving failed.
 func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 	numbers, err := r.Store.WithdrawnNumbers()
 	r.warnOnError(ctx, "the numbers from before the recovery cannot be read", err)

@@ -14,7 +14,8 @@ type Handover struct{ *Service }
 // IsDamaged reports whether the node has stopped applying commits, or is rebuilding its data.
 func (h Handover) IsDamaged() bool { return len(h.haltChecks()) > 0 }
 
-// Progress describes for the user how far the handover has got.
+// Progress returns a status message for a node that is passing the data that only it holds to the cluster, before it rejoins as a new
+// device. The message says that it is waiting for a node or is sending, with the number of pending edits.
 func (h Handover) Progress() i18n.Text {
 	if !h.IsFenced() {
 		return i18n.T("cluster.handoverWaiting", "Waiting for a node of the recovered cluster. {{.status}}", "status", h.Status().Sentence)

@@ -45,15 +45,15 @@ func (s *Service) openLostCommitTracker() (err error) {
 	return err
 }
 
-// isUntrusted reports whether a device is revoked or left behind. A tentative revocation counts, because a stopped leader cannot commit
-// one.
+// isUntrusted reports whether a device is revoked, is the desktop of an inactive person, or is a node that a disaster recovery left out.
+// A tentative revocation counts, because a leader that has stopped over lost commits cannot commit one.
 func (r *Replica) isUntrusted(device record.DeviceID) bool {
 	state, err := r.Store.View(identity.DeviceRecord(device))
 	return r.IsExcluded(device) || r.Trust.Revoked(device) || err == nil && state != nil && len(state.Shown(identity.FieldRevoked)) > 0
 }
 
-// startLostCommitTracker starts recovering lost commits in the background if this device runs a Raft member. A node that has stood down
-// for a generation that it began itself starts succeedOwnGeneration instead.
+// startLostCommitTracker starts, on a Raft member, the background recovery of commits that other devices hold and this node has lost.
+// A node that is fenced by its own earlier recovery, because it was restored from an older copy, runs succeedOwnGeneration instead.
 func (s *Service) startLostCommitTracker(_, serviceCtx context.Context) error {
 	switch {
 	case s.node != nil:
@@ -73,9 +73,9 @@ func (s *Service) startLostCommitTracker(_, serviceCtx context.Context) error {
 	return nil
 }
 
-// mayBeginGeneration reports whether this node may begin a generation without an administrator: it holds the cluster's authority, is
-// under the daily limit, and would leave no other node behind. Peers count too, because nodes may have joined since the restored copy
-// was made.
+// mayBeginGeneration reports whether this node may recover the cluster without an administrator. It must hold the certificate authority,
+// know of fewer than maxGenerationsPerDay recoveries in the last 24 hours, and be the only node. Known peers are checked as well as the
+// device records, because a node that was restored from a backup has no records of nodes that joined later.
 func (s *Service) mayBeginGeneration() bool {
 	replica, recent := s.replica, 0
 	for _, statement := range replica.Generations.Lineage() {
@@ -89,8 +89,9 @@ func (s *Service) mayBeginGeneration() bool {
 	return s.issuer != nil && recent < maxGenerationsPerDay && !others && s.replica.isSoleNode()
 }
 
-// beginGeneration signs and saves the statement of a new generation on the running node, as holdfast recover does offline. That makes
-// the node reopen its site, where joinOwnGeneration completes the step; after a crash the next start does.
+// beginGeneration starts a disaster recovery on the running node by signing and saving a recovery statement, as "holdfast recover" does
+// offline. abandoned holds the frontiers of the histories that the new generation does not continue. The node then reopens its site,
+// where joinOwnGeneration completes the recovery; after a crash the next start does.
 func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Frontier) error {
 	replica := s.replica
 	if s.IsFenced() && s.node != nil {
@@ -188,8 +189,9 @@ func (s *Service) publishAlert() {
 	s.syncer.SetAlert(alert)
 }
 
-// historyChecks returns the one warning about lost or diverged commits. The cluster's alert takes precedence over a desktop's own
-// comparison, which cannot tell a restored node from diverged nodes, so that every device names the same runbook.
+// historyChecks returns at most one health warning that a node has lost commits or that the nodes' commits differ. A desktop prefers the
+// alert that the nodes sent (status.Alert) to its own comparison, which cannot tell the two cases apart, so that every device names the
+// same runbook.
 func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 	diverged := s.divergenceChecks()
 	if s.node != nil && len(diverged) > 0 {
@@ -249,7 +251,8 @@ func restoredNodeMessage(witnesses string) i18n.Text {
 	)
 }
 
-// witnessNames lists the devices that hold the lost commits. Only the node that has the evidence knows them.
+// witnessNames returns the comma-separated names of the peers that hold commits which this node has lost, for example in a restore. It
+// returns "" if there are none, or if this device runs no Raft member.
 func (s *Service) witnessNames(peers []syncer.PeerStatus) string {
 	if s.node == nil {
 		return ""

@@ -61,7 +61,8 @@ func (r *roleCachingStore) View(id record.ID) (*record.State, error) {
 	return state, nil
 }
 
-// save writes the person's name and roles to the file if they have changed. The caller holds mu.
+// save copies the name and roles from state, the person record of this device's user, to a cache file, so that they stay known while
+// the database is rebuilt. It skips unchanged values and only logs a failure. The caller holds mu.
 func (r *roleCachingStore) save(state *record.State) {
 	bare := *state
 	bare.Fields = map[string]record.Field{

@@ -42,7 +42,8 @@ func (r rebuildState) needsEmptyStore() bool { return r.Free && !r.Begun }
 // rebuildStateFile returns the path of the file that tracks a damaged node's progress in fetching all data again from other nodes.
 func (r *Replica) rebuildStateFile() string { return r.folder.Path("device", "rebuilding.json") }
 
-// loadRebuildState reads the rebuild's progress. An unreadable file counts as a stopped node.
+// loadRebuildState reads how far this damaged node is in fetching all data again from other nodes. A missing file means that no rebuild
+// is under way. An unreadable one gives a state with Stopped set, so that the old Raft log is not used again.
 func (r *Replica) loadRebuildState() (rebuildState, error) {
 	var state rebuildState
 	raw, err := os.ReadFile(r.rebuildStateFile())
@@ -59,7 +60,7 @@ func (r *Replica) loadRebuildState() (rebuildState, error) {
 	return state, nil
 }
 
-// saveRebuildState saves the rebuild's progress. The zero state removes the file.
+// saveRebuildState saves how far this damaged node is in fetching all data again from other nodes. The zero state removes the file.
 func (r *Replica) saveRebuildState(state rebuildState) error {
 	if state == (rebuildState{}) {
 		return errors.Join(os.Remove(r.rebuildStateFile()), diskfile.SyncFolder(r.folder.Path("device")))
@@ -141,7 +142,8 @@ func (s *Service) watchForDamage(ctx context.Context) {
 	}
 }
 
-// isRebuilding reports whether this node has given up its vote and has not regained it.
+// isRebuilding reports whether this node has stopped using its damaged data in order to fetch it again from other nodes, and is not a
+// Raft voter again yet.
 func (s *Service) isRebuilding() bool { return s.replica.rebuild.Stopped && !s.rebuilt.Load() }
 
 // isVoter reports whether this node is a voter.

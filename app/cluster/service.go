@@ -179,8 +179,8 @@ func (s *Service) listen(_, serviceCtx context.Context) error {
 	return s.savePlace()
 }
 
-// openPort uses the port that was reserved while joining, or else the last one. If that is in use, it falls back to the configured
-// address.
+// openPort starts listening for other devices, on the socket that was reserved while joining the cluster or else on the address that
+// listenAddress chooses, usually that of the previous run. If that address is in use, it falls back to the configured one.
 func (s *Service) openPort(serviceCtx context.Context) (*transport.Listener, error) {
 	if reserved := s.config.TakeReserved(); reserved != nil {
 		return s.openListener(serviceCtx, transport.Config{Socket: reserved})

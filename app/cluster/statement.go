@@ -35,8 +35,8 @@ type SignedGeneration struct {
 	LeftBehind int               // nodes, not counting those that were revoked already
 }
 
-// Sign returns the signed statement of a generation that continues from the store's current state and leaves all other nodes behind. It
-// does not save it.
+// Sign returns, without saving it, the signed recovery statement of a generation that continues from the store's current state and
+// excludes all other nodes. history holds the earlier recoveries, and abandoned the frontiers of the histories that are not continued.
 func (g *NewGeneration) Sign(
 	ctx context.Context, history *generation.History, abandoned []record.Frontier,
 ) (signed SignedGeneration, err error) {
@@ -71,9 +71,9 @@ func (g *NewGeneration) Sign(
 	return signed, err
 }
 
-// chainTail returns the chain hashes of a space's newest commits, by which a device can tell that it holds different ones. It returns
-// up to share hashes from the store's log. If those do not cover the salvaged commits, it returns the hashes of the newest salvaged
-// commits, up to maxHashes.
+// chainTail returns the chain hashes of a space's newest commits up to the frontier now. They go into a recovery statement, so that a
+// device can tell whether it holds different commits. It normally returns up to share hashes. If those do not cover the commits that
+// were salvaged from the lost cluster's Raft log, it returns the hashes of the newest salvaged commits instead, up to maxHashes.
 func (g *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, maxHashes int) ([]record.Hash, error) {
 	before := g.Before[now.Space]
 	proven, err := g.Store.Chains(ctx, now.Space, share)

@@ -198,7 +198,8 @@ func findField(kind *api.KindDetail, word string) int {
 	return at
 }
 
-// invalidAssignmentError explains an argument that has no "=" or names an unknown field, and suggests the nearest field.
+// invalidAssignmentError returns the error for a bad field=value argument, typed. If separated is false, the argument has no "=".
+// Otherwise name is not a field of the kind, and the error suggests the most similar one.
 func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated bool) error {
 	const op = "command.field"
 	names, labels := make([]string, 0, len(kind.Fields)), map[string]string{}

@@ -130,7 +130,8 @@ func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 	return r.Display[c.name]
 }
 
-// formatCSVCell is like formatCell, but gives built-in choices and states their released labels, because CSV has no keys to match.
+// formatCSVCell returns the CSV text of a record's value in a column. Built-in choices and states keep the labels that earlier releases
+// printed, because the CSV holds only labels and existing scripts match on them.
 func formatCSVCell(r *api.RecordRow, c column, zone *time.Location) string {
 	cell := formatCell(r, c, zone)
 	if key, isKey := r.Values[c.name].(string); isKey && c.choice {

@@ -77,7 +77,7 @@ func writeCoverage(w printer, coverage *governanceapi.FrameworkCoverage, kinds k
 	fmt.Fprintf(table, "\n%s: %d = %s\n", coverage.Label, len(coverage.Entries), strings.Join(counts, " + "))
 }
 
-// lightLabel names the traffic-light status of an entry.
+// lightLabel returns "green", "amber", "red" or "no data" for the status of a requirement in a framework such as ISO 27001.
 func lightLabel(light governance.Light) i18n.Text {
 	switch light {
 	case "green":

@@ -20,9 +20,9 @@ func defaultDataFolder() string {
 	return chooseDataFolder(config, local)
 }
 
-// chooseDataFolder prefers the local folder (Windows only), because a roaming profile copies the configuration folder between computers,
-// and with it the device's identity and an open database. A data folder that an earlier release created in the configuration folder stays
-// in use.
+// chooseDataFolder returns the default data folder, inside either the user's configuration folder (config) or %LocalAppData% (local, ""
+// outside Windows). It prefers local, because a roaming profile would copy the device's identity and open database to other computers.
+// A data folder that an earlier release created in config stays in use.
 func chooseDataFolder(config, local string) string {
 	switch {
 	case config == "" && local == "":

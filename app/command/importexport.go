@@ -138,7 +138,8 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	return failedLinesError(x.Result)
 }
 
-// parseWordFlags parses the --word flags, which have the form field:word=key, into a map by field and word.
+// parseWordFlags parses the --word flags, which map a value in an imported file to a field's choice, as in status:parked=on_hold. It
+// returns the choice keys by field and by value in the file.
 func parseWordFlags(typed map[string]string) (map[string]map[string]string, error) {
 	words := map[string]map[string]string{}
 	for fieldAndWord, key := range typed {
@@ -160,7 +161,8 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 	return words, nil
 }
 
-// withTitleHint adds the helpful flags to the error for a table in which no column is mapped to the title.
+// withTitleHint adds advice on --column and --kind to the error that no column of an imported table is mapped to the title. It returns
+// other errors unchanged.
 func withTitleHint(err error, table *api.ImportTable) error {
 	cause, isFault := errors.AsType[*fault.Fault](err)
 	if !isFault || cause.Op != exchange.OpMapTitle || table == nil || len(table.Columns) == 0 {

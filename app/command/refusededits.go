@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-// markEdits notes which edits the device had made before this command's first write. There is no mark before a site exists, or when an
-// older Holdfast runs on the folder. Any other cause of failure also fails the write, which reports it.
+// markEdits saves the ids of the device's newest edits in c.mark before this command's first write, so that later refusals can be told
+// from earlier ones. If the request fails, as it does before a site exists or with an older running Holdfast, c.mark stays unset.
 func (c *client) markEdits(ctx context.Context) {
 	var mark api.EditMark
 	if c.call(ctx, http.MethodGet, "/sync/edit-mark", nil, &mark) == nil {
@@ -19,8 +19,8 @@ func (c *client) markEdits(ctx context.Context) {
 	}
 }
 
-// refusedEditsError returns an error if the leader parked any of the command's edits. Commands that name their records do not fail
-// because of edits that another command makes at the same time.
+// refusedEditsError returns an error with the count and first reason of the edits that the leader refused, or nil if there are none. If
+// c.records lists the records that this command edited, edits of other records are ignored, since another command made them.
 func (c *client) refusedEditsError(refused []api.RefusedEdit) error {
 	refused = slices.DeleteFunc(refused, func(edit api.RefusedEdit) bool {
 		return len(c.records) > 0 && !slices.ContainsFunc(edit.Records, func(id string) bool { return slices.Contains(c.records, id) })

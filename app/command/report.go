@@ -103,7 +103,8 @@ func (e *environment) reportCommand() *cobra.Command {
 	return c
 }
 
-// checkReportFlags refuses flags that would have no effect on what the command prints or writes.
+// checkReportFlags refuses flags of "holdfast report" that conflict or would have no effect. named says that the user named a report,
+// file is the value of --out, and twoFormats says that both --csv and --json were given.
 func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool) error {
 	const op = "command.report"
 	var unusable []string
@@ -187,7 +188,8 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 	})
 }
 
-// reportCSVRows returns a report as CSV rows with a heading: its records if it was explained, else its groups, or else its total.
+// reportCSVRows returns a report as CSV rows with a heading: the records behind the metric if --explain asked for them, else one row
+// for each group, or else the total.
 func reportCSVRows(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}

@@ -376,7 +376,8 @@ func closeInto(closeFunc func() error, err *error) {
 	}
 }
 
-// announceReady writes the ready file, if one is named, and prints the addresses of the interface, the peer port and the gateway.
+// announceReady prints the addresses of the user interface (url), the sync port and the gateway. If file is not empty, it first writes
+// info there as JSON, so that a script can tell that Holdfast has started.
 func (e *environment) announceReady(info readyInfo, url, file string) error {
 	if file != "" {
 		raw, err := json.Marshal(info)

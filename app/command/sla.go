@@ -174,8 +174,8 @@ func (p *timeParser) parsePauses(texts []string) []sla.Span {
 	return pauses
 }
 
-// parseTarget parses an SLA target: a duration in business hours, a number of days, or the syntax of the SLA configuration. It never
-// guesses whether days are working days or 24 business hours.
+// parseTarget parses an SLA target: a duration in business hours, a number of days, or the syntax of the SLA configuration. unit is the
+// value of --target-unit, which says whether "2d" means working days or 24 business hours a day; without it, such a target is refused.
 func parseTarget(text, unit string) (sla.Target, error) {
 	if unit != "" && unit != unitOpen && unit != unitWorkingDays {
 		return sla.Target{}, usageError{

@@ -52,7 +52,8 @@ func waitForOtherWindow(ctx context.Context, screen string, inUse error, dataFol
 	}
 }
 
-// showStartupError shows an error in a message box, unless it is nil or a cancellation, or a script is waiting for the ready file.
+// showStartupError shows an error in a message box, unless it is nil or a cancellation. It also shows none if options.Ready is set,
+// which means that a script started the program and is waiting for that file to appear.
 func (e *environment) showStartupError(err error, options WindowOptions) {
 	if err != nil && options.Ready == "" && !errors.Is(err, context.Canceled) {
 		if showErr := e.ShowError(options.Language.Text(fault.MessageOf(err))); showErr != nil {

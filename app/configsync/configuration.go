@@ -151,8 +151,8 @@ func (se *Service) activateNewestValid(ctx context.Context, head config.Hash) er
 // maxFallbackVersions limits how far back a start searches for a version that it understands.
 const maxFallbackVersions = 64
 
-// initBranches returns the head of the published branch, creating both branches in an empty repository. In any other repository a
-// missing branch is damage.
+// initBranches returns the head of the Git branch that holds the published configuration. In an empty repository it first creates that
+// branch and the draft branch at the built-in first commit. In any other repository a missing published branch is an error.
 func (se *Service) initBranches(ctx context.Context) (config.Hash, error) {
 	if fresh, err := se.repository.Empty(); err != nil || !fresh {
 		head, headErr := se.repository.Head(branchMain)
@@ -288,8 +288,8 @@ func (se *Service) LogMapping(text string) (config.Mapping, string, error) {
 	return loaded.Mappings[logMappingKey], text, nil
 }
 
-// Follow applies what was published, repairing the repository if necessary, and retries overtaken publications. It is called when the
-// repository record may have changed.
+// Follow puts the newest published configuration in force, repairing the Git repository if necessary, and resubmits this device's draft
+// if another publication came first. It is called when the synced record that carries the publications may have changed.
 func (se *Service) Follow(ctx context.Context) {
 	err := se.applyPublished(ctx)
 	if isDamage(err) {

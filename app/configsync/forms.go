@@ -112,7 +112,8 @@ const (
 	maxPreviewRecords = 5_000 // a count rather than a time limit, so that a repeated preview gives the same answer
 )
 
-// PreviewRows sorts rows newest first and returns those that a preview reads: all, or at most 5,000.
+// PreviewRows selects the records on which a configuration change is tried out. It sorts rows in place, newest first, and returns the
+// first 5,000, or every row if all is true.
 func PreviewRows(rows []query.Row, all bool) []query.Row {
 	slices.SortFunc(rows, func(a, b query.Row) int {
 		return cmp.Or(cmp.Compare(b.Created, a.Created), slices.Compare(a.ID[:], b.ID[:]))

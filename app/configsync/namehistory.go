@@ -92,7 +92,8 @@ func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
 	return holders
 }
 
-// namesOf brings the names of a kind up to date, reading only the records whose rows have changed.
+// namesOf returns the current and former names of all listed records of a kind. It caches the result, and rereads only the records whose
+// list rows have changed.
 func (h *NameHistory) namesOf(kind string) *kindNames {
 	table := h.service.env.Tables().For(kind)
 	names := &kindNames{version: table.Version(), records: map[record.ID]listedNames{}}
@@ -119,8 +120,8 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 	return names
 }
 
-// Published returns the time since which a file has contained a name without interruption. A name that only a draft has counts as
-// written now.
+// Published returns since when a published configuration file has continuously referred to a record by a name; name identifies both.
+// The time decides which record is meant after a rename. A name that only the draft contains counts as written now.
 func (h *NameHistory) Published(name reference.Name) clock.Stamp {
 	current := h.service.current.Load()
 	if known, ok := cached[publishedName](&h.published, name); ok && known.version == current.Commit {

@@ -239,8 +239,8 @@ func conflictPaths(conflicts []config.FileConflict) []string {
 	return paths
 }
 
-// commitsKnownEverywhere returns the commits whose objects every replica has. The starter does not count, because each program version
-// writes its own.
+// commitsKnownEverywhere returns the Git commits that a publication need not carry because every replica has them: just from, the
+// published commit that it builds on. Before the first publication from is "" and the result is nil.
 func commitsKnownEverywhere(from config.Hash) []config.Hash {
 	if from == "" {
 		return nil
@@ -266,8 +266,8 @@ func (se *Service) awaitOutcome(ctx context.Context, edit record.EditID) *record
 	return outcome
 }
 
-// retryIfRequested resubmits overtaken publications if Follow has asked for it. If a publication is in progress, that one does so when
-// it ends.
+// retryIfRequested submits the configuration draft again if retryRequested is set and another publication was committed ahead of this
+// device's. If this device is publishing right now, it does nothing, and the retry runs when that ends. Errors are only logged.
 func (se *Service) retryIfRequested(ctx context.Context) {
 	for se.retryRequested.Load() && se.publishMu.TryLock() {
 		se.retryRequested.Store(false)
@@ -279,8 +279,8 @@ func (se *Service) retryIfRequested(ctx context.Context) {
 	}
 }
 
-// resubmitOvertaken dismisses this device's overtaken publications and submits the draft again, unless a publication is still
-// tentative.
+// resubmitOvertaken dismisses this device's attempts to publish the configuration that were parked because another publication came
+// first, and submits the draft again. It does nothing if there are none, or while an attempt is still tentative.
 func (se *Service) resubmitOvertaken(ctx context.Context) error {
 	if se.pendingCommit() != "" {
 		return nil // its outcome decides what happens next
@@ -292,7 +292,8 @@ func (se *Service) resubmitOvertaken(ctx context.Context) error {
 	return err
 }
 
-// dismissOvertaken marks this device's overtaken publications as settled and returns their number. Their content is still in the draft.
+// dismissOvertaken dismisses this device's attempts to publish the configuration that were parked because another publication came
+// first, and returns their number. Their content is still in the draft.
 func (se *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	overtaken, err := se.OvertakenPublications(ctx)
 	if err != nil || len(overtaken) == 0 {

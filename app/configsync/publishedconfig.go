@@ -111,7 +111,8 @@ func (c publishedConfig) Letterhead() (organisation string, lines []string) {
 	return c.loaded.Letterhead.Organisation, c.loaded.Letterhead.Lines
 }
 
-// Agreements returns the OLA and supplier targets of the parties that isTeam selects, each with its SLA and priorities.
+// Agreements returns one team's or supplier's time targets in the SLA configuration, each with its SLA, calendar and priorities. isTeam
+// reports whether a name in a configuration file refers to that team or supplier.
 func (c publishedConfig) Agreements(isTeam func(file, name string) bool) []api.AgreementTarget {
 	var targets []api.AgreementTarget
 	for _, level := range c.loaded.SLA {

@@ -95,7 +95,8 @@ func (se *Service) repair(ctx context.Context) error {
 	return se.saveRepairNote(ctx, repairNote{At: se.env.Wall(), DraftLost: lost})
 }
 
-// unpackAll imports every publication, including tentative ones. One that fails is logged and left to the next sync.
+// unpackAll imports the git objects of every configuration version in the store, including tentative ones, into the local repository.
+// One that fails is logged and left to the next sync.
 func (se *Service) unpackAll(ctx context.Context) {
 	err := desk.EachVolume(tentativeReader{se.env.Store}, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
@@ -157,7 +158,8 @@ func (se *Service) repairBranch(ctx context.Context, branch string, backup, fall
 	return backup, se.moveBranch(ctx, branch, backup)
 }
 
-// salvageDraft commits what can still be read of a draft that has no backup copy. It returns "" if nothing is left.
+// salvageDraft rescues a damaged configuration draft that has no backup copy. It commits what is still readable of the draft's commit
+// newest on top of the commit published, and returns the new commit, or "" if nothing is left.
 func (se *Service) salvageDraft(ctx context.Context, newest, published config.Hash) (config.Hash, error) {
 	if newest == "" {
 		return "", nil
@@ -223,7 +225,8 @@ func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	return checks, err
 }
 
-// Checks returns warnings about a refused version or a recent repair.
+// Checks returns health warnings: that this device could not load the published configuration, or that damaged configuration files were
+// repaired within the last day, possibly losing edits to the draft.
 func (se *Service) Checks() ([]api.Check, error) {
 	var checks []api.Check
 	if refused := se.refused.Load(); refused != nil && !refused.IsZero() {

@@ -79,8 +79,8 @@ func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 	return s.commit(ctx, integrationservice.AssigneeNote(source, warning, integrationservice.FileDelayNote(s.connection, missing[0].Name)))
 }
 
-// split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also
-// separates the messages of different requesters on a merge target, because an answer to the mail goes to only one of them.
+// split divides the notices meant for one mail into several mails, so that the attachments of each stay within entryfile.BytesMax. It
+// also separates replies for different requesters of merged tickets, because an answer to a mail goes to only one of them.
 func (e envelope) split() (parts []envelope) {
 	var size int64
 	for _, notice := range e {

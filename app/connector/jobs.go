@@ -79,7 +79,8 @@ func (j *job) stopAndWait() {
 	}
 }
 
-// start runs the job in a goroutine, and runs it again with increasing delays whenever it fails.
+// start runs a connection's mail, directory or webhook worker in a goroutine, and restarts it with increasing delays whenever it fails.
+// direction is connection.Inbound or connection.Outbound, and selects for example whether a mailbox receives or sends.
 func (j *job) start(ctx context.Context, direction string) {
 	work := map[string]func(context.Context) error{
 		connection.KindMailbox + connection.Inbound:   newMailReader(j).run,
@@ -112,7 +113,8 @@ func (j *job) updateProgress(ctx context.Context, fields map[string]record.Value
 	return j.upsert(ctx, desk.Creation{ID: j.id, Kind: connection.KindProgress, Fields: fields})
 }
 
-// reportSuccess clears the job's error and saves its position.
+// reportSuccess clears the last error on the job's progress record. It also saves position there, which tells the next run where to
+// continue, such as the bookmark of a mailbox.
 func (j *job) reportSuccess(ctx context.Context, position any) error {
 	j.succeeded = true
 	return j.updateProgress(ctx, map[string]record.Value{

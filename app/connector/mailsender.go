@@ -176,7 +176,8 @@ func (s *mailSender) sendAll(ctx context.Context, account *remote.Account, recor
 	return s.reportSuccess(ctx, nil)
 }
 
-// sendEnvelope sends one mail and records the result on its deliveries. Automatic replies above the limit are dropped.
+// sendEnvelope sends a group of notices as one mail and records the result on their delivery records. An automatic reply is dropped if
+// its recipient has already been sent autoRepliesMax of them within autoReplyWindow.
 func (s *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.RecordCache, e envelope) error {
 	now, to := s.Services.Now(), e[0].to.ID
 	s.autoReplies[to] = slices.DeleteFunc(s.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })

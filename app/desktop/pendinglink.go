@@ -9,7 +9,8 @@ import (
 // concurrent use.
 type PendingLink struct{ screen atomic.Pointer[string] }
 
-// Set stores the path of a screen. An empty path changes nothing.
+// Set remembers the path of the screen that a link into Holdfast asked for, until the frontend collects it with Window.WantedScreen.
+// An empty path changes nothing.
 func (l *PendingLink) Set(screen string) {
 	if screen != "" {
 		l.screen.Store(&screen)

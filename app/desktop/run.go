@@ -90,7 +90,8 @@ type host struct {
 	running sync.WaitGroup
 }
 
-// newHost creates the host and the Window that is bound into the interface. It does not open the window.
+// newHost creates the host, which manages the desktop window's lifecycle, and the Window whose methods the frontend calls. It does not
+// open the window.
 func newHost(ctx context.Context, o Options) *host {
 	h := &host{o: o, outer: ctx, wails: &adapter{}, started: make(chan struct{}), loaded: make(chan struct{}), handed: make(chan struct{})}
 	h.ctx, h.cancel = context.WithCancel(ctx)

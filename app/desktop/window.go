@@ -203,7 +203,8 @@ func formatBindingError(err error, locale i18n.Locale) any {
 	return string(raw)
 }
 
-// writeReady writes the ready file atomically, so that whoever waits for it never reads half of it.
+// writeReady writes the JSON file that tells waiting scripts that the window has rendered its first screen. It writes atomically, so
+// that they never read half of it.
 func writeReady(path string, ready Ready) error {
 	raw, err := json.Marshal(ready)
 	if err != nil {

@@ -138,7 +138,8 @@ func (d *Drafts) Delete(key string, sequence Sequence) error {
 	return d.remove(key)
 }
 
-// acceptSequence reports whether an update is newer than the last one from its page, and records it if so.
+// acceptSequence reports whether to apply a save or deletion of the draft with this key, and if so remembers its sequence number.
+// Requests can overtake each other, so it refuses one whose number is not above the last one from the same browser page.
 func (d *Drafts) acceptSequence(key string, sequence Sequence) bool {
 	if last := d.sequences[key]; last.Page == sequence.Page && last.Number >= sequence.Number {
 		return false

@@ -11,7 +11,7 @@ type Secrets struct {
 	RecoveryCode string `json:"recoveryCode,omitempty"` // opens the encrypted data folder
 }
 
-// IsEmpty reports whether there is nothing to write down.
+// IsEmpty reports whether s holds neither a recovery code nor a recovery key for the user to write down.
 func (s Secrets) IsEmpty() bool { return s == Secrets{} }
 
 // UnconfirmedSecrets returns the secrets that nobody has confirmed writing down.
@@ -54,7 +54,7 @@ func (d *Drafts) SaveUnconfirmedSecrets(generated Secrets, now time.Time) error 
 	return d.put(Draft{Key: unconfirmedSecretsKey, At: now, Value: raw})
 }
 
-// ConfirmSecrets deletes the secrets, once somebody has written them down.
+// ConfirmSecrets deletes the temporarily stored recovery code and recovery key, once the user has confirmed writing them down.
 func (d *Drafts) ConfirmSecrets() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()

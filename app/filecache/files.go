@@ -77,7 +77,7 @@ type fileInfo struct {
 	at   time.Time
 }
 
-// New returns the Files and starts evicting in the background.
+// New returns this device's attachment cache, and starts removing local copies that it need not keep in the background, until Close.
 func New(cfg Config) *Files {
 	ctx, stop := context.WithCancel(context.Background())
 	f := &Files{Blobs: cfg.Blobs, cfg: cfg, stop: stop, policyChanged: make(chan struct{}, 1), known: map[record.Hash]fileInfo{}}
@@ -165,7 +165,8 @@ func (f *Files) Wanted(limit int) []record.Hash {
 	return slices.Clone(f.wanted[:min(len(f.wanted), max(limit, 0))])
 }
 
-// computeWanted returns the wanted files in order, and the revision that they are based on. The caller holds mu.
+// computeWanted returns the missing attachments to download, requested ones first and then the newest, and the revision of the store's
+// list of missing files from which it chose them. The caller holds mu.
 func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash, uint64) {
 	type candidate struct {
 		hash  record.Hash
@@ -249,7 +250,8 @@ func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 	return f.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 }
 
-// HeldBy records that a node has a copy of a file, unless a valid holder is already known.
+// HeldBy records that the node holder has a copy of an attachment, so that this device may later evict its own. It does nothing if this
+// device keeps all files, or already knows a holder that has not been excluded from the cluster.
 func (f *Files) HeldBy(h record.Hash, holder record.DeviceID) {
 	if f.cfg.KeepsAll {
 		return

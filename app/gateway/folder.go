@@ -37,7 +37,8 @@ type Folder struct {
 	seen      map[string]fs.FileInfo // the files at the previous scan
 }
 
-// OpenFolder opens the folder, creating it if necessary. The error explains why it cannot be written.
+// OpenFolder opens the drop folder for inventory files, creating it if necessary. Scan later passes the files found there to importAll.
+// The error explains why the folder cannot be written.
 func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 	err := os.MkdirAll(filepath.Join(path, folderDone), 0o750)
 	var root *os.Root

@@ -16,7 +16,8 @@ import (
 // textRunesMax is how many characters of a long text a plan shows.
 const textRunesMax = 200
 
-// formatDifferences converts the summary's differences to their API form, with values as display text.
+// formatDifferences lists, for the API, the fields whose value in the imported file differs from the existing record's, with both
+// values as display text.
 func (im *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference {
 	var result []api.ImportDifference
 	for _, difference := range s.Differences {

@@ -415,7 +415,7 @@ func applyOutcome(view *api.Import, err error) {
 	}
 }
 
-// update changes a job's view under the lock.
+// update calls change, while holding mu, to modify the status and progress that the API reports for an import job.
 func (im *Imports) update(j *job, change func(*api.Import)) {
 	im.mu.Lock()
 	defer im.mu.Unlock()
@@ -454,7 +454,8 @@ func (im *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	return out.Flush()
 }
 
-// labelsOf returns the translatable text for each key by which a summary counts reasons and fields.
+// labelsOf returns display labels for the keys in an import summary's counts: the reasons for skipping data, and the fields that were
+// left out, are missing or kept their local value.
 func (im *Imports) labelsOf(s *exchange.Summary) map[string]i18n.Text {
 	labels := map[string]i18n.Text{}
 	maps.Copy(labels, s.ReasonTexts)

@@ -36,7 +36,8 @@ type savedMappings struct {
 	byHeadings map[string]savedMapping
 }
 
-// loadMappings reads the file. A corrupt file is renamed and ignored, because mappings can be entered again.
+// loadMappings reads the column mappings of earlier table imports from path. An empty path or a missing file yields none. A corrupt file
+// is renamed and ignored, because mappings can be entered again.
 func loadMappings(path string) (*savedMappings, error) {
 	k := &savedMappings{path: path, byHeadings: map[string]savedMapping{}}
 	if path == "" {

@@ -142,7 +142,8 @@ func (im *Imports) openExport(ctx context.Context, s *source) error {
 	return lines.MapExistingRecords(s.file, directory)
 }
 
-// openLog makes s read an incident log with its own mapping, or else the configured one, whose text it stores in s.
+// openLog makes s read its file as a ServiceNow incident event log. It uses the column mapping in s.mapping or, without one, the
+// configured mapping, and stores the text of the one that it used in s.mapping.
 func (im *Imports) openLog(s *source) error {
 	mapping, text, err := im.config.LogMapping(s.mapping)
 	if err != nil {

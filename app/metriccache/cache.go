@@ -105,7 +105,8 @@ func (c *Cache) catchUp(ctx context.Context, rules string) error {
 	return nil
 }
 
-// changedRecords returns the records that changed since the snapshot. It returns false if all records have to be read.
+// changedRecords returns the records that changed since the cached report data was computed. rules identifies the current rules for
+// computing it. It returns false if all records have to be read, because the rules differ or the changes are too many or unknown.
 func (c *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
 	if rules != c.RulesVersion {
 		return nil, false, nil
@@ -113,7 +114,7 @@ func (c *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, 
 	return c.Store.Since(ctx, c.Position, uint64(len(c.Facts.Packed)+saveAfter))
 }
 
-// reset restarts from a snapshot that has no facts yet.
+// reset replaces the cached report data with from, which must hold no facts yet, and empties the index by record id.
 func (c *Cache) reset(from snapshot) {
 	c.snapshot, c.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }

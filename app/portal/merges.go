@@ -48,8 +48,8 @@ func (v *visit) visibleThreads(page *record.State) (threads []thread) {
 	return threads
 }
 
-// isForOtherRequester reports whether a reply belongs to the other side of a merge, also one that has been undone. Replies of earlier
-// releases have no audience, so their author decides.
+// isForOtherRequester reports whether a reply must be hidden from the visitor because it is part of the conversation with another
+// requester whose ticket is, or once was, merged with theirs. Replies from earlier releases name no recipients, so their author decides.
 func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
 	if reply.Author == v.person.ID {
 		return false

@@ -97,7 +97,8 @@ func (v *visit) linkSentPage() error {
 	return v.render("link-sent", v.Localize(i18n.T("portal.linkSentTitle", "Check your email")), nil)
 }
 
-// linkPage asks for a click before it uses the link, because mail scanners open every link.
+// linkPage shows the page that a mailed sign-in link opens. It asks for a click before the single-use link is consumed, because mail
+// scanners open every link.
 func (v *visit) linkPage() error {
 	return v.render("link", v.Localize(i18n.T("portal.signIn", "Sign in")), nil)
 }

@@ -209,7 +209,8 @@ func (v *visit) IsMember() bool {
 // Name returns the visitor's name, or "" before they sign in.
 func (v *visit) Name() string { return cmp.Or(v.person, &record.State{}).Text(identity.FieldTitle) }
 
-// DraftOwner returns an id that separates the drafts of people who share a browser.
+// DraftOwner returns the signed-in person's id, or the zero id. The browser stores unsent form text under it, so that people who share
+// a browser do not get each other's text.
 func (v *visit) DraftOwner() string { return cmp.Or(v.person, &record.State{}).ID.String() }
 
 // PortalName returns the title of the portal.

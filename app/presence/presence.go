@@ -137,7 +137,8 @@ func (t *Tracker) Others(id record.ID, now time.Time) []Viewer {
 	return others
 }
 
-// PeerConnected makes the next signal of each open page ask again who else has its record open.
+// PeerConnected is called when another device connects. It makes each record page that is open here announce itself again with its
+// next presence signal, so that the devices learn who else is viewing the record.
 func (t *Tracker) PeerConnected() {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -58,7 +58,8 @@ func readCrashOutput(name string) ([]byte, error) {
 	return bytes.TrimRight(raw, "\x00"), err
 }
 
-// prepareCrashOutput creates the file at its full size and hands it to the runtime, which keeps it open.
+// prepareCrashOutput creates the file for the Go runtime's crash output and fills it with zeros, so that a full disk cannot lose the
+// report. crash registers the file with the runtime, which keeps it open.
 func prepareCrashOutput(name string, crash func(*os.File) error) error {
 	file, err := os.Create(name)
 	if err != nil {

@@ -220,8 +220,8 @@ func (p *Program) openFolder(ctx context.Context) error {
 	return p.resumeSite(ctx, membership)
 }
 
-// resumeSite opens the site of an unlocked data folder. The caller holds mu, because the first peer may ask for a stand-down or a wipe
-// before p.site is set.
+// resumeSite upgrades an unlocked data folder if necessary, opens its existing site and starts watching the device's site assignment.
+// The caller holds mu, because a peer may make this device leave its Raft cluster or erase its data before p.site is set.
 func (p *Program) resumeSite(ctx context.Context, membership *enrol.Membership) (err error) {
 	if err := p.upgradeAndLoadDevice(ctx); err != nil {
 		return err

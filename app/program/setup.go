@@ -251,7 +251,8 @@ func (p *Program) reservePort() ([]string, error) {
 	return cluster.Reachable(p.config.Advertise, []string{p.config.Listen}), nil
 }
 
-// takeReserved hands over the reserved port, or returns nil if there is none. The caller holds mu.
+// takeReserved returns the sync listener that reservePort opened for joining a cluster, or nil, and makes the caller responsible for
+// closing it. The caller holds mu.
 func (p *Program) takeReserved() net.Listener {
 	reserved := p.reserved
 	p.reserved = nil

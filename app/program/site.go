@@ -77,7 +77,8 @@ func (p *Program) openSite(ctx context.Context, membership *enrol.Membership, fo
 	return s, nil
 }
 
-// start starts the parts in order, each on top of the earlier ones.
+// start opens the store and starts the site's services in dependency order: the desk, lists, attachments, sync, imports, offline
+// bundles and finally the background jobs.
 func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 	var err error
 	s.replica, err = cluster.OpenReplica(ctx, cluster.ReplicaConfig{
@@ -153,7 +154,8 @@ func (s *site) startDesk(ctx context.Context) error {
 	return err
 }
 
-// configsyncConfig returns the configuration service's dependencies, including each area's schema, occurrences and rulebook extension.
+// configsyncConfig returns the dependencies of the service that edits and publishes the configuration, including the configuration
+// schema and the hooks that the ITSM areas contribute.
 func (s *site) configsyncConfig() configsync.Config {
 	p := s.program
 	occurrences := map[string]configsync.Occurrences{}

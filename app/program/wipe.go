@@ -104,7 +104,8 @@ func (p *Program) loadWipeMark() (mark wipeMark, found bool) {
 	return mark, err == nil && json.Unmarshal(raw, &mark) == nil
 }
 
-// removeSite deletes the site's parts and gives this computer a new identity.
+// removeSite deletes the site's data from the data folder, including old copies that were set aside. It then forgets the folder's
+// encryption key and creates a new device key.
 func (p *Program) removeSite() error {
 	const op = "program.removeSite"
 	parts, err := p.listSetAside()
@@ -144,7 +145,7 @@ func (p *Program) removeSite() error {
 	return p.folder.LoadDevice()
 }
 
-// listSetAside returns the names of everything that was set aside in the data folder.
+// listSetAside returns the names of the subfolders of the data folder in which a recovery, a rejoin or an upgrade has kept replaced data.
 func (p *Program) listSetAside() ([]string, error) {
 	entries, err := os.ReadDir(p.config.Data)
 	var names []string

@@ -214,8 +214,8 @@ type checkpoint struct {
 	revision uint64
 }
 
-// reachedPosition returns a store position that the feed has reached: the current one, or else the one remembered from an earlier call.
-// It returns false, and remembers the position, while the feed is behind.
+// reachedPosition returns a store position up to which f has applied all changes to the lists and the search index. If f is behind, it
+// returns false and remembers the position in c, so that a later call can return it even though the store has moved on.
 func (c *checkpoint) reachedPosition(f *Feed) (store.Position, bool) {
 	applied := f.revision.Load()
 	position, revision := f.store.Position()

@@ -112,7 +112,7 @@ func (f *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillV
 // errConfigurationChanged aborts a snapshot whose configuration is no longer in force.
 var errConfigurationChanged = errors.New("the active configuration changed")
 
-// discard deletes the file.
+// discard deletes the folder with the file that caches the record lists between starts.
 func (f *snapshotFile) discard() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -207,8 +207,8 @@ func (f *Feed) DropSnapshot() error {
 	return f.snapshot.discard()
 }
 
-// verifyStore verifies the database's new tables while the program is idle, which the next start would otherwise have to do. It ends
-// with the feed.
+// verifyStore checks the database's newly written table files for damage while the program is idle, which the next start would otherwise
+// have to do. It stops when f closes, and only logs a failure.
 func (f *Feed) verifyStore(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -224,7 +224,8 @@ func (f *Feed) verifyStore(ctx context.Context) {
 	}
 }
 
-// isSnapshotOutdated reports whether the changed rows and the finished scheduler work since the last snapshot exceed the threshold.
+// isSnapshotOutdated reports whether the lists are worth saving to disk again: whether the changed rows and scheduler work that the next
+// start would have to redo exceed minimum, which is a fraction of all rows plus a constant.
 func (f *Feed) isSnapshotOutdated(minimum threshold) bool {
 	// work that the next start would repeat
 	done := max(0, int(f.savedPending.Load())-f.pending.Len(), f.overdue.Len()-int(f.savedChecks.Load()))

@@ -71,7 +71,8 @@ func (ms Modules) SyncFirst(tables *query.Tables, space record.Space) []record.I
 	})
 }
 
-// MetricInputs returns the areas' descriptions of the list data on which cached reports depend.
+// MetricInputs returns strings in which the ITSM areas summarise the data from tables that their metrics depend on. They are part of the
+// report cache's key, so the cache is recomputed when one changes.
 func (ms Modules) MetricInputs(tables *query.Tables) []string {
 	return collect(ms, func(m *Module) []string {
 		if m.MetricInputs == nil {

@@ -132,7 +132,8 @@ func (f *Feed) markIndex(ahead int) bool {
 	return true
 }
 
-// FlushIndex waits for running rebuilds, and then until all indexed documents and the mark are on disk. A failure is only logged.
+// FlushIndex waits for running rebuilds of the search index, and then until its documents and the store position that it has reached
+// are on disk. A failure is only logged.
 func (f *Feed) FlushIndex(ctx context.Context) {
 	f.rebuilds.Wait()
 	if err := f.index.Flush(ctx); err != nil {

@@ -89,8 +89,9 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 // maxProbedDevices limits how many devices are probed.
 const maxProbedDevices = 500
 
-// listCandidates returns the other devices that are neither revoked nor left behind. Nodes come first; desktops follow because they may
-// have become nodes since. nodes counts the known nodes, and own reports whether this device is one.
+// listCandidates returns up to maxProbedDevices other devices to probe for a running node before a recovery. It skips revoked devices and
+// those in former, which an earlier recovery left behind. Nodes come first; desktops follow because they may have become nodes since.
+// nodes counts the other known nodes, and own reports whether this device is one.
 func (r *recovery) listCandidates(
 	ctx context.Context, former map[record.DeviceID]bool,
 ) (others []candidate, nodes int, own bool, err error) {
@@ -143,8 +144,8 @@ func (r *recovery) runningNodes(ctx context.Context, others []candidate, known i
 	return slices.Sorted(maps.Keys(names))
 }
 
-// probeNode returns the name of the node that answers at an address, or "". A refusal counts as an answer if a node is known to be at
-// the address.
+// probeNode dials an address and returns the name of the sync node that answers, or "". It ignores the nodes in former, which an earlier
+// recovery left behind. If node is true, a node called name is expected there, and its refusal of this device also counts as an answer.
 func (r *recovery) probeNode(
 	ctx context.Context, dialer *transport.Dialer, address, name string, node bool, former map[record.DeviceID]bool,
 ) string {

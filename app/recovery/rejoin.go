@@ -339,7 +339,7 @@ func (r *rejoiner) join(ctx context.Context) error {
 	return os.Remove(r.folder.Path(RejoinFile))
 }
 
-// formerFolder returns what was set aside as a data folder of its own, still locked.
+// formerFolder returns the subfolder into which the rejoin moved the node's old data, as a data folder of its own. It does not unlock it.
 func (r *rejoiner) formerFolder() *datafolder.Folder {
 	former := *r.folder
 	former.Dir = r.result.Aside

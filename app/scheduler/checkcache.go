@@ -28,7 +28,8 @@ type Check struct {
 	next    clock.Stamp // zero: no deadline is ahead
 }
 
-// NewCheck describes a check of a record with the given change stamp and due time. next is zero if no deadline is ahead.
+// NewCheck returns the cache entry for a record whose deadlines a job has just checked. changed and due are the record's last edit and due
+// time, and next is when it must be checked again, or zero if no deadline is ahead.
 func NewCheck(changed, due clock.Stamp, next time.Time) Check {
 	if next.IsZero() {
 		return Check{changed: changed, due: due}
@@ -36,13 +37,14 @@ func NewCheck(changed, due clock.Stamp, next time.Time) Check {
 	return Check{changed: changed, due: due, next: clock.At(next)}
 }
 
-// IsCurrent reports whether the record need not be checked again yet.
+// IsCurrent reports whether a job can skip checking a record's deadlines again: its list row shows the same last edit and due time as at
+// the previous check, and its next deadline has not come.
 func (c Check) IsCurrent(row *query.Row, now time.Time) bool {
 	return c.changed == row.Edited && c.due == row.Due && (c.next == 0 || now.Before(c.next.Time()))
 }
 
-// Scan calls scan with the previous checks, or with none if the rules have changed since, and keeps the map that it returns unless that
-// is nil. Only one scan runs at a time.
+// Scan runs one pass of a job that checks records' deadlines. It calls scan with the cached results of the previous pass, or with none if
+// the rules have changed since, and caches the map that scan returns unless that is nil. Only one pass runs at a time.
 func (c *CheckCache) Scan(rules *desk.Rulebook, scan func(previous map[record.ID]Check) (map[record.ID]Check, error)) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,13 +59,13 @@ func (c *CheckCache) Scan(rules *desk.Rulebook, scan func(previous map[record.ID
 	return err
 }
 
-// Len returns the number of checks that the last scan left.
+// Len returns the number of records whose last deadline check is cached. It does not wait for a running Scan.
 func (c *CheckCache) Len() int { return int(c.count.Load()) }
 
 // CheckBytes is the size of one check in a snapshot: a record id and three stamps.
 const CheckBytes = 16 + 3*8
 
-// Snapshot encodes the checks for the next start. It returns false during a scan.
+// Snapshot encodes the cached deadline checks, so that Restore can load them at the program's next start. It returns false during a Scan.
 func (c *CheckCache) Snapshot() (raw []byte, ok bool) {
 	if !c.mu.TryLock() {
 		return nil, false
@@ -79,7 +81,8 @@ func (c *CheckCache) Snapshot() (raw []byte, ok bool) {
 	return raw, true
 }
 
-// Restore loads a snapshot that was taken under the same rules.
+// Restore replaces the cached deadline checks with those that Snapshot encoded in raw. The caller must make sure that they were made under
+// the same configuration as rules.
 func (c *CheckCache) Restore(raw []byte, rules *desk.Rulebook) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -77,7 +77,8 @@ type Env struct {
 	states sync.Map // reflect.Type -> pointer to a value of that type
 }
 
-// State returns the one value of type T that belongs to env. Unless SetState was called, it starts as the zero value.
+// State returns the value of type T that jobs keep in env between runs, such as a cache. There is one for each type. Unless SetState was
+// called, it starts as the zero value.
 func State[T any](env *Env) *T {
 	state, found := env.states.Load(reflect.TypeFor[T]())
 	if !found {
@@ -86,5 +87,5 @@ func State[T any](env *Env) *T {
 	return state.(*T)
 }
 
-// SetState sets what State returns for T. It hands jobs a service that this package cannot name.
+// SetState stores a value in env, which jobs then get from State[T]. It gives jobs a service whose package the scheduler cannot import.
 func SetState[T any](env *Env, state *T) { env.states.Store(reflect.TypeFor[T](), state) }

@@ -25,7 +25,8 @@ const (
 	defaultPatience = 2 * time.Second
 )
 
-// NewPacedStore wraps s with the default limits.
+// NewPacedStore wraps s so that Append waits while more than MaxUncommitted edits are uncommitted. That keeps a bulk writer from running
+// far ahead of the cluster.
 func NewPacedStore(s *store.Store) *PacedStore {
 	return &PacedStore{Store: s, Ahead: MaxUncommitted, Patience: defaultPatience}
 }

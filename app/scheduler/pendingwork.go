@@ -70,7 +70,8 @@ type QueuedRecord struct {
 	Lasting bool      `cbor:"2,keyasint,omitempty"` // checked however long ago the record changed
 }
 
-// Snapshot returns the entries for the next start. It returns false while work is being proposed.
+// Snapshot returns the records that are queued for follow-up work, so that Restore can queue them again after a restart. It returns false
+// while the scheduler is working through the queue.
 func (q *Queue) Snapshot() ([]QueuedRecord, bool) {
 	if !q.working.TryLock() {
 		return nil, false
@@ -85,7 +86,8 @@ func (q *Queue) Snapshot() ([]QueuedRecord, bool) {
 	return all, true
 }
 
-// Restore reloads a snapshot, skipping old entries without persistent work. changed returns when a record last changed.
+// Restore queues the records from Snapshot again after a restart and wakes the scheduler. It skips those that have not changed recently,
+// unless their follow-up work must be done however old they are. changed returns when a record last changed.
 func (q *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -203,5 +205,5 @@ func (q *Queue) retryLater(ids ...record.ID) {
 	}
 }
 
-// Watch returns s as the store for the tables, so that the queue sees every record that they load.
+// Watch wraps s for loading the record lists, so that each record read in a full load is also queued if it may need follow-up work.
 func (q *Queue) Watch(s *store.Store) query.Store { return watchedStore{s, q} }

@@ -52,8 +52,8 @@ func New(c Config) *Scheduler {
 	return &Scheduler{env: c.Env, jobs: c.Jobs, pending: c.Pending, lastRecovery: c.LastRecovery, timers: c.Timers}
 }
 
-// StartLeaderJobs starts the leader's jobs in running. They idle while raft does not decide, and end with ctx. A sync node calls it
-// once, before any other method.
+// StartLeaderJobs starts goroutines for the leader's jobs and adds them to the wait group. They idle while this node is not the active Raft
+// leader, and end with ctx. A sync node calls it once, before any other method.
 func (s *Scheduler) StartLeaderJobs(ctx context.Context, raft Raft, running *sync.WaitGroup) {
 	s.raft = raft
 	running.Go(func() { s.runRounds(ctx) })
@@ -68,7 +68,8 @@ func (s *Scheduler) StartLeaderJobs(ctx context.Context, raft Raft, running *syn
 	}
 }
 
-// StartLocalJobs starts in running the jobs that this device runs whether or not it leads. They end with ctx.
+// StartLocalJobs starts a goroutine for each job that this device runs whether or not it is the Raft leader, and adds it to the wait group.
+// They end with ctx.
 func (s *Scheduler) StartLocalJobs(ctx context.Context, running *sync.WaitGroup) {
 	for _, job := range s.jobs {
 		if job.On != OnLeader && s.runsHere(&job) {
@@ -105,7 +106,8 @@ func (s *Scheduler) RunJob(ctx context.Context, name string) error {
 // isDeciding reports whether this device is the Raft leader and is ready to commit or park edits.
 func (s *Scheduler) isDeciding() bool { return s.raft != nil && s.raft.IsDeciding() }
 
-// runsHere reports whether the job's placement matches this device at the moment.
+// runsHere reports whether this device may run a job now. Job.On restricts it to the active Raft leader or to sync nodes, or allows any
+// device.
 func (s *Scheduler) runsHere(job *Job) bool {
 	switch job.On {
 	case OnLeader:
@@ -171,7 +173,7 @@ func (s *Scheduler) runRound(ctx context.Context, withJobs bool) {
 	s.logFailure(ctx, "some follow-up work of an edit failed; retrying", errors.Join(errs...))
 }
 
-// runOnTicks runs a job now and then at a fixed rate.
+// runOnTicks runs a job immediately and then once every job.Interval, until ctx ends. Errors are logged.
 func (s *Scheduler) runOnTicks(ctx context.Context, job *Job) {
 	ticks := s.timers.Tick(job.Interval)
 	for {

@@ -106,7 +106,8 @@ func (c *transitionCache) scanTable(
 	return nil
 }
 
-// isCurrent reports whether the record need not be read again yet.
+// isCurrent reports whether the search for due automatic transitions can skip a record: it has not been edited since t was cached, and
+// the time of its next transition, if any, has not come.
 func (t nextTransition) isCurrent(row *query.Row, now time.Time) bool {
 	return t.changed == row.Edited && (t.at == 0 || now.Before(t.at.Time()))
 }

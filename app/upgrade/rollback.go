@@ -47,7 +47,8 @@ func RollBack(ctx context.Context, data string, now time.Time) (aside string, er
 	return filepath.Join(data, name), finishRollback(data)
 }
 
-// beginRollback prepares the folder for the replaced data, and then commits to the rollback by renaming the copy.
+// beginRollback starts restoring the pre-upgrade copy of the data folder. It creates the subfolder aside, which will receive the newer
+// data, and copies the device's identity there. It then renames the pre-upgrade copy, which tells finishRollback to proceed.
 func beginRollback(ctx context.Context, data, aside string) error {
 	if err := copyTree(ctx, filepath.Join(data, "device"), filepath.Join(data, aside, "device")); err != nil {
 		return err

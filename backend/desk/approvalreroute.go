@@ -62,7 +62,8 @@ func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.
 	return approval.CurrentRound(state)
 }
 
-// unfilledGroup returns the first binding group of a record's approval policy if nobody in the round can decide, and nil otherwise.
+// unfilledGroup returns the approver group that needs people when nobody in an approval round can decide: the first one in the record's
+// approval policy that is not merely advisory. It returns nil if somebody can decide or there is no such group.
 func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *approval.GroupRule {
 	if approval.CanDecide(round.Groups) {
 		return nil

@@ -124,8 +124,8 @@ func (d *Decider) startRound(
 	return append([]record.Mutation{roundEntry(state, &round)}, updateDeciders(state, d.pendingVoters(r, state, &round, &result))...)
 }
 
-// newRound returns the approval round that an edit starts, with its requester, approver groups and escalation deadline. Its id is
-// derived from that edit, so that every device knows it in advance.
+// newRound returns the approval round that an edit starts, with its requester, approver groups and escalation deadline. former is the
+// record's previous round, or nil. The id is derived from the edit, so that every device knows it in advance.
 func (d *Decider) newRound(
 	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, approve workflow.Transition,
 ) approval.Round {

@@ -246,7 +246,8 @@ func editsSeenBy(decision *record.Edit, field string) []string {
 	return nil
 }
 
-// unseenChanges returns how a field differs from what was seen. saw reports whether the history row with an index was seen.
+// unseenChanges returns how a field has changed since an approver saw it: its value then and now or, for a list or set, each change that
+// they did not see. changes is the record's history, and saw(i) reports whether the approver saw changes[i].
 func unseenChanges(field record.Definition, changes []record.Change, saw func(int) bool) []Difference {
 	var then, now record.Value
 	var added []Difference

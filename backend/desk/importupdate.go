@@ -85,8 +85,9 @@ func (d timedDecider) reapproveImported(r record.Reader, e *record.Edit, touched
 	return derived
 }
 
-// revisesDecision reports whether an import changes the subject of an approval that Holdfast manages. An import that also brings the
-// status or the votes reports another tool's decision.
+// revisesDecision reports whether an import changed a field that needs approval, on a record whose workflow or approval runs in Holdfast.
+// before and state are the record before and after the import. It is false if the import also changed the status or the votes, because
+// it then reports another tool's decision.
 func (d timedDecider) revisesDecision(before, state *record.State) bool {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	if !known || !isManagedHere(before) && approval.CurrentRound(before) == nil ||

@@ -13,8 +13,9 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// objection checks a transition against open tasks and KindRules.Objection. It returns the further fields that are missing, and the
-// reason why the transition cannot be taken, if any.
+// objection checks whether open tasks or the kind's own check (KindRules.Objection) block a record's transition to the state to. It returns
+// the empty fields that this check requires in addition to the workflow's, and the reason why the transition is blocked, if it is. value
+// looks up the field values to check.
 func (d Transitions) objection(
 	state *record.State, to string, value func(field string) record.Value,
 ) (missing []record.Definition, why i18n.Text) {
@@ -76,7 +77,8 @@ func (d Transitions) openTasksObjection(state *record.State, to string) i18n.Tex
 	)
 }
 
-// addObjections adds the further fields and the objection, if any, to an offered transition.
+// addObjections completes a transition that is offered to a person: it adds the fields that the kind's rules require, and marks it as not
+// allowed, with the reason, if open tasks or those rules block it. A kind with its own transition form only gets that form's fields added.
 func (d Transitions) addObjections(state *record.State, step *OfferedTransition) {
 	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
 		required, offered := form(step.To, state)

@@ -51,7 +51,7 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 	return false, nil
 }
 
-// isInviteUsed reports whether an admission would use an invite that has already admitted another device.
+// isInviteUsed reports whether an edit that admits a device to the cluster uses an invitation whose use is already committed.
 func isInviteUsed(r record.Reader, e *record.Edit) (bool, error) {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Op == record.OpCreate && m.Kind == identity.Invite {

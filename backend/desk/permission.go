@@ -64,8 +64,9 @@ func reportsClonedDevice(kind string, m *record.Mutation) bool {
 	return kind == identity.Device && m.Op == record.OpSet && m.Field == identity.FieldCopied && m.Value.AsFlag() && len(m.With) == 0
 }
 
-// permissionsForMutation returns the permission for a mutation's own field, and any special ones for the fields that are set together
-// with it.
+// permissionsForMutation returns the permissions that a mutation needs: the one for its field, and those of the fields in m.With that need
+// more than ordinary editing. Moving a ticket to another site also needs the permission to create tickets. action is the edit's action,
+// such as an import, and creating is true if the same edit creates the record.
 func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionForField(kind, action, m, creating)}
 	if d.RulesOf(kind).IsTicket && sitemove.IsMoveField(m.Field) && action != ActionImport {

@@ -46,7 +46,8 @@ func (c *RecordCache) Desk() *Desk { return c.desk }
 // Reader returns the source of the records: committed state, or the views with their tentative edits.
 func (c *RecordCache) Reader() record.Reader { return c.from }
 
-// Memoise calls compute once for each key and cache, and returns its result. As with context values, the key is a private type.
+// Memoise returns the value that a record cache holds under key, calling compute and storing its result on first use. To avoid collisions
+// between packages, callers should use a key of an unexported type, as with context.WithValue.
 func Memoise[T any](s *RecordCache, key any, compute func() T) T {
 	if value, known := s.memos[key]; known {
 		return value.(T)
@@ -76,12 +77,12 @@ func (c *RecordCache) Find(kind string, wanted map[string][]string) []*record.St
 	return c.OfKind(kind, c.desk.Having(kind, wanted))
 }
 
-// Referring is like Find for the records whose field refers to id.
+// Referring returns the records of a kind whose field refers to the record id, oldest first and without archived ones.
 func (c *RecordCache) Referring(kind, field string, id record.ID) []*record.State {
 	return c.Find(kind, map[string][]string{field: {id.String()}})
 }
 
-// Linked is like Find for the records that are linked with a record.
+// Linked returns the records of a kind that have a link of any type to or from the given record, oldest first and without archived ones.
 func (c *RecordCache) Linked(kind string, with *record.State) []*record.State {
 	return slices.Compact(c.OfKind(kind, c.LinkedAs("", with.ID)))
 }

@@ -18,8 +18,9 @@ func (d Transitions) KeepExisting(state *record.State, mutations []record.Mutati
 	return d.keepExisting(state, mutations, nil)
 }
 
-// KeepExistingInPreset is KeepExisting for a macro or a canned response, except that the assignee, team and owner are always replaced.
-// If the record already has the target status, the transition is turned into plain updates of the fields that it sets.
+// KeepExistingInPreset adapts the mutations of a macro or canned response to a record, so that their transitions do not overwrite required
+// fields that are already filled, except the assignee, team and owner. kept lists the dropped values that differ from the record's. A
+// transition to the status that the record already has becomes plain updates of the fields that it sets.
 func (d Transitions) KeepExistingInPreset(
 	state *record.State, mutations []record.Mutation,
 ) (adapted []record.Mutation, kept []record.Pair) {
@@ -78,8 +79,8 @@ func requiredToReach(machine *workflow.Machine, from, to string) []string {
 	return required
 }
 
-// expiredReasons lists the reasons that a record still shows although they belong to a status that it leaves, with this transition or
-// with an earlier one that is not committed yet.
+// expiredReasons returns the names of the fields that explain a status, such as the reason for a hold, and become outdated because the
+// record leaves that status with transition m or with an earlier tentative one.
 func (d Transitions) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
 	if state.Shown(m.Field).Equal(m.Value) {
 		return nil

@@ -58,7 +58,8 @@ func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (re
 	return id, err
 }
 
-// rebaseMutation bases a transition or a claim on the record's current value. It fails if the mutation would be refused again.
+// rebaseMutation prepares mutation m of a parked edit for a retry: a workflow transition, or a claim (such as assigning a ticket to
+// oneself), is changed in place to start from the record's current value. It fails if the mutation would be refused again.
 func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
 	const op = "desk.Retry"
 	switch m.Op {

@@ -32,7 +32,8 @@ func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
 	return time.UTC, false
 }
 
-// SiteCodes returns named if it is not empty, and otherwise the sorted codes of all sites.
+// SiteCodes resolves a list of site codes in which empty means every site. It returns named if that is not empty, and otherwise the sorted
+// codes of all sites that are not archived.
 func (d *Desk) SiteCodes(r record.Reader, named []string) []string {
 	if len(named) > 0 {
 		return named

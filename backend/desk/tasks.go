@@ -32,8 +32,8 @@ func (d Checklists) Tasks(parent record.ID) ([]*record.State, error) {
 	return tasks, nil
 }
 
-// TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. KindRules.Family may name other
-// records.
+// TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. If the record's kind has a
+// KindRules.Family hook, it returns the tasks of the records that the hook lists instead.
 func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 	state, err := d.store.View(parent)
 	if err != nil || state == nil {
@@ -60,7 +60,7 @@ func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 	return all, nil
 }
 
-// CountOpenTasks counts the open and paused tasks among TasksWithMerged.
+// CountOpenTasks counts the open and paused tasks of a record, including those of the tickets merged into it; see TasksWithMerged.
 func (d Checklists) CountOpenTasks(parent record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(parent)
 	open := 0

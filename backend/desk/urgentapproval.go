@@ -40,8 +40,9 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 	return &predicted
 }
 
-// editRequestingApproval returns the last tentative edit that requests approval of a record or changes its subject, or nil, and the
-// approving transition.
+// editRequestingApproval returns the last tentative edit that moves a record into a state that awaits approval, or that changes a field
+// which the approvers judge while it is in such a state. approve is the transition that an approval would take. request is nil if there is
+// no such edit.
 func (d Approvals) editRequestingApproval(state *record.State) (request *record.Edit, approve workflow.Transition) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.WorkflowOf(state)

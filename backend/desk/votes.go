@@ -258,8 +258,9 @@ func clearsMention(m *record.Mutation) bool {
 	return m.Field == trait.FieldMentioned && m.Op == record.OpRemove
 }
 
-// validatePersonalStatements refuses invalid votes, manual edits of the pending approvers, and mentions or self-reported entries that
-// are handled in another person's name.
+// validatePersonalStatements returns the reason to refuse an edit that casts an invalid approval vote, changes the pending approvers by
+// hand, or marks another person's mention as read. It also refuses an entry with another author or a time of its own in a list that people
+// may add to only in their own name.
 func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	voted := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
 	for i := range mutations {

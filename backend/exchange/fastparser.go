@@ -112,7 +112,8 @@ func (p *fastParser) parseItemLine() (e itemLine) {
 	return e
 }
 
-// originMember parses a member of an origin and returns its bit for parseStruct, or 0 for any other name.
+// originMember parses the value of the JSON member name ("by", "at" or "device") into o, which says who wrote a value, when and where. It
+// returns a bit unique to that member, by which the caller detects repeats, or 0 for any other name.
 func (p *fastParser) originMember(name string, o *origin) uint {
 	switch name {
 	case "by":

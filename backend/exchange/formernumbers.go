@@ -72,7 +72,8 @@ func (s *formerNumberSource) Next() (Item, error) {
 	return item, nil
 }
 
-// keepsNumber reports whether an exported number equals the one that was just predicted for the series, prefix and site included.
+// keepsNumber reports whether the record being imported is expected to get the same number that it has in the export, such as
+// INC-LYO-00042. It compares the prefix, the site and the counter last predicted for series, the record's kind and space.
 func (s *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
 	if site := series.space.Site(); site != "" {
 		prefix += "-" + site

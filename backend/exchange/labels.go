@@ -27,7 +27,7 @@ func MatchChoice(choices []config.Choice, field, word string) string {
 	return ""
 }
 
-// fieldByOtherLabel returns the importable field that has the heading as a released or translated label, or "".
+// fieldByOtherLabel returns the importable field whose label in an earlier release or another language matches a column heading, or "".
 func fieldByOtherLabel(kind *record.Kind, heading string) string {
 	plain := vocabulary.Normalise(heading)
 	for _, field := range kind.Fields {
@@ -38,7 +38,7 @@ func fieldByOtherLabel(kind *record.Kind, heading string) string {
 	return ""
 }
 
-// hasOtherLabel reports whether a normalised heading is a released or translated label of the field.
+// hasOtherLabel reports whether plain, a normalised column heading, is the field's label in an earlier release or another language.
 func hasOtherLabel(kind *record.Kind, field record.Definition, plain string) bool {
 	isHeading := func(label string) bool { return label != field.Label && vocabulary.Normalise(label) == plain }
 	return slices.ContainsFunc(formerlabel.OfField(kind.Name, field.Name), isHeading) ||

@@ -229,8 +229,8 @@ func (i *peopleIndex) complete(person personRef) personRef {
 	return person
 }
 
-// accountsIn returns a row's names by account. "Reporter Id" pairs with "Reporter", and the second "Watchers Id" with the second
-// "Watchers".
+// accountsIn maps the account ids in an imported row to people's names by pairing columns, as in Jira's exports: "Reporter Id" pairs with
+// "Reporter", and the second "Watchers Id" with the second "Watchers".
 func (t *Table) accountsIn(cells []string) map[string]string {
 	accounts := map[string]string{}
 	for i, heading := range t.Headings {

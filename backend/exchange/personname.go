@@ -46,7 +46,8 @@ func givenNameFirst(name string) string {
 	return given + " " + surname
 }
 
-// splitPeople splits a cell that may name several people. A comma may separate two people or the parts of one name.
+// splitPeople splits a cell that may name several people at semicolons, line breaks and commas. A comma may also be part of one name, as
+// in "Ribeiro, Ana"; exists, which reports whether a person of that name is known, helps to decide.
 func splitPeople(cell string, exists func(name string) bool) []string {
 	parts := strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == '\n' })
 	var people []string
@@ -63,7 +64,8 @@ func splitPeople(cell string, exists func(name string) bool) []string {
 	return people
 }
 
-// isOneName reports whether two comma-separated parts are one name ("Ribeiro, Ana") rather than two ("ana, ben").
+// isOneName reports whether two comma-separated parts are one name ("Ribeiro, Ana") rather than two ("ana, ben"). exists reports whether
+// a person of that name is known, which takes precedence over guessing from the number of words.
 func isOneName(names []string, exists func(string) bool) bool {
 	switch {
 	case strings.Contains(names[0], "@") || strings.Contains(names[0], "<"):

@@ -37,7 +37,8 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 	return found
 }
 
-// personNameFields builds the name from first and last name where no column has all of it. Beside a name, "Title" is the job title.
+// personNameFields returns corrections to fields, which maps the headings of a table of people to fields. First and last name columns
+// supply the name if no column has all of it. Beside a name column, "Title" is a job title and maps to "", so it is not imported.
 func personNameFields(header []string, fields map[string]string) map[string]string {
 	found := map[string]string{}
 	isTitle := func(heading string) bool { return vocabulary.Normalise(heading) == "title" }

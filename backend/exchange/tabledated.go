@@ -79,7 +79,8 @@ func (m recordMatcher) recordsByDate(cells []string, date record.Definition) (by
 	return dated, nil
 }
 
-// dateKey returns the key of a time in byDate. Date-only fields use midnight UTC of the date.
+// dateKey converts at, a value of the field date, to the Unix seconds by which rows and existing records are matched. A date-only field
+// uses midnight UTC of the date.
 func (m recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
 		at = sla.DateFromStored(at, m.zone).Midnight(time.UTC)

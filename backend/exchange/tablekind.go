@@ -43,7 +43,8 @@ func (t *Table) kindFromNumber(cells []string) *record.Kind {
 	return t.defaultKind
 }
 
-// switchKind makes kind the current kind and selects its column targets.
+// switchKind makes the following rows import as records of kind, in a table that mixes kinds such as incidents and problems. It maps each
+// column to that kind's equivalent field.
 func (t *Table) switchKind(kind *record.Kind) {
 	if kind == t.kind {
 		return

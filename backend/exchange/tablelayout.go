@@ -136,7 +136,8 @@ func (t *Table) scanRows() error {
 	return nil
 }
 
-// addQuestion adds an ambiguity for the user to resolve. answer is the current or default choice; "" leaves the question open.
+// addQuestion adds a question that the user is asked before the import. about identifies its subject, such as the date order. answer is
+// the current or default choice; "" leaves the question open.
 func (t *Table) addQuestion(about, answer string, choices ...QuestionChoice) {
 	t.Questions = append(t.Questions, Question{About: about, Answer: answer, Choices: choices})
 }

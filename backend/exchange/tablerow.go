@@ -368,9 +368,9 @@ func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
 	return i18n.Text{}, nil
 }
 
-// addSource adds the mutations that store the source tool's name and the row's number there, dated to its last change there. An update
-// skips them if the row has no number or the record's own. A kind with several sources gets checksums instead, and for a kind without
-// source fields the number is only noted in the item.
+// addSource adds mutations that store which tool an imported row came from and its number there. An update skips them if the row has no
+// number or has the record's Holdfast number. A kind that several tools may report on gets checksums of the row's values instead, and
+// for a kind without the Imported trait the number is only noted in the import item.
 func (b *rowBuilder) addSource() {
 	t := b.table
 	number := t.sourceNumber(b.cells)

@@ -18,8 +18,8 @@ import (
 // record remembers what each last reported and takes only values that have changed since.
 func (t *Table) hasSeveralSources() bool { return len(t.identifying) > 0 && t.kind.Has(trait.Imported) }
 
-// checksumFactName returns the name of the source fact that holds this source's last values. Lists from unknown tools are distinguished
-// by their headings.
+// checksumFactName returns the key, within a record's source field, for the checksums of the values last imported from this table's tool
+// or from the inventory agent. Tables from unknown tools are distinguished by their headings.
 func (t *Table) checksumFactName() string {
 	if t.options.FromAgent {
 		return "said:agent"

@@ -70,7 +70,7 @@ func rankKinds(header []string, kinds record.Catalogue) []kindFit {
 	return fits
 }
 
-// fitOf returns the entry of fits for a kind, or the zero value.
+// fitOf returns the entry of fits that says how well a table's columns match the fields of a kind, or the zero value if there is none.
 func fitOf(fits []kindFit, kind string) kindFit {
 	if at := slices.IndexFunc(fits, func(fit kindFit) bool { return fit.kind == kind }); at >= 0 {
 		return fits[at]

@@ -26,8 +26,8 @@ type recordUpdate struct {
 // factUpdates is the source fact that lists the source's modification times of the updates imported so far.
 const factUpdates = "updates"
 
-// newUpdate prepares the update of an existing record. It collects the times that mark the record's values as imported, and chooses the
-// time to which the update is dated.
+// newUpdate prepares the update of an existing record from a row whose timestamps are m. It collects the times of earlier imports, which
+// tell imported values from manual edits, and chooses the time to which the update is dated.
 func (t *Table) newUpdate(existing *record.State, m *rowTimes) *recordUpdate {
 	r := &recordUpdate{Table: t, existing: existing, importTimes: []clock.Stamp{existing.Created.When()}, on: stampOrZero(m.changed)}
 	for at := range strings.FieldsSeq(existing.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText()) {
@@ -203,7 +203,8 @@ func (r *recordUpdate) mayReplace(name string) bool {
 	return r.replacesEdits() || r.isImportedValue(name)
 }
 
-// replacesEdits reports whether the user chose to let an update list overwrite manually entered values.
+// replacesEdits reports whether the import may overwrite manually entered values. The user must have chosen that, and the table must be
+// a list without names that finds its assets by tag or serial number alone.
 func (r *recordUpdate) replacesEdits() bool { return r.Mapping.Edited == "replace" && r.isUpdateList() }
 
 // isImportedValue reports whether a field's current value came from an import and has not been edited since. A field that was never set

@@ -45,7 +45,8 @@ var releasedOrder = strings.Fields(`
 	policy obligation processing data_breach retention_rule
 `)
 
-// rank returns a kind's position: the released kinds first, then newer ones, and the configuration's own record last.
+// rank returns the sort key of a record kind in the list of all kinds. Those in releasedOrder keep the order in which they were released;
+// all others follow, and the kind that stores the configuration repository comes last.
 func rank(kind string) int {
 	if at := slices.Index(releasedOrder, kind); at >= 0 {
 		return at

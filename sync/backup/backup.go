@@ -72,9 +72,9 @@ type Result struct {
 	Damaged int
 }
 
-// Create writes a backup and verifies it by restoring it into Scratch. The file gets its final name only if every space has the same
-// digest as here. Errors: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly, fault.Corrupt (the trial restore failed, so
-// the store or the disk is damaged).
+// Create writes a backup and verifies it by restoring it into the temporary folder request.Scratch. The file gets its final name only if
+// every restored space has the same digest as the original. Errors: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly,
+// fault.Corrupt (the trial restore failed, so the store or the disk is damaged).
 func Create(ctx context.Context, request Request) (Result, error) {
 	const op = "backup.Make"
 	if info, err := os.Stat(request.File); err == nil && info.IsDir() {
@@ -142,7 +142,8 @@ func fileError(err error, op, file string) error {
 	)
 }
 
-// writeFile writes the backup to the path part and syncs it. It is encrypted to both the recovery key and the trial key.
+// writeFile writes the backup to the temporary path part and flushes it to disk. It is encrypted to both the recovery key and trial, a
+// throwaway key with which the caller verifies the backup by restoring it.
 func (r *Request) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
 	public, err := ssh.NewPublicKey(r.Recipient)
 	if err != nil {

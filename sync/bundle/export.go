@@ -215,8 +215,8 @@ func (e *exporter) writeSpace(ctx context.Context, space record.Space) error {
 	return e.endSection()
 }
 
-// exchange passes a message of the simulated reader to the session and writes the replies, acknowledging them until the session has
-// nothing more to send.
+// exchange drives the sync session whose output fills an offline bundle, playing the part of its peer. It passes m to the session, writes
+// the replies to the bundle, accepts any snapshot offer and acknowledges data until no more comes. received counts the data messages.
 func (e *exporter) exchange(ctx context.Context, s *session.Session, m session.Message, received *uint64) error {
 	for m != nil {
 		if err := ctx.Err(); err != nil {

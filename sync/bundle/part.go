@@ -57,8 +57,8 @@ type tail struct {
 	Signature []byte `cbor:"2,keyasint"`
 }
 
-// signedBytes returns the bytes that the device signs. They are longer than a hash, so that no signature of edits can be used in their
-// place.
+// signedBytes returns what a device signs for one part of an offline bundle: a fixed label, the bundle's number of parts, and sum, the
+// hash of this part. The result is longer than a hash, so that an edit's signature cannot be passed off as a part's.
 func signedBytes(parts uint64, sum []byte) []byte {
 	return append(binary.BigEndian.AppendUint64([]byte("holdfast bundle part 1\n"), parts), sum...)
 }

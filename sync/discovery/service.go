@@ -244,7 +244,8 @@ func (se *Service) handlePacket(s *socket, packet []byte, from netip.Addr) {
 	}
 }
 
-// takeAnswerSlot reports whether answerPause has passed since the last answer, and if so records a new one.
+// takeAnswerSlot rate-limits replies to discovery queries. It reports whether answerPause has passed since the last reply, and if so
+// records now as the time of the last reply.
 func (se *Service) takeAnswerSlot() bool {
 	se.mu.Lock()
 	defer se.mu.Unlock()

@@ -191,7 +191,8 @@ func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	return errors.Join(refusal, send(conn, granted))
 }
 
-// handleRequest decodes and validates a request and compares the two clocks, then treats it as a renewal or a join.
+// handleRequest decodes and validates a device's request, checks that its clock agrees with this node's, and then renews its certificate
+// or lets it join. binding is the TLS channel binding, which the request's signatures must cover.
 func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, binding []byte) (*response, error) {
 	var r request
 	if err := record.Decode(signed.Body, &r); err != nil {

@@ -173,7 +173,8 @@ func (r *response) refusal() error {
 	return fault.New(r.Code, "enrol.Issuer", message)
 }
 
-// requestAt dials one address and runs the enrolment protocol there.
+// requestAt sends a request to join or to renew a certificate to the node at address, over TLS, and returns its response. check verifies
+// the node's authority and identity. sign builds the signed request from the TLS channel binding, which ties it to this connection.
 func (a Applicant) requestAt(
 	ctx context.Context, address string, check func(*Trust, Identity) error, sign func(binding []byte) signedRequest,
 ) (*response, error) {

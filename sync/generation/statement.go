@@ -44,7 +44,8 @@ type Base struct {
 // others in their place, but not up to this one.
 func (b *Base) lastUndisputedCommit() uint64 { return b.Commit - uint64(len(b.Tail)) }
 
-// chainAt returns the chain hash at Commit or at a commit in the tail.
+// chainAt returns the chain hash at a commit number, which must be b.Commit (the last commit that a recovery keeps) or one of the
+// commits leading up to it whose hashes b.Tail lists.
 func (b *Base) chainAt(commit uint64) record.Hash {
 	if commit == b.Commit {
 		return b.Chain
@@ -180,7 +181,8 @@ func (s *Statement) validate() string {
 	return ""
 }
 
-// base returns the statement's base for a space, or an empty one for a space that starts without commits.
+// base returns the point from which this recovery continues a space's history. If the statement does not list the space, the result
+// has no commits.
 func (s *Statement) base(space record.Space) Base {
 	at, found := slices.BinarySearchFunc(s.Bases, space, func(b Base, space record.Space) int { return cmp.Compare(b.Space, space) })
 	if !found {

@@ -87,8 +87,8 @@ func (t *Tracker) copyOfEvidence() []evidence {
 	return all
 }
 
-// step reviews all evidence. On the leader it then replays downloaded commits, picks the next witness and begins a new generation if
-// needed.
+// step runs one round of recovering lost commits: it checks what desktops have reported against the store. On the leader it then replays
+// downloaded commits, picks the next desktop to download from, and begins a new generation if the histories have diverged.
 func (t *Tracker) step(ctx context.Context, host Host) error {
 	all := t.copyOfEvidence()
 	if len(all) == 0 {
@@ -197,8 +197,8 @@ func (t *Tracker) chooseSource(peers Peers) {
 	peers.Reconnect(source)
 }
 
-// replayDownloaded replays the source's commits once those of all its spaces are here, and then releases the source. Evidence whose
-// frontier the replay did not reach is marked as diverged.
+// replayDownloaded has the leader decide lost commits again, once all have arrived from the desktop chosen to supply them (t.source), and
+// then clears that choice. Where the replay does not reproduce that desktop's history of a space, its evidence is marked as diverged.
 func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 	t.mu.Lock()
 	var ready []*evidence

@@ -50,7 +50,8 @@ type Tracker struct {
 	confirmed    map[record.DeviceID]time.Time // when each witness first caused a stop, so that it cannot renew it
 }
 
-// Open loads the evidence of earlier runs, so that a stop outlasts a restart.
+// Open returns a tracker of commits that this node has lost but desktops still hold. It loads the evidence saved by earlier runs, so that
+// a leader that stopped deciding edits because of such a loss stays stopped after a restart.
 func Open(cfg Config) (*Tracker, error) {
 	var before storedState
 	raw, err := cfg.Store.Meta(storedName)
@@ -75,7 +76,8 @@ func (t *Tracker) stoppedLocked() bool {
 	return t.replaying || mustStop(t.evidence, t.cfg.Wall(), t.stopLimit())
 }
 
-// stopLimit returns how long a single witness may stop the leader. The caller holds mu.
+// stopLimit returns how long the leader suspends deciding edits when only one desktop reports lost commits. The limit depends on whether
+// the cluster has one node or several. The caller holds mu.
 func (t *Tracker) stopLimit() time.Duration {
 	if t.severalNodes {
 		return stopSeveralNodes
@@ -116,7 +118,8 @@ func (t *Tracker) wakeUp() {
 	}
 }
 
-// save stores the confirmed evidence, unless the store has the same.
+// save durably stores the confirmed evidence of lost commits and the recovery's progress, so that they survive a restart. It writes
+// nothing if they are unchanged.
 func (t *Tracker) save(ctx context.Context) error {
 	t.mu.Lock()
 	confirmed := slices.DeleteFunc(slices.Clone(t.evidence), func(e *evidence) bool { return e.Confirmed == 0 })

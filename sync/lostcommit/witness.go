@@ -65,8 +65,8 @@ func (w witness) Report(found session.Finding) {
 	w.wakeUp()
 }
 
-// Wanted returns a space whose commits still have to be downloaded from this desktop. It returns false if there is none or another
-// witness is the source.
+// Wanted returns a space whose lost commits this node still has to download from this desktop. It returns false if there is none, or if
+// this desktop is not the one currently chosen to download from.
 func (w witness) Wanted() (record.Space, bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

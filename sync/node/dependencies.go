@@ -46,8 +46,8 @@ type awaitedEdit struct {
 	since    time.Time
 }
 
-// shouldWait reports whether an edit has been awaited for less than dependencyWaitMax, and if so sets t.running so that the leader
-// retries. The first call for an edit starts its timer; one that did not arrive in time is not awaited again.
+// shouldWait reports whether the leader should keep waiting for next, a missing edit that another edit depends on. The wait ends for good
+// dependencyWaitMax after the first call for that edit. Until then it sets t.running, so that the leader tries again later.
 func (t *dependencyTimer) shouldWait(next record.EditID, now time.Time) bool {
 	if t.awaited[next.Incarnation].sequence != next.Sequence {
 		t.awaited = putInMap(t.awaited, next.Incarnation, awaitedEdit{sequence: next.Sequence, since: now})

@@ -75,13 +75,14 @@ func (n *Node) salvageDamagedLog(ctx context.Context) {
 	n.cfg.Log.Info("The readable entries of the damaged Raft log were applied.", "entries", applied, "error", err)
 }
 
-// sum returns the checksum of a snapshot mark's other fields.
+// sum returns the CRC-32 of the Raft snapshot metadata in f. It is stored in f.Checksum to detect damage to the file.
 func (f markFile) sum() uint32 {
 	fields := fmt.Appendf(nil, "%q %d %d %x %d %t %d", f.ID, f.Index, f.Term, f.Configuration, f.ConfigurationIndex, f.Held, f.Ahead)
 	return crc32.ChecksumIEEE(fields)
 }
 
-// decodeMark reads a snapshot mark. Marks of earlier releases have no checksum, so their fields are checked against each other.
+// decodeMark decodes and verifies a snapshot mark, the file with the newest Raft snapshot's metadata, and returns it with the cluster's
+// members. Files of earlier releases have no checksum and are only checked for consistency. dir names the folder in error messages.
 func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration, err error) {
 	if err := record.Decode(raw, &f); err != nil {
 		return f, members, damagedLogError(dir, err)

@@ -13,10 +13,11 @@ import (
 // isStopped reports whether the leader must leave tentative edits undecided for now.
 func (n *Node) isStopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped() }
 
-// IsLeader reports whether this node leads, even if it is stopped.
+// IsLeader reports whether this node is the Raft leader, even while it has suspended deciding edits, as when it recovers lost commits.
 func (n *Node) IsLeader() bool { return n.Leader().Self }
 
-// IsDeciding reports whether this node leads and is not stopped. Only then may automatic actions rely on its state.
+// IsDeciding reports whether this node is the Raft leader and has not suspended deciding edits, as it does to recover lost commits. Only
+// then may automatic actions rely on its state.
 func (n *Node) IsDeciding() bool { return n.IsLeader() && !n.isStopped() }
 
 // Resume wakes the leader loop without blocking, so that it checks Config.Stopped again and continues deciding edits if it may.

@@ -114,7 +114,8 @@ func (s *snapshotStore) removeStale(removeTemp bool) error {
 	return folderError(s.files.removeStale(wanted, removeTemp), s.files.dir)
 }
 
-// markRestored records that the database now holds the newest snapshot's content, and up to which index, and removes the file.
+// markRestored is called once a Raft snapshot received from another node has been restored into the database. It notes that, with the
+// database's Raft index, in the snapshot's metadata file, and deletes the content file, which is no longer needed.
 func (s *snapshotStore) markRestored() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

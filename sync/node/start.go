@@ -213,8 +213,8 @@ func (n *Node) hasOtherMembers(newest *raft.SnapshotMeta) (bool, error) {
 	return len(members.Servers) > 1, nil
 }
 
-// logMismatchError returns the error for a node that must no longer vote. An embedded cluster has no one to mislead and starts a new
-// log instead.
+// logMismatchError returns the error for a Raft log that does not match the store: fault.Corrupt, with reason and the advice to add the
+// node again. An embedded cluster (one voter without a port) logs a warning and gets errNeedNewLog instead, which starts a new log.
 func (n *Node) logMismatchError(reason i18n.Text) error {
 	if n.Embedded() {
 		n.cfg.Log.Warn("The embedded group begins a new log.", "reason", reason)

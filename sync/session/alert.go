@@ -13,7 +13,7 @@ const (
 	AlertNodesApart Alert = 4 // commits are missing, and the nodes also differ from each other
 )
 
-// reportAlert returns this side's current alert and records it as sent to the peer.
+// reportAlert returns this device's current warning about lost commits, for a Hello or Progress message, and records it as sent.
 func (s *Session) reportAlert() Alert {
 	if s.cfg.Alert != nil {
 		s.sentAlert = s.cfg.Alert()
@@ -21,7 +21,7 @@ func (s *Session) reportAlert() Alert {
 	return s.sentAlert
 }
 
-// handleAlert records any peer's alert in its status, but calls Config.OnAlert only if the peer is a node.
+// handleAlert stores the peer's warning about lost commits in the peer's status. It calls Config.OnAlert only if the peer is a node.
 func (s *Session) handleAlert(alert Alert) {
 	s.peer.Alert = alert
 	if s.cfg.Trusted && s.cfg.OnAlert != nil {

@@ -274,7 +274,8 @@ func (s *Session) serveTrimmedPeer(ctx context.Context, state *spaceState, front
 	return &OutOfReach{Space: state.space}, nil
 }
 
-// handleOutOfReach stops holding edits back for commits that the peer cannot send, and reports any download of lost commits as failed.
+// handleOutOfReach handles the peer's notice that it has trimmed commits which this side lacks. This side stops waiting for them before
+// it sends its own edits. If the session's purpose was to download commits that this node has lost, it reports that download as failed.
 func (s *Session) handleOutOfReach(m *OutOfReach) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {

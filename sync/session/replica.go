@@ -114,7 +114,8 @@ func (s storeSnapshots) Import(ctx context.Context, frontier record.Frontier) (S
 	return s.store.ImportSpace(ctx, frontier)
 }
 
-// ImportRecordsFirst is like Import, for a source that sends the records first.
+// ImportRecordsFirst begins or resumes importing a space's snapshot at a frontier, from a peer that sends the records before the
+// snapshot's other data. It returns the sink that takes the chunks.
 func (s storeSnapshots) ImportRecordsFirst(ctx context.Context, frontier record.Frontier) (Sink, error) {
 	return s.store.ImportRecordsFirst(ctx, frontier)
 }
@@ -126,7 +127,8 @@ type Claims struct {
 	claimed map[string]bool
 }
 
-// NewClaims makes the claims of one replica.
+// NewClaims returns an empty set of locks for a replica's sync sessions to share, so that only one session at a time downloads a given
+// blob or imports a snapshot of a given space.
 func NewClaims() *Claims { return &Claims{claimed: map[string]bool{}} }
 
 // IsFetching reports whether a session of the replica is currently fetching a blob.

@@ -150,8 +150,8 @@ func New(cfg Config, replica Replica) *Session {
 	}
 }
 
-// Start records the local position in each space and returns the Hello that announces it. If the Witness wants commits from this peer,
-// it limits the session to that download. It is called once, before Step.
+// Start records the local position in each space and returns the Hello that announces it. If this node needs to recover lost commits from
+// the peer, it limits the session to downloading them. It is called once, before Step.
 func (s *Session) Start() []Message {
 	s.stage = stageHello
 	s.beginDownload()

@@ -154,8 +154,8 @@ func (st *spaceState) committedSequence(
 	return heldSequence(st.space, incarnation)
 }
 
-// markSetAside marks for reporting the incarnations of which this side now holds less than it reported: a commit set the whole local
-// continuation aside, and the peer may have another to send. Other fully committed incarnations are forgotten.
+// markSetAside finds incarnations without tentative edits of which this side now holds less than it told the peer, because a commit from a
+// fork put the local edits in quarantine. It queues a correction, so that the peer sends its edits, and forgets other fully committed ones.
 func (st *spaceState) markSetAside(tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) {
 	live := make(map[record.Incarnation]bool, len(tails))
 	for _, tail := range tails {

@@ -74,7 +74,8 @@ func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 	s.status = status
 }
 
-// peerHoldsAll reports whether the peer has confirmed all edits of the tails.
+// peerHoldsAll reports whether the peer has confirmed that it holds all of this side's tentative edits in the space. tails gives the
+// last such edit of each incarnation.
 func (st *spaceState) peerHoldsAll(tails []store.Tail) bool {
 	for _, tail := range tails {
 		if st.peerHeld[tail.Incarnation] < tail.Held {

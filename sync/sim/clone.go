@@ -40,8 +40,8 @@ func (f faults) cloneDesktop() error {
 	return errors.Join(err, f.openUndamaged(&twin))
 }
 
-// matchCleanMarker makes the stopped copy's clean marker match its folder, as on a copied virtual disk, where the folder keeps its
-// number. Opening and closing the copy leaves a matching marker, which then receives the original's incarnations.
+// matchCleanMarker makes twin, a copy of the stopped device d, unable to notice that it is a copy, as on a cloned virtual disk. It rewrites
+// twin's CLEAN file, which a store leaves at a clean shutdown, so that it identifies twin's folder but lists d's incarnations.
 func (f faults) matchCleanMarker(d, twin *device) error {
 	var original, copied cleanMarker
 	if err := readMarker(d.dir, &original); err != nil {
@@ -74,7 +74,8 @@ type cleanMarker struct {
 	JournalBytes int64        `cbor:"4,keyasint"`
 }
 
-// readMarker decodes the clean marker in a store's folder.
+// readMarker decodes the CLEAN file that a store leaves in dir at a clean shutdown. It identifies the folder and says how far the
+// device's incarnations have got.
 func readMarker(dir string, into *cleanMarker) error {
 	raw, err := os.ReadFile(filepath.Join(dir, markerName))
 	if err != nil {

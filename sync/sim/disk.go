@@ -162,8 +162,8 @@ func (f *file) markSynced() error {
 
 func pickFrom(random *rand.Rand, from ...int64) int64 { return from[random.IntN(len(from))] }
 
-// truncateUnsynced simulates a power cut in the copy of a folder by dropping none, some or all of the unsynced end of each journal
-// file. The receiver is the disk of the original folder.
+// truncateUnsynced simulates a power cut in the folder to, which is a copy of the folder from on this disk. It drops none, some or all
+// of the bytes that were written to each journal file after its last sync.
 func (d *disk) truncateUnsynced(from, to string) error {
 	return filepath.WalkDir(filepath.Join(to, "journal"), func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {

@@ -88,8 +88,8 @@ func (w *world) syncRound(leader *device) error {
 	return nil
 }
 
-// hasConverged reports whether no frames are in flight, all live sessions are covered, and all replicas except an excluded one are at
-// the leader's frontiers without pending edits.
+// hasConverged reports whether syncing is complete: no frames are in flight, each live session's peer has confirmed everything, and all
+// devices except a revoked one are at the leader's frontiers without pending edits.
 func (w *world) hasConverged(leader *device) bool {
 	if len(w.network().endpointsWithFrames()) > 0 {
 		return false

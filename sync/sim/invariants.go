@@ -52,8 +52,8 @@ func (ch checker) checkAll() error {
 	return errors.Join(all...)
 }
 
-// checkDevice verifies a device's store and checks that nothing is quarantined, unless the run has a clone or rollback. Unless the
-// device is excluded, it also checks that every view equals the committed state.
+// checkDevice verifies a device's store and checks that no edit is quarantined, unless the run cloned or rolled back a device. Unless d
+// is revoked, it also checks that every record, as users would see it, equals its committed state.
 func (ch checker) checkDevice(d *device) error {
 	findings, err := d.store.Verify(ch.ctx)
 	if err != nil {

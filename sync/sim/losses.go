@@ -108,7 +108,8 @@ func (w *world) mayLoseData(d *device) bool {
 	return d.store != nil && d.ID() != w.clonedID && !(d.memberOf != nil && d.memberOf.first > 0)
 }
 
-// dropLostEdits removes from the ledger the edits and records that were lost with a disk and never came back.
+// dropLostEdits exempts from the final checks the edits that a simulated data loss destroyed and that have no outcome. It removes them,
+// and the records that they created, from the ledger (the list of saves that must survive).
 func (ch checker) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
 	gone := map[record.ID]bool{}
 	kept := ch.ledger.edits[:0]

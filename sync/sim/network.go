@@ -183,7 +183,8 @@ func (n network) reorderFrame() error {
 	return nil
 }
 
-// tamper modifies the frames in flight to a random endpoint.
+// tamper replaces the frames in flight to a random endpoint with the result of change, and marks the link as tampered with. how
+// describes the fault in the trace. It does nothing if no frames are in flight.
 func (n network) tamper(how string, change func([][]byte) [][]byte) {
 	if all := n.endpointsWithFrames(); len(all) > 0 {
 		e := pick(n.world, all)

@@ -70,8 +70,8 @@ func newPlannedState(n *device, space record.Space) *plannedState {
 // maxRivalEntries limits how many entries each rival leader plans on top of its own.
 const maxRivalEntries = 5
 
-// leadOnAllNodes lets every node believe that it leads, each with edits that the others have not seen, in entries of one edit. An entry
-// planned on top of one that is never applied may then have the commit number that another leader's entry leads to.
+// leadOnAllNodes simulates rival leaders: every node saves edits of its own and proposes entries of one edit each. This tests that an
+// entry which builds on a rejected one is rejected too, even if a rival's entry has made its commit number fit.
 func (r raft) leadOnAllNodes() error {
 	for _, n := range r.nodes() {
 		if err := r.catchUp(n); err != nil {

@@ -24,7 +24,8 @@ var rareEvents = []rareEvent{
 	{movesEvent, 25, (*world).enableTicketMoves},
 }
 
-// scheduleRareEvents draws which of the first count rare events occur in this seed, and when. None comes before there is data to lose.
+// scheduleRareEvents decides from the seed which of the first count entries of rareEvents occur in a run of the given number of steps.
+// It schedules them in the middle three fifths of the run, except that contention and ticket moves are switched on at the start.
 func (w *world) scheduleRareEvents(steps, count int) {
 	draw := rand.New(rand.NewPCG(w.seed, 11))
 	for _, r := range rareEvents[:count] {

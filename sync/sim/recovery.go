@@ -68,7 +68,8 @@ func (r *recovery) verify(message, signature []byte) bool {
 // currentCluster returns the newest Raft cluster.
 func (w *world) currentCluster() *raftCluster { return w.raftClusters[len(w.raftClusters)-1] }
 
-// finalLeader returns the node that leads during healing.
+// finalLeader returns the node that leads at the end of a run, when faults are repaired and all devices sync: the first node of the
+// newest Raft cluster.
 func (w *world) finalLeader() *device {
 	all := w.nodes()
 	return all[max(0, slices.IndexFunc(all, func(n *device) bool { return n.activeIn == w.currentCluster() }))]
@@ -218,7 +219,8 @@ func (w *world) foundCluster(founder *device, s *generation.Statement) error {
 	return nil
 }
 
-// archiveBase records the history from which the new generation starts in a space.
+// archiveBase keeps, for the final checks, the commits of one space that a recovery carries over into the generation with the given
+// number. founder is the device on which the cluster is recovered, and b names the space and the last commit that is kept.
 func (w *world) archiveBase(founder *device, b *generation.Base, number uint64) error {
 	lastUndisputed := b.Commit - uint64(len(b.Tail))
 	if len(b.Tail) == 0 {

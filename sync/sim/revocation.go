@@ -159,7 +159,8 @@ func (w *world) isExcluded(d, leader *device) (bool, error) {
 	return w.isEitherRevoked(leader, d)
 }
 
-// recordPlannedAt remembers how much of the organisation's space a leader knew when it planned an entry.
+// recordPlannedAt notes, for each outcome of an entry, the last commit of the organisation's space that the leader n had when it decided.
+// The checks use it to tell whether n knew of a device's revocation. It does nothing unless the run has revoked a device.
 func (w *world) recordPlannedAt(n *device, entry *record.Entry) {
 	if w.revocation.device == nil {
 		return

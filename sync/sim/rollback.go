@@ -31,9 +31,9 @@ func (f faults) scheduleRollback() error {
 	return nil
 }
 
-// rollBack restores a copy that was made when the ledger had since edits. The device forgets its later edits and may reuse their IDs.
-// Devices that hold such an edit then quarantine it, and only its author, who has forgotten it, could resubmit it. So the rollback is
-// skipped if other edits could depend on one of them.
+// rollBack overwrites a desktop's data with the older copy in folder, so that it forgets its later edits and may reuse their IDs. since is
+// the number of edits that the run had saved when the copy was made. The rollback is skipped if the device has created a record since
+// then, because other edits could depend on a creation that nobody would resubmit.
 func (f faults) rollBack(d *device, folder string, since int) error {
 	creates := func(e *savedEdit) bool { return e.by == d && e.creates }
 	if d.gone || d.disk.limitedSpace > 0 || !slices.Contains(f.devices, d) || d.node || d == f.revocation.device ||
@@ -100,7 +100,8 @@ func (ch checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outc
 	return nil
 }
 
-// replaceContent replaces the contents of a stopped store's folder with a copy, and makes the copy's clean marker match that folder.
+// replaceContent overwrites dir, a stopped store's folder, with the copy in folder. It adjusts the copy's clean-shutdown marker to
+// identify dir, so that the store does not notice that it was restored.
 func replaceContent(dir, folder string) error {
 	var current, copied cleanMarker
 	if err := errors.Join(readMarker(dir, &current), readMarker(folder, &copied)); err != nil {

@@ -52,8 +52,8 @@ func (w *world) archiveCommits(d *device, space record.Space) error {
 	}
 }
 
-// detectReplacement returns a function to call after the message is handled. It reports whether a snapshot replaced commits that the
-// device had.
+// detectReplacement is called before device d handles the sync message m, and returns a function to call afterwards. That function
+// reports whether m completed a snapshot that replaced commits which d already had.
 func (w *world) detectReplacement(d *device, m session.Message) func() bool {
 	snapshot, isSnapshot := m.(*session.Snapshot)
 	if !isSnapshot || !snapshot.Chunk.Done {

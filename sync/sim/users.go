@@ -189,8 +189,8 @@ func (u users) uniqueValue() record.Value {
 	return record.Text(fmt.Sprintf("value %d", u.ledger.valueCount))
 }
 
-// draftCreation drafts a new record with a unique title, and returns its ledger entry too. The record is a part in the organisation's
-// space and a case elsewhere.
+// draftCreation drafts a new record with a unique title, and returns with it what the final checks expect of that edit. The record is of
+// the test kind "part" in the organisation's space, and of the test kind "case" elsewhere.
 func (u users) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
 	kind := "case"
 	if space == record.Organisation {

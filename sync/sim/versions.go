@@ -64,7 +64,7 @@ func (d decider) Decide(
 	return record.Evaluate(committed, rules{}, d.kinds, d.interpret(edit), received)
 }
 
-// MayGiveUp implements node.Decider.
+// MayGiveUp always returns true: in the simulation, any edit may end another edit's wait for a missing record.
 func (decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
 // Ready reports whether the records that an edit needs are committed. The ticket mover answers for edits of tickets.
@@ -161,7 +161,8 @@ func (u users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record
 	return e, draft, nil
 }
 
-// draftGizmoUpdate drafts a new title for a gizmo, if the device has it.
+// draftGizmoUpdate fills draft with a new title for a gizmo, a test record kind that only the simulated newer release knows. It also
+// returns what the final checks expect of the edit, or nil if the device lacks the record.
 func (u users) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
 	view, err := d.store.View(id)
 	if err != nil || view == nil {

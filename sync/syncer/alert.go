@@ -54,7 +54,7 @@ func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	return v.own
 }
 
-// highestAlert returns the highest-numbered alert, or AlertNone if there is none.
+// highestAlert returns the most severe of the nodes' warnings about lost commits, or AlertNone if there is none.
 func highestAlert(alerts map[record.DeviceID]session.Alert) (highest session.Alert) {
 	for _, alert := range alerts {
 		highest = max(highest, alert)
@@ -106,7 +106,8 @@ func (a alertTracker) alertFor(role enrol.Role) session.Alert {
 	return session.Alert(a.desktopsAlert.Load())
 }
 
-// alertView collects the current alerts. The caller holds mu.
+// alertView collects the warnings about lost commits that this device, its connected nodes and recently connected ones have raised,
+// together with this device's Raft role. The caller holds mu.
 func (a alertTracker) alertView() alertView {
 	v := alertView{own: a.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
 	if a.cfg.Raft != nil {

@@ -56,7 +56,8 @@ func (pr prober) needsDiscoveryLocked() bool {
 	return true
 }
 
-// resetProbeBackoff makes all candidates due at once.
+// resetProbeBackoff clears the failure count and retry delay of every address discovered on the local network, so that each may be
+// dialled again at once.
 func (pr prober) resetProbeBackoff() {
 	for _, c := range pr.candidates {
 		c.next, c.failed = time.Time{}, 0
@@ -79,7 +80,8 @@ func (s *Syncer) AddCandidate(address string) {
 	s.wakeSupervisor()
 }
 
-// evictCandidate drops the idle candidate that was probed longest ago, and reports whether there was one.
+// evictCandidate makes room among the addresses discovered on the local network by dropping the one that was dialled longest ago, and
+// reports whether it dropped one. It keeps addresses that are being dialled, have a session or were never tried.
 func (pr prober) evictCandidate() bool {
 	oldest := ""
 	for address, c := range pr.candidates {

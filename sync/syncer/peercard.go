@@ -129,7 +129,8 @@ func (e cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 	return others
 }
 
-// abbreviateCard returns c without its list of other devices if the peer understands that list's digest, and c unchanged otherwise.
+// abbreviateCard shortens the peer card for a device by omitting the list of other known devices, leaving only that list's hash. It
+// returns c unchanged unless the device is known to support such shortened cards.
 func (e cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
 	e.mu.Lock()
 	defer e.mu.Unlock()

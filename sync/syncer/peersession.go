@@ -214,7 +214,8 @@ func (s *Syncer) SaveAllPeerProgress(context.Context) {
 	}
 }
 
-// Claims returns the download claims of this device's sessions. Any other importer must use them too.
+// Claims returns the locks that let only one of this device's sessions at a time download a given blob or import a space's snapshot. Any
+// other importer, such as that of offline bundles, must use them too.
 func (s *Syncer) Claims() *session.Claims { return s.claims }
 
 // wrapConnectionError gives a connection error a code and a user-facing message, unless it has one.

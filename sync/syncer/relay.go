@@ -82,7 +82,8 @@ type tailCache struct {
 	read     map[record.Space][]store.Tail
 }
 
-// get returns a space's tails. The caller must not modify them.
+// get returns a space's tails, which say how far each incarnation with tentative edits reaches. It reads them from the store again only
+// after the store has changed. The caller must not modify them.
 func (t *tailCache) get(from *store.Store, space record.Space) []store.Tail {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -275,7 +275,7 @@ func (s *Syncer) retryLocked() {
 	signal(s.wakeNow)
 }
 
-// wakeSupervisor schedules a refresh.
+// wakeSupervisor asks the syncer's background loop to reconsider which peers to dial and to update the sync status. It does not block.
 func (s *Syncer) wakeSupervisor() { signal(s.wake) }
 
 // signal sends on c without blocking.
@@ -314,7 +314,8 @@ func (s *Syncer) watchStore(changes *store.Subscription) {
 	}
 }
 
-// debounceDelay returns how long the supervisor waits between a wake-up and its refresh.
+// debounceDelay returns how long the syncer's background loop collects events before it updates its connections and status. The delay
+// grows with the number of peers, up to statusInterval.
 func (s *Syncer) debounceDelay() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()

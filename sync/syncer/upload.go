@@ -18,7 +18,8 @@ type uploadOnlyConn struct {
 	helloSent     bool
 }
 
-// newUploadOnlyConn reads the peer's Hello, which the peer sends without waiting for this device's.
+// newUploadOnlyConn wraps the connection to a peer that may only upload its edits, such as an inactive user's desktop. It reads the
+// peer's Hello in advance, so that this device's Hello can announce no more commits than the peer has.
 func newUploadOnlyConn(framed *frameConn) (*uploadOnlyConn, error) {
 	if err := framed.conn.SetReadDeadline(time.Now().Add(cardTimeout)); err != nil {
 		return nil, err
@@ -49,8 +50,8 @@ func (u *uploadOnlyConn) ReadFrame() ([]byte, error) {
 	return u.frameConn.ReadFrame()
 }
 
-// WriteFrame writes a frame. In the first one, the Hello, it lowers each frontier to the peer's if that is behind in the same
-// generation or empty.
+// WriteFrame sends a frame to a peer that may only upload. It rewrites the first one, the Hello, to announce no more commits than the peer
+// has of the same generation, because the peer would otherwise wait for those commits before it sends its edits.
 func (u *uploadOnlyConn) WriteFrame(frame []byte) error {
 	if u.helloSent {
 		return u.frameConn.WriteFrame(frame)

@@ -102,7 +102,8 @@ func Listen(ctx context.Context, c Config) (*Listener, error) {
 	return l, nil
 }
 
-// listenerKey returns the key of the listener that hands out a protocol's connections.
+// listenerKey returns the map key under which a protocol's listener is stored: the ALPN name itself, except that HTTP/2 shares the
+// listener of HTTP/1.1.
 func listenerKey(protocol string) string {
 	if protocol == HTTP2 {
 		return HTTP1

@@ -61,7 +61,8 @@ func StartLDAP(t testing.TB, people int, more ...string) *Server {
 	return s
 }
 
-// Account writes an entry with a login, a name, an address and any further attributes, such as "accountExpires: 0".
+// Account returns the LDIF text of a test user for StartLDAP, with a login, a name, an e-mail address and any further attributes, such
+// as "accountExpires: 0".
 func Account(login, name, address string, attributes ...string) string {
 	return strings.Join(append([]string{
 		"\ndn: uid=" + login + "," + Base, "objectClass: inetOrgPerson", "objectClass: extensibleObject",

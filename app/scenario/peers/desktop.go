@@ -106,7 +106,8 @@ func (d *desktop) countTickets(ctx context.Context) (int, error) {
 	return page.Total, err
 }
 
-// findsLastTicket reports whether a search for the word returns the last ticket first.
+// findsLastTicket reports whether the top search hit for word is the last ticket that the benchmark imported, which has markedTitle. That
+// shows that the search index has caught up.
 func (d *desktop) findsLastTicket(ctx context.Context, word string) (bool, error) {
 	var found struct {
 		Hits []struct{ Title string }

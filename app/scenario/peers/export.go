@@ -53,7 +53,7 @@ var (
 	originPerson = "74d90744-deb1-5ea7-a28d-d1748dace99e"
 )
 
-// withOrigin adds the fixed author and device, and the given time, to more and returns it.
+// withOrigin adds the benchmark's fixed author and device, and the time at, to the JSON object more of a generated export, and returns it.
 func withOrigin(at time.Time, more fields) fields {
 	more["by"], more["at"], more["device"] = originPerson, at.UTC().Format("2006-01-02T15:04:05.000Z07:00"), originDevice
 	return more

@@ -26,7 +26,8 @@ func timeRepeatedly(ctx context.Context, times int, do func(i int) error) ([]tim
 	return took, nil
 }
 
-// recordLatencies records the median and the 99th percentile of sorted durations, in milliseconds.
+// recordLatencies records two results, in milliseconds, for the product named who: the median of the sorted durations under the label
+// typical, and their 99th percentile under the label slow. note is a remark stored with both.
 func (b *benchmark) recordLatencies(who, typical, slow string, took []time.Duration, note string) {
 	b.record(measurement{who, typical, milliseconds(took[len(took)/2]), "ms", note})
 	b.record(measurement{who, slow, milliseconds(took[len(took)*99/100]), "ms", note})

@@ -32,13 +32,13 @@ var labels = sync.OnceValue(func() map[subject][]string {
 	return all
 })
 
-// OfKind returns the released labels of a kind, singular and plural.
+// OfKind returns the labels that earlier releases showed for a kind of record, singular and plural.
 func OfKind(kind string) []string { return labels()[subject{"kind", kind, ""}] }
 
-// OfField returns the released labels of a kind's field.
+// OfField returns the labels that earlier releases showed for a kind's field.
 func OfField(kind, field string) []string { return labels()[subject{"field", field, kind}] }
 
-// OfChoice returns the released labels of a choice or workflow state, in any kind that has the field.
+// OfChoice returns the labels that earlier releases showed for a choice or workflow state, in any kind that has the field.
 func OfChoice(field, key string) []string { return labels()[subject{"choice", field, key}] }
 
 // ReleasedChoice returns the released English label of a built-in choice or workflow state that now has the given label. Any other label,
@@ -50,7 +50,7 @@ func ReleasedChoice(kind, field, key, label string) string {
 	return label
 }
 
-// OfLink returns the released labels of a link type.
+// OfLink returns the labels that earlier releases showed for a link type.
 func OfLink(key string) []string { return labels()[subject{"link", key, ""}] }
 
 // Contains reports whether a word is one of the labels, ignoring case.

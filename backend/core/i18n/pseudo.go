@@ -11,7 +11,8 @@ const PseudoTag = "en-XA"
 
 var accents = strings.NewReplacer("a", "á", "e", "é", "i", "í", "o", "ó", "u", "ú", "A", "Á", "E", "É", "I", "Í", "O", "Ó", "U", "Ú")
 
-// pseudoTranslate converts an English template to the pseudo-locale, and leaves its placeholders as they are.
+// pseudoTranslate adds accents, brackets and padding to an English template, so that tests can spot untranslated or cut-off texts. It
+// leaves the placeholders as they are.
 func pseudoTranslate(english string) string {
 	var result strings.Builder
 	names, length := placeholder.FindAllString(english, -1), 0

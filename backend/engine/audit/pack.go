@@ -37,7 +37,8 @@ type digest struct {
 	Hash                  [sha256.Size]byte
 }
 
-// digestOf computes the length, the byte sums and the SHA-256 hash of content.
+// digestOf computes the length and SHA-256 hash of an audit pack's content, and the plain and position-weighted sums of its bytes, from
+// which a single altered byte can later be located.
 func digestOf(content []byte) digest {
 	d := digest{Length: int64(len(content)), Hash: sha256.Sum256(content)}
 	for at, b := range content {

@@ -185,7 +185,8 @@ func isWithin(path, parent string) bool {
 	return inside && (rest == "" || parent == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// hasInvalidKey reports whether a key that other entries may refer to could not be read.
+// hasInvalidKey reports whether a YAML entry named "key", which identifies an item such as a role, failed validation. References to that
+// item would then wrongly look unknown.
 func (d *Document) hasInvalidKey() bool {
 	return slices.ContainsFunc(d.invalidPaths, func(path string) bool { return strings.HasSuffix(path, ".key") })
 }

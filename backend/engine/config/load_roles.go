@@ -34,7 +34,8 @@ func (l *Loader) loadRoles() {
 	l.config.Policy = loaded
 }
 
-// warnAboutLaterActions adds a notice for each granted action that would make devices with the first release reject the configuration.
+// warnAboutLaterActions adds a notice for each permission in may, a role's list at the YAML path, that is among later: the permissions
+// added after Holdfast's first release. Devices that still run that release would reject the configuration.
 func (d *Document) warnAboutLaterActions(path string, may []string, later []policy.Action) {
 	for i, granted := range may {
 		if slices.ContainsFunc(later, func(a policy.Action) bool { return a.Name == granted }) {

@@ -39,7 +39,8 @@ const (
 // defaultApprovalState is the state in which requests wait for approval in the starter configuration.
 const defaultApprovalState = "awaiting_approval"
 
-// slaOptionsShape describes the file with an SLA policy's further options; see slaOptionsFile.
+// slaOptionsShape returns the schema of the YAML file with an SLA policy's optional settings: the behaviour on replies and reopening, the
+// approval target, escalation steps and operational level agreements.
 func slaOptionsShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	return Object("",

@@ -17,7 +17,8 @@ func Mentions(content, name string) bool {
 	return decode(quoteHours(content), &document) == nil && containsValue(document, reference.Key(name))
 }
 
-// containsValue reports whether a decoded YAML node has a value with the given reference key, outside displayKeys.
+// containsValue reports whether a decoded YAML node contains, at any depth, a value that equals key once it is trimmed and lower-cased. It
+// skips the entries that never refer to a record, such as "label" and "description" (see displayKeys).
 func containsValue(node any, key string) bool {
 	switch node := node.(type) {
 	case nil:

@@ -179,7 +179,8 @@ var trailingComment = regexp.MustCompile(` +#[^"']*$`)
 // identityKeys are the entries that identify a list item when its other entries change.
 var identityKeys = []string{"date", "priority", "key", "team", "from", "clock"}
 
-// isSameItem reports whether two list items agree in the first of the identityKeys that a has.
+// isSameItem reports whether two items of a YAML list are versions of the same item: both are mappings, and they agree in the first
+// identifying entry that a has, such as "date", "priority" or "key" (see identityKeys).
 func isSameItem(a, b any) bool {
 	one, isMap := a.(map[string]any)
 	other, both := b.(map[string]any)

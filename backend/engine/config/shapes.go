@@ -57,7 +57,8 @@ const (
 // Files describes every file that a configuration may have, for the editor and for people.
 func (s *Schema) Files() []FileShape { return slices.Clone(s.cachedFiles()) }
 
-// cachedFiles returns the shapes of the engine's and the sections' files, sorted by Order. Callers must not modify them.
+// cachedFiles returns the descriptions of all configuration files, both the general ones and those of the ITSM areas, sorted by
+// FileShape.Order. They are computed once, and callers must not modify them.
 func (s *Schema) cachedFiles() []FileShape {
 	s.describeOnce.Do(func() {
 		s.files = s.engineFiles()
@@ -277,7 +278,7 @@ func rolesShape() Shape {
 	))))
 }
 
-// rightsShape describes a file that grants the schema's further actions to existing roles.
+// rightsShape returns the schema of a YAML file in rights/, which grants existing roles the permissions that areas add (Schema.Actions).
 func (s *Schema) rightsShape() Shape {
 	actions := make([]string, 0, len(s.Actions))
 	for _, a := range s.Actions {

@@ -22,7 +22,8 @@ func (s *shapeValidator) reject(n ast.Node, path string, shape Shape, what i18n.
 	return nil
 }
 
-// markInvalid records a path as invalid, together with any keys that it should have defined.
+// markInvalid records that the value at a YAML path is invalid, so that follow-up problems are not reported. If its shape has a "key" entry
+// by which other values refer to it, that entry is recorded as invalid too.
 func (s *shapeValidator) markInvalid(path string, shape Shape) {
 	s.document.invalidPaths = append(s.document.invalidPaths, path)
 	if shape.definesKeys() {
@@ -68,7 +69,7 @@ func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth in
 	}
 }
 
-// lastName returns the part of a path by which a message refers to it.
+// lastName returns the last dot-separated part of a YAML path, such as "may" for "roles[2].may", for use in error messages.
 func lastName(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }
 
 // emptyMessage says that the value at a path is empty.

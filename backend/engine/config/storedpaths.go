@@ -22,7 +22,7 @@ func (s *Schema) StoredPath(file string) string {
 // laterWorkflowPath returns where the workflow of a kind that was added after the first release is stored; see StoredPath.
 func laterWorkflowPath(kind string) string { return strings.Replace(filesLaterWorkflow, "*", kind, 1) }
 
-// hasOwnWorkflowFile reports whether a section declares the workflow file of a kind, directly in the workflows folder.
+// hasOwnWorkflowFile reports whether an ITSM area lists workflows/<kind>.yaml among the files of its own configuration section.
 func (s *Schema) hasOwnWorkflowFile(kind string) bool {
 	file := folderWorkflows + "/" + kind + ".yaml"
 	return slices.ContainsFunc(s.Sections, func(section Section) bool {

@@ -117,14 +117,16 @@ type walk struct {
 	limits    Limits
 }
 
-// follow adds an edge and its target node, if the limits allow.
+// follow adds an edge and its target record to the dependency graph, unless that exceeds the depth or size limit. steps is the target's
+// distance in links from the records at which the walk started.
 func (w *walk) follow(edge Edge, steps int) {
 	if w.addNode(edge.To, steps, edge.Soft) {
 		w.graph.Edges = append(w.graph.Edges, edge)
 	}
 }
 
-// addNode adds a record unless it is already present, and reports whether it is in the graph.
+// addNode adds a record to the dependency graph at a distance of steps links from the start, and reports whether the graph now has it. soft
+// marks it as degraded rather than failed. If the depth or size limit prevents adding it, that is flagged on the graph.
 func (w *walk) addNode(id record.ID, steps int, soft bool) bool {
 	if _, known := w.nodeIndex[id]; known {
 		return true

@@ -121,7 +121,8 @@ func (p *Policy) May(roleKeys []string, action string) Decision {
 	return Decision{false, p.denialMessage(roleKeys, action, others)}
 }
 
-// effectiveAction returns the action whose grants decide: the action itself, or its Like action if no role mentions its area.
+// effectiveAction returns the permission to check when someone asks for action. That is action itself, unless it has a fallback
+// (Action.Like) and no role names any permission of its area: "problem.edit", for example, may then fall back to "ticket.edit".
 func (p *Policy) effectiveAction(action string) string {
 	at := slices.IndexFunc(p.actions, func(a Action) bool { return a.Name == action })
 	if at < 0 || p.actions[at].Like == "" {

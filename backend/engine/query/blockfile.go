@@ -56,7 +56,8 @@ func newBlockSealer(key, salt []byte) (*blockSealer, error) {
 	return c, err
 }
 
-// advance moves on to the next block number.
+// advance increments the block number that goes into each block's encryption or checksum, so that a snapshot file's blocks cannot be
+// reordered unnoticed.
 func (s *blockSealer) advance() {
 	number := s.associatedData[saltBytes:]
 	binary.BigEndian.PutUint64(number, binary.BigEndian.Uint64(number)+1)

@@ -40,7 +40,8 @@ func (t *Table) countLinkedAt(at uint32, counted *record.Counted) int {
 	return other.countLinking(linked, linkKey(counted.From, row.id()), counted.Kind)
 }
 
-// countLinking counts the rows of a kind that are either among linked or have key among their own links.
+// countLinking counts this table's records of a kind that are linked with one other record, in either direction. linked lists the targets
+// of that record's own links, and key is the facet key (see linkKey) of a link that points to it.
 func (t *Table) countLinking(linked []record.ID, key, kind string) int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()

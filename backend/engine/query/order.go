@@ -146,7 +146,7 @@ func (s *sortIndex) insert(at uint32, bulk bool) {
 	}
 }
 
-// positionOf returns the position that a row has, or should have, in sorted.
+// positionOf returns the position in the sort order that the row with the number at has, or at which it would be inserted.
 func (s *sortIndex) positionOf(at uint32) int {
 	own := keyedRow{s.key(at), at}
 	return sort.Search(len(s.sorted), func(i int) bool {
@@ -158,7 +158,8 @@ func (s *sortIndex) positionOf(at uint32) int {
 // isStale reports whether refresh must run before the index is read.
 func (s *sortIndex) isStale() bool { return s.invalid || len(s.moved) > 0 }
 
-// refresh brings sorted up to date with the live rows. It places only the moved rows, unless the index was invalidated.
+// refresh brings the sort order up to date; live holds the numbers of the rows that exist. It sorts only the rows that were added or
+// changed since the last refresh, or all rows if the index was invalidated.
 func (s *sortIndex) refresh(live *roaring.Bitmap) {
 	moved := s.moved
 	if s.invalid {

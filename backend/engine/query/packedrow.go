@@ -92,7 +92,7 @@ func (d *decoder) readUint64() uint64 {
 	return 0
 }
 
-// readUint32 reads a count or a code.
+// readUint32 reads an unsigned varint from a packed row. A value above math.MaxInt32 marks the input as malformed and yields 0.
 func (d *decoder) readUint32() uint32 {
 	n := d.readUint64()
 	if n > math.MaxInt32 {

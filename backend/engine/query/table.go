@@ -276,7 +276,8 @@ func (t *Table) prepare(source *Source) preparedRow {
 	return p
 }
 
-// replace stores a prepared row in place of the record's current one, or deletes the row of an archived record.
+// replace stores a prepared row in place of the record's current one, or deletes the row of an archived record. bulk defers updating the
+// sort indexes to their next use.
 func (t *Table) replace(p *preparedRow, bulk bool) {
 	at, known := t.index[p.row.ID]
 	if p.archived {
@@ -329,7 +330,7 @@ func (t *Table) Remove(ids ...record.ID) []string {
 	return kinds
 }
 
-// deleteRow deletes a row and frees its row number.
+// deleteRow deletes the row with the number at and frees that number for reuse. bulk defers updating the sort indexes to their next use.
 func (t *Table) deleteRow(at uint32, bulk bool) {
 	t.unindexRow(at, bulk)
 	delete(t.index, t.rows.at(at).id())
@@ -347,7 +348,8 @@ func (t *Table) allocateRow() uint32 {
 	return t.rows.grow()
 }
 
-// unindexRow removes a row from the live set, the facet bitmaps and the sort indexes, but leaves its content.
+// unindexRow removes the row with the number at from the set of existing rows, the facet bitmaps and the sort indexes, but leaves its
+// content. bulk defers updating the sort indexes to their next use.
 func (t *Table) unindexRow(at uint32, bulk bool) {
 	t.live.Remove(at)
 	for i := range t.orders {
@@ -356,13 +358,14 @@ func (t *Table) unindexRow(at uint32, bulk bool) {
 	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Remove(at) })
 }
 
-// insert stores a packed row under a row number and indexes it.
+// insert stores a packed row under the row number at and indexes it. bulk defers updating the sort indexes to their next use.
 func (t *Table) insert(at uint32, row packedRow, bulk bool) {
 	*t.rows.at(at) = row
 	t.indexRow(at, bulk)
 }
 
-// indexRow adds a stored row to the live set, the facet bitmaps and the sort indexes.
+// indexRow adds the stored row with the number at to the set of existing rows, the facet bitmaps and the sort indexes. bulk defers updating
+// the sort indexes to their next use.
 func (t *Table) indexRow(at uint32, bulk bool) {
 	t.live.Add(at)
 	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })

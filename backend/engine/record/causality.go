@@ -82,8 +82,9 @@ func addAllNewest(ids, more []EditID) []EditID {
 	return newest
 }
 
-// awaitMissing adds to Awaited the seen edits that have not arrived yet, so that they have no effect when they do, and reports whether
-// there were any. It ignores self and later edits of its incarnation, which the author cannot have seen.
+// awaitMissing handles edits that arrive out of order. seen lists the edits whose values the edit self replaces; those that have not
+// arrived yet are added to f.Awaited, so that they have no effect when they do. It reports whether there were any, and ignores self and
+// later edits of its incarnation, which the author cannot have seen.
 func (f *Field) awaitMissing(seen []EditID, self EditID) bool {
 	var missing []EditID
 	for _, id := range seen {
@@ -144,7 +145,8 @@ func (f *Field) pruneCausality(id EditID) {
 	}
 }
 
-// pruneWithdrawn forgets the withdrawn adds that precede id in its incarnation and so can no longer arrive.
+// pruneWithdrawn cleans up f.Withdrawn, the additions to a set whose removal arrived first. Once edit id has arrived, earlier edits of its
+// incarnation can no longer arrive, so their entries are dropped.
 func (f *Field) pruneWithdrawn(id EditID) {
 	var kept []Element
 	for _, element := range f.Withdrawn {

@@ -6,7 +6,8 @@ import (
 	"slices"
 )
 
-// addElement adds a value to a set, unless its removal has already arrived.
+// addElement adds a value to the set field f, unless an edit that removes this addition has already arrived. at names the record and field,
+// so that the edit's repeated additions of that value are skipped too.
 func (e *editMerger) addElement(f *Field, at fieldKey, value Value) {
 	id := e.edit.ID
 	at.element = string(value)

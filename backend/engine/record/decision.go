@@ -23,7 +23,8 @@ func (e *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
 	return o
 }
 
-// addEffects adds the writes, the redaction and the resolved edits to o.
+// addEffects fills outcome o with what the evaluated edit does: its field writes, any permanent erasure, and the ids of the parked or
+// conflicting edits that it settles.
 func (e *evaluation) addEffects(o *Outcome) {
 	o.Writes, o.Redacts = e.buildWrites(), e.redaction
 	for _, id := range append(e.resolvedParked, e.resolvedConflicts...) {
@@ -79,7 +80,8 @@ func (e *evaluation) buildWrites() []Write {
 	return writes
 }
 
-// stampFirstWrite stamps the record with this edit and copies that origin, and the details of a new record, into its first write.
+// stampFirstWrite marks record s as last changed by this edit, and puts the edit's id, author and time into w, the outcome's first write to
+// that record. For a new record it also copies the kind, space and creation details into w, so that replicas can create it.
 func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 	e.updateChanged(s)
 	w.Changed = &Origin{Edit: e.edit.ID, Author: e.edit.Author, At: e.at}

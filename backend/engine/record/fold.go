@@ -59,7 +59,8 @@ func (e *editMerger) fold(s *State) bool {
 	return true
 }
 
-// foldMutations applies the edit's mutations of this record. It returns false at the first one whose precondition fails.
+// foldMutations applies to s the tentative edit's mutations of that record. It returns false at the first transition or claim that does not
+// start from the record's current value. count is only a capacity hint for a new record's field map.
 func (e *editMerger) foldMutations(s *State, count int) bool {
 	if len(s.Fields) == 0 {
 		s.Fields = make(map[string]Field, count)

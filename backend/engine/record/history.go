@@ -146,7 +146,8 @@ func (h *historyBuilder) writtenField(id ID, field string) *Field {
 	return nil
 }
 
-// currentValue returns the field's value before the next mutation. A counter's value is its sum.
+// currentValue returns the old value for a field's next history row: the one that an earlier mutation of the same edit set, or else the one
+// from before the edit. A counter's value is its sum.
 func (h *historyBuilder) currentValue(at fieldKey) Value {
 	if v, ok := h.values[at]; ok {
 		return v
@@ -190,7 +191,8 @@ func (h *historyBuilder) hasRowFor(id ID, field string) bool {
 	return slices.ContainsFunc(h.rows[id], func(c Change) bool { return c.Field == field })
 }
 
-// isOverriddenByConsequence reports whether a consequence replaced the value that the edit itself set.
+// isOverriddenByConsequence reports whether the outcome's write w holds another value than the edit set in that field, because the leader's
+// rules derived a replacement, such as a recomputed priority.
 func (h *historyBuilder) isOverriddenByConsequence(w *Write) bool {
 	if w.State.Rule != RuleRegister && w.State.Rule != RuleState && w.State.Rule != RuleUnique || w.Field == FieldArchived {
 		return false

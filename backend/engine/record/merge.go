@@ -138,8 +138,9 @@ func defaultRule(op Op) Rule {
 	return RuleRegister
 }
 
-// assign sets a register: held replaces the values that the author saw, and concurrent values remain beside it. A text is instead
-// merged with a concurrent one where possible, using base as their common ancestor.
+// assign writes the new value held to the single-valued field f, which at identifies. It replaces the values of the edits in seen, which
+// the author knew of; concurrent values remain as conflicts. A text is instead merged with a concurrent one where possible, using base as
+// their common ancestor.
 func (e *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
 	if f.Rule == RuleText {
 		held.Value = normaliseText(held.Value)

@@ -96,7 +96,8 @@ func (p *packer) edits(ids []EditID) {
 	}
 }
 
-// bytes returns the complete encoding: version, tables and body.
+// bytes returns the complete encoding: the format version, the lookup tables of incarnations, ids and origins, and then everything written
+// so far, which refers to those tables by index.
 func (p *packer) bytes(version byte) []byte {
 	var origins []byte
 	for _, o := range p.origins.list {
@@ -137,7 +138,8 @@ type unpacker struct {
 	broken       bool
 }
 
-// newUnpacker reads the version and the tables. Values read afterwards alias raw.
+// newUnpacker returns a reader for a packer's output, after reading its lookup tables of incarnations, ids and origins. The reader is
+// marked as broken unless raw starts with the given format version. Values read afterwards alias raw.
 func newUnpacker(raw []byte, version byte) *unpacker {
 	u := &unpacker{rest: raw}
 	if u.byte() != version {

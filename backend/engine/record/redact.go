@@ -101,7 +101,7 @@ func (f *Field) eraseValues(by Origin) {
 	f.Values = []Held{placeholder}
 }
 
-// placeholderFor returns Removed for a text value and no value otherwise.
+// placeholderFor returns what replaces a permanently erased value: the marker text Removed for a non-empty text, and nil for anything else.
 func placeholderFor(value Value) Value {
 	if value.AsText() != "" {
 		return Text(Removed)
@@ -198,7 +198,7 @@ func erasedHistoryValue(value Value) Value {
 // ActionRedact is the action of an edit that erases data. It identifies such edits in the history.
 const ActionRedact = "redact"
 
-// Stub returns a copy of the outcome that keeps the decision but has no writes.
+// Stub returns a copy of the outcome without its field writes. The store keeps it in place of an outcome whose data was permanently erased.
 func (o *Outcome) Stub() *Outcome {
 	stub := *o
 	stub.Writes = nil

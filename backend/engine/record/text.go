@@ -71,7 +71,8 @@ func findMergeTarget(values []Held, saw func(EditID) bool) int {
 	return target
 }
 
-// mergeInto merges held with the value at index target. It returns false and changes nothing if they overlap.
+// mergeInto replaces f.Values[target] with the three-way merge of that text and the edit's new text held, using base as their common
+// ancestor, and notes the field at as merged. It returns false and changes nothing if the changes overlap or a value is not text.
 func (e *editMerger) mergeInto(f *Field, at fieldKey, target int, held Held, base Value) bool {
 	other := f.Values[target]
 	for _, v := range []Value{base, other.Value, held.Value} {

@@ -139,7 +139,8 @@ func firstInQueue(elements []Element) int {
 	return first
 }
 
-// repointDuplicates makes the duplicates of a value refer to its new holder, and clears the holder's own mark.
+// repointDuplicates updates the duplicate marks after a unique field's value has passed to the record newHolder: its own mark is cleared,
+// and the records still waiting for the value become duplicates of it. holder is the internal record that lists those waiting records.
 func (e *evaluation) repointDuplicates(holder *State, field string, value Value, newHolder ID) error {
 	ids := []ID{newHolder}
 	for _, element := range holder.Fields[fieldWaiting].Elements {

@@ -78,8 +78,8 @@ func Resolve(tenures []Tenure, published func() clock.Stamp) []record.ID {
 	return meant
 }
 
-// nearest returns the first tenure that starts after at, because a file may be published before the record exists. If there is none, it
-// returns the one that ended last.
+// nearest picks, from the periods in which records had a name (tenures), the first that starts after at, because a configuration file may
+// use a name before its record exists. If there is none, it returns the one that ended last.
 func nearest(tenures []Tenure, at clock.Stamp) Tenure {
 	later := slices.DeleteFunc(slices.Clone(tenures), func(t Tenure) bool { return t.From <= at })
 	if len(later) > 0 {

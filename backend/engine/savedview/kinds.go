@@ -41,7 +41,8 @@ const (
 	ShownCards    = "cards"
 )
 
-// Kinds returns the kind definition. A view is stored in its site's space, because it filters that site's records.
+// Kinds defines the record type of a saved view, which is a named set of list filters, columns and layout. A view is stored in its site's
+// space, because it filters that site's records.
 func Kinds() []record.Kind {
 	text := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeText}

@@ -288,7 +288,8 @@ func (in *Index) runQuery(
 	return collect(&top), nil
 }
 
-// matchAll searches each part in turn. On an error it also returns the part that was being searched.
+// matchAll runs a query against every memtable and segment of the index, and adds the hits among the given record kinds to the collector
+// to. typos also allows words with one typo. On an error it also returns the memtable or segment that was being searched.
 func (in *Index) matchAll(ctx context.Context, clauses []clause, kinds []string, typos bool, to *topHits) (part, error) {
 	m := matchers.Get().(*matcher)
 	defer matchers.Put(m)

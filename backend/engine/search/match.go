@@ -200,7 +200,8 @@ func (m *matcher) matchWithTypo(word string) error {
 	return nil
 }
 
-// scorePostings scores the documents of one term that have matched all earlier clauses but not yet this one.
+// scorePostings scores the documents in a term's posting list e that have matched all earlier clauses of the query but not yet the current
+// one. scores holds the points for each place where the term can occur, such as inTitle or inText.
 func (m *matcher) scorePostings(e postingsRef, scores *[4]uint32) error {
 	if err := m.loadDocs(e); err != nil {
 		return err
@@ -221,7 +222,8 @@ func (m *matcher) loadDocs(e postingsRef) (err error) {
 	return err
 }
 
-// addMatch records that a document matches the current clause.
+// addMatch records that a document matches the current clause of the query, and adds scores[class] to its score. class says where the term
+// occurs in the document, such as inTitle or inText.
 func (m *matcher) addMatch(doc, class uint32, scores *[4]uint32) {
 	m.matched[doc]++
 	m.score[doc] += scores[class]

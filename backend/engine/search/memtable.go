@@ -62,7 +62,8 @@ func unixSeconds(at time.Time) uint32 {
 	return uint32(min(max(at.Unix(), 0), 1<<32-1))
 }
 
-// indexText adds the words of a text and returns their number. It leaves a gap after the text, so that no phrase spans two texts.
+// indexText indexes the words of a text for document number doc and returns their count. class says which part of the document the text is,
+// such as inTitle, for ranking. It skips one word position after the text, so that no phrase spans two texts.
 func (m *memtable) indexText(doc uint32, text string, class uint8) int {
 	begin := m.position
 	m.tokenizer.tokenize(text, func(word []byte, kind tokenKind) {
@@ -90,7 +91,8 @@ func (m *memtable) builderFor(word []byte) *postingsBuilder {
 	return &m.lists[n]
 }
 
-// add records one occurrence of the term. Occurrences must be added in order of document and position.
+// add records that the term occurs in document doc at a word position. class says in which part, such as inTitle, for ranking. Occurrences
+// must be added in order of document and position.
 func (b *postingsBuilder) add(doc, position uint32, class uint8) {
 	if len(b.docs) > 0 && doc == b.doc {
 		if b.class == inText {

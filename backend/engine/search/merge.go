@@ -22,8 +22,8 @@ type merger struct {
 // dropped is the new number of a document that the merged segment does not index.
 const dropped = math.MaxUint32
 
-// renumberDocs assigns new numbers to the surviving documents. Tombstones are kept unless the merge includes the oldest segment, since
-// older segments may still contain their records.
+// renumberDocs builds the document table of a merged segment without the deleted documents, and maps old document numbers to new ones.
+// Tombstones, which hide removed records in older segments, are kept unless oldest says that the merge includes the oldest segment.
 func (m *merger) renumberDocs(oldest bool) {
 	alive := 0
 	for _, s := range m.sources {

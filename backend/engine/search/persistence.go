@@ -37,7 +37,8 @@ func (in *Index) rotateMemtable() {
 	in.flushing.checkpoint = in.validCheckpoint()
 }
 
-// validCheckpoint returns the checkpoint for the documents added so far, or "" during a rebuild. The caller holds mu.
+// validCheckpoint returns the progress marker that was last given to SetCheckpoint or Rebuild, or "" while a rebuild leaves the index
+// incomplete. The caller holds mu.
 func (in *Index) validCheckpoint() string {
 	if in.rebuilding {
 		return ""

@@ -127,8 +127,8 @@ func (w *segmentWriter) add(word string, p postings) error {
 	return err
 }
 
-// finish writes everything after the postings. The caller sets the segment's document table, because it knows which documents have been
-// deleted meanwhile.
+// finish completes a search index segment's file with its lexicon, the document table d and a footer, and returns the segment. The
+// caller sets the segment's in-memory document table, because it knows which documents have been deleted meanwhile.
 func (w *segmentWriter) finish(d *docTable) (*segment, error) {
 	words := w.size
 	blocks := words + int64(len(w.packed))

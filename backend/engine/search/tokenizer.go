@@ -122,7 +122,8 @@ func (t *tokenizer) addRune(r rune) {
 	}
 }
 
-// endWord emits the current word and its alternative spelling. Unless continues is set, it also ends the compound.
+// endWord emits the word collected so far as a search token, and its alternative spelling if it has one. continues means that
+// punctuation joins it to the next word, as in Wi-Fi; otherwise any such run of joined words ends here and is emitted too.
 func (t *tokenizer) endWord(continues bool) {
 	if len(t.plain) > 0 {
 		t.emit(truncateWord(t.plain), tokenWord)

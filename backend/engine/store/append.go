@@ -245,8 +245,8 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 // unsignedBatch counts the edits and bytes sealed since the last signature.
 type unsignedBatch struct{ edits, bytes int }
 
-// sealDraft seals the draft at index at as the successor of tail, adds the edit to the request and returns the new tail. It signs the edit
-// if it is the last one or fills the batch.
+// sealDraft encodes r.drafts[at] as the edit that follows tail, the end of this device's edit chain, adds it to r and returns the new end.
+// b counts the edits and bytes since the last signature; the edit is signed if last is set or b reaches the batch limit.
 func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBatch, last bool) (ownTail, error) {
 	d := &r.drafts[at]
 	h := record.Header{

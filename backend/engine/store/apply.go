@@ -355,7 +355,8 @@ func (a *applier) removeTentative(d *decision) error {
 	return a.quarantineEdits(tail[d.header.ID.Sequence-tail[0].ID.Sequence:])
 }
 
-// quarantineEdits moves edits that lost their ids from the tentative set to the quarantine.
+// quarantineEdits moves tentative edits to the quarantine because different content was committed under their id or a predecessor's.
+// This device's own edits are marked to be saved again under new ids.
 func (a *applier) quarantineEdits(edits []*record.Edit) error {
 	for _, e := range edits {
 		mine := e.ID.Device == a.store.device

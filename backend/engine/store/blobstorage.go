@@ -83,7 +83,7 @@ func (plainStorage) repairTail(path string, tail int64) error {
 	return os.Truncate(path, max(0, info.Size()-tail))
 }
 
-// finish creates the file of an empty blob. Other plaintext blobs need no marking.
+// finish completes an unencrypted blob's file. It only has to create the file if size is 0, because nothing was ever written to it.
 func (plainStorage) finish(path string, _ record.Hash, size int64) error {
 	if size > 0 {
 		return nil

@@ -42,7 +42,7 @@ func (r *deferredRows) has(key []byte) bool {
 	return found
 }
 
-// drop discards a buffered row that is no longer needed.
+// drop removes the row with this key from the buffer of rows that wait to be written to the database, if it is there.
 func (r *deferredRows) drop(key []byte) {
 	if row, found := r.rows[string(key)]; found {
 		delete(r.rows, string(key))

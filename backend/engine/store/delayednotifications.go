@@ -49,7 +49,7 @@ func (n *delayedNotifications) has(id record.ID) bool {
 	return newer || older
 }
 
-// remove forgets records that are being published now.
+// remove takes records off the list of those whose change notification is held back after a bulk save, because it is being sent now.
 func (n *delayedNotifications) remove(ids []record.ID) {
 	if len(n.newer)+len(n.older) == 0 {
 		return

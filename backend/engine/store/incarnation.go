@@ -35,8 +35,8 @@ func writeCleanMarker(dir string, own map[record.Space]ownTail, journalBytes int
 	return diskfile.Replace(filepath.Join(dir, cleanName), raw, fileMode)
 }
 
-// takeCleanMarker reads the marker and durably removes it, before anything else is written. It returns the zero marker if there is no
-// valid one.
+// takeCleanMarker reads and durably removes the file that records a clean shutdown in dir. Call it before writing anything else. It
+// returns the zero marker if the file is missing, damaged or was copied from another folder.
 func takeCleanMarker(dir string) (cleanMarker, error) {
 	var m cleanMarker
 	path := filepath.Join(dir, cleanName)

@@ -269,7 +269,8 @@ func (j *journal) trim(done func(spaceIncarnation, uint64) bool, before func() e
 	return j.files.SyncFolder(j.folder)
 }
 
-// isObsolete reports whether done holds for the newest edit of every incarnation in the segment.
+// isObsolete reports whether a journal segment may be deleted because none of its edits is needed any more. done reports that for an
+// incarnation's edits up to a sequence number.
 func (s *segment) isObsolete(done func(spaceIncarnation, uint64) bool) bool {
 	for at, sequence := range s.newest {
 		if !done(at, sequence) {

@@ -118,7 +118,8 @@ func splitSpace(key []byte) (space record.Space, rest []byte, ok bool) {
 	return record.Space(key[2:end]), key[end:], true
 }
 
-// splitEdit parses the edit id at the start of the rest that splitSpace returned. For a sequence row, Sequence is zero.
+// splitEdit parses an edit id from the part of a database key that follows the space's name, and returns false if rest is too short.
+// Sequence is zero if the key names only an incarnation.
 func splitEdit(rest []byte) (record.EditID, bool) {
 	var id record.EditID
 	if len(rest) < 24 {

@@ -234,7 +234,8 @@ func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 	return nil
 }
 
-// excludeLostEdits filters out the journal's edits that lost their ids, that is, those quarantined or reissued.
+// excludeLostEdits returns the edits replayed from the journal, without those that a fork displaced: the quarantined ones, and those
+// saved again under new ids. lost maps each such new id to the original edit.
 func (s *Store) excludeLostEdits(replayed []*record.Edit, lost map[spaceEditID]lostEdit) ([]*record.Edit, error) {
 	gone := map[lostEdit]bool{}
 	for _, original := range lost {
@@ -263,7 +264,8 @@ type spaceEditID struct {
 	record.EditID
 }
 
-// adoptJournalEdits adds edits replayed from the journal to memory and to the database.
+// adoptJournalEdits adds edits replayed from the journal to memory and to the database as tentative. lost maps the ids of edits that were
+// saved again after a fork to their originals, whose quarantine rows receive the new ids.
 func (s *Store) adoptJournalEdits(replayed []*record.Edit, lost map[spaceEditID]lostEdit) error {
 	s.recordReissues(lost)
 	for _, e := range replayed {
@@ -278,7 +280,8 @@ func (s *Store) adoptJournalEdits(replayed []*record.Edit, lost map[spaceEditID]
 	return s.flushDeferred()
 }
 
-// dropStaleOwnTails forgets the incarnations from the clean marker whose end does not match the stored edits.
+// dropStaleOwnTails forgets each incarnation recorded at the last clean shutdown that belongs to another device or whose last edit does
+// not match the stored one, so that the next edit in its space starts a new incarnation.
 func (s *Store) dropStaleOwnTails() {
 	if s.ownTails == nil {
 		s.ownTails = map[record.Space]ownTail{}

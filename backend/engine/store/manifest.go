@@ -81,8 +81,8 @@ func (m *manifest) orphanTables(o badger.Options) ([]orphanTable, error) {
 	return all, nil
 }
 
-// inspect finds the table's key and newest version by trying each of the folder's keys, since only the manifest records which one is
-// right.
+// inspect opens a Badger table that the manifest does not list, and stores in t its encryption key's id and newest row version, or the
+// error. It tries each key of the registry, because only the manifest would say which one is right.
 func (t *orphanTable) inspect(o badger.Options, keys *badger.KeyRegistry) {
 	o.ChecksumVerificationMode = options.OnTableRead
 	if len(o.EncryptionKey) > 0 {

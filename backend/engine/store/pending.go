@@ -69,7 +69,8 @@ func affectedRecords(e *record.Edit) []record.ID {
 // linearSearchMax is the number of records up to which a linear search is faster than a map.
 const linearSearchMax = 8
 
-// add inserts an edit that follows the last one of its incarnation or helps to fill the gap before the first.
+// add inserts a tentative edit into the in-memory indexes by incarnation, space and record. The edit must follow the last one of its
+// incarnation, or be one of those missing before the first.
 func (p *pendingSet) add(e *record.Edit) {
 	key := spaceIncarnation{e.Space, e.ID.Incarnation}
 	tail := p.tails[key]
@@ -97,7 +98,7 @@ func insertByTime(list []*record.Edit, e *record.Edit) []*record.Edit {
 	return slices.Insert(slices.Clip(list), at, e)
 }
 
-// remove deletes edits, which must be prefixes of their incarnations' tails or whole tails.
+// remove deletes tentative edits from the in-memory indexes. For each incarnation, edits must hold its oldest tentative edits or all.
 func (p *pendingSet) remove(edits []*record.Edit) {
 	gone := make(map[*record.Edit]bool, len(edits))
 	records := map[record.ID]bool{}

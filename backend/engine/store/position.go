@@ -90,7 +90,7 @@ func (s *Store) recordsAffectedBetween(ctx context.Context, from, to record.Fron
 }
 
 // affectedRecords returns the records that a commit wrote and those that its edit refers to, since a parked edit is shown on them. It
-// returns false if more may have changed.
+// returns false if the list may be incomplete, because the commit erases data or cannot be decoded.
 func (c *Commit) affectedRecords() ([]record.ID, bool) {
 	var outcome record.Outcome
 	if err := record.DecodeOutcome(c.Outcome, &outcome); err != nil || outcome.Redacts != nil {

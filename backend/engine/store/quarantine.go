@@ -121,7 +121,8 @@ func (s *Store) retryReissue() {
 	}
 }
 
-// remapSeenIDs returns a copy of the mutations in which references to edits reissued earlier use their new ids.
+// remapSeenIDs returns a copy of the mutations whose Seen lists (the edits that the author knew) use the new ids of edits that were saved
+// again after a fork. before[i] describes such an edit, and ids[i] is its new id.
 func remapSeenIDs(mutations []record.Mutation, before []reissue, ids []record.EditID) []record.Mutation {
 	renamed := map[record.EditID]record.EditID{}
 	for i := range before {
@@ -139,7 +140,8 @@ func remapSeenIDs(mutations []record.Mutation, before []reissue, ids []record.Ed
 	return out
 }
 
-// recordReissue stores in a lost edit's quarantine row the id under which it was reissued.
+// recordReissue notes in the quarantine row of lost, an edit of this device that a fork displaced, that it was saved again as newID. The
+// row is buffered and written with the next flush.
 func (s *Store) recordReissue(space record.Space, lost lostEdit, newID record.EditID) {
 	key := quarantineKey(space, lost.Edit, lost.Hash)
 	var q Quarantined
@@ -170,7 +172,8 @@ func (s *Store) hasDeferredReissue(q *Quarantined) bool {
 	return found
 }
 
-// recordReissues calls recordReissue at Open for the reissues found in the journal, which the database may lack.
+// recordReissues notes in the quarantine rows the new ids under which forked edits were saved again. lost maps each new id to the original
+// edit; it is read from the journal at Open, because the database may lack these notes.
 func (s *Store) recordReissues(lost map[spaceEditID]lostEdit) {
 	for newID, original := range lost {
 		s.recordReissue(newID.space, original, newID.EditID)

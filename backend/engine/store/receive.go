@@ -141,7 +141,8 @@ func (s *Store) editsAfterGap(space record.Space, i record.Incarnation, held uin
 	return nil
 }
 
-// fillsGap reports whether run links the last stored edit (held, last) to first, the edit after the gap.
+// fillsGap reports whether the received edits in run close a gap in an incarnation's hash chain. held and last are the sequence and hash
+// of the stored edit before the gap, and first is the stored edit after it.
 func fillsGap(run []*record.Edit, first *record.Edit, held uint64, last record.Hash) bool {
 	for _, e := range run {
 		if e.ID.Sequence <= held {

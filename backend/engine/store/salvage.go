@@ -169,8 +169,8 @@ func (r *logReplayer) flush(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// raiseGeneration raises the space to the entry's generation. Originally an entry without edits did that, and those leave no row in the
-// log.
+// raiseGeneration moves a space that has commits up to the entry's generation while a damaged database's log is replayed. It applies an
+// entry without edits, because the one that began the generation left no row in the log.
 func (r *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) error {
 	at := r.store.Frontier(entry.Space)
 	if at.Commit == 0 || at.Generation >= entry.Generation {

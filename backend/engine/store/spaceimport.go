@@ -155,7 +155,8 @@ func (i *SpaceImport) recoverProgress(ctx context.Context) error {
 	return nil
 }
 
-// storageKey returns the key under which a row is stored until Finish.
+// storageKey returns the database key that holds an imported row until the import finishes: a temporary staging key if readers still see
+// the space's old state, and otherwise key itself.
 func (i *SpaceImport) storageKey(key []byte) []byte {
 	if i.staged {
 		return stagedKey(key)

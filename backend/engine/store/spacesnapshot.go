@@ -135,7 +135,8 @@ func (s *SpaceSnapshot) closeIterator() {
 	}
 }
 
-// fillChunk adds rows of the current family to a chunk and reports whether the chunk is full.
+// fillChunk moves rows from the snapshot's iterator into c, subtracting their size from the byte budget left. full means that the next
+// row did not fit; otherwise no rows with the iterator's key prefix remain. An empty chunk always takes one row.
 func (s *SpaceSnapshot) fillChunk(c *Chunk, left *int) (full bool, err error) {
 	for ; s.rows.Valid(); s.rows.Next() {
 		item := s.rows.Item()
@@ -180,7 +181,7 @@ const (
 // shownFamilies are the families that recordsFirst starts with.
 const shownFamilies = "SXP"
 
-// rank returns the index of a family in the order, or -1.
+// rank returns the position at which a snapshot sends the rows whose keys start with the byte family, or -1 if it does not send them.
 func (o transferOrder) rank(family byte) int { return strings.IndexByte(string(o), family) }
 
 // follows reports whether key is sent after last. Every key follows nil.

@@ -118,7 +118,8 @@ func (b *Blobs) AppendUpload(ctx context.Context, id record.ID, offset int64, ch
 	return d.size, err
 }
 
-// beginUpload is findUpload for writers: it registers the entry. It fails if too many uploads are in progress.
+// beginUpload returns the in-memory state of a chunked file upload, resuming it from disk or starting it, and keeps that state for later
+// chunks. It fails if limit.UploadsMax uploads are already in progress.
 func (b *Blobs) beginUpload(id record.ID) (*partialFile, error) {
 	d := b.findUpload(id)
 	b.mu.Lock()

@@ -90,7 +90,8 @@ func (t *verifiedTables) verify(id uint64, path string, check func() error) erro
 	return nil
 }
 
-// carryOver keeps a table's previous entry without reading the table. It returns false if there is no such entry.
+// carryOver keeps a database table on the list of verified ones without reading it again. It returns false if the list that was saved
+// earlier does not include the table.
 func (t *verifiedTables) carryOver(id uint64) bool {
 	before, known := t.previous[id]
 	if known {

@@ -81,7 +81,8 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 	return view, nil
 }
 
-// cacheView keeps a view unless something changed since it was read.
+// cacheView caches a record's state with its tentative edits applied. It does nothing if the store has changed since revision, at which
+// view was read.
 func (s *Store) cacheView(id record.ID, view *record.State, revision uint64) {
 	if view == nil {
 		return

@@ -116,8 +116,9 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 	})
 }
 
-// carryOverCommit handles one local commit. If the new state contains it, only this device's own commit is kept. Otherwise the edit
-// becomes tentative, or is quarantined if it has forked.
+// carryOverCommit preserves a local commit while the state from a cluster recovery replaces its space. If that state lacks the edit, the
+// edit becomes tentative again, or is quarantined if it has forked. Otherwise a copy is kept only if this device wrote the edit.
+// Record numbers that the commit assigned are saved if the recovery may have changed them.
 func (w *withdrawal) carryOverCommit(c *Commit) error {
 	var o record.Outcome
 	if err := record.Decode(c.Outcome, &o); err != nil {

@@ -55,7 +55,8 @@ type Transition struct {
 	When map[string][]string `yaml:"when"`
 }
 
-// appliesTo reports whether a record meets the When condition. value returns the record's value for a field.
+// appliesTo reports whether the transition is available for a record: each field named in t.When must have one of the values listed
+// there. value returns the record's value for a field.
 func (t *Transition) appliesTo(value func(field string) string) bool {
 	for field, values := range t.When {
 		if !slices.Contains(values, value(field)) {

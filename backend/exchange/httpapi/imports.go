@@ -54,7 +54,8 @@ func (s routes) registerImportsAndExport(router huma.API) {
 	api.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
 }
 
-// withImport calls act and responds with the import's resulting state.
+// withImport calls act with the import and export service, and then responds with the state of the import id. op names the operation in
+// errors.
 func (s routes) withImport(op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
 	v, err := s.Services(op)
 	if err != nil {

@@ -87,7 +87,8 @@ const (
 	Address Part = "address"
 )
 
-// PartOf returns the part of a person's details that a column holds. GLPI names people by login.
+// PartOf returns whether a column holds a person's login, first name, last name, email address or, by default, whole name. tool is the
+// program that exported the table: in GLPI's tables, the "User" column holds the login.
 func PartOf(tool, heading string) Part {
 	plain := Normalise(heading)
 	for _, part := range []struct {

@@ -36,5 +36,5 @@ var countHeadings = indexSynonyms(
 	verknüpfte tickets, verknüpfte störungen, links, verknüpfungen`},
 )
 
-// MayCount reports whether a bare number in a link column may be a count of links.
+// MayCount reports whether a plain number under this column heading may say how many records are linked, instead of identifying one.
 func MayCount(heading string) bool { return countHeadings[Normalise(heading)] != "" }

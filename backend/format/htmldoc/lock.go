@@ -38,7 +38,8 @@ type Lock struct {
 	Rounds  int    `json:"rounds"`
 }
 
-// NewLock creates a lock for a passphrase. Surrounding spaces and the Unicode composition of accents are ignored.
+// NewLock creates a key pair for encrypting HTML pages, with the private key encrypted under the passphrase that readers must enter.
+// Spaces around the passphrase and the Unicode composition of its accents are ignored.
 func NewLock(passphrase string) (*Lock, error) {
 	key, err := ecdh.P256().GenerateKey(rand.Reader)
 	if err != nil {

@@ -93,7 +93,8 @@ func (f *file) readEvent(source *ics.VEvent) (*event, error) {
 	return e, nil
 }
 
-// dateValues reads all values of the properties with that name. Only a PERIOD (start/end or start/duration) has a length.
+// dateValues parses the dates in a component's properties with that name, such as RDATE or EXDATE, as occurrences of the event e. Only a
+// PERIOD (start/end or start/duration) has a length. An unreadable date is fault.Invalid.
 func (f *file) dateValues(e *event, component *ics.ComponentBase, name ics.ComponentProperty) ([]occurrence, error) {
 	var values []occurrence
 	for _, property := range component.GetProperties(name) {

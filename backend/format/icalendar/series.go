@@ -71,7 +71,8 @@ func (s series) slot(m moment) time.Time {
 	return m.localIn(s.master.start.zone)
 }
 
-// currentOverrides returns the newest override of each slot.
+// currentOverrides returns the events that replace single occurrences of a recurring event, keyed by the occurrence's original local
+// start. Of several for one occurrence, the one with the highest SEQUENCE wins.
 func (s series) currentOverrides() map[time.Time]*event {
 	current := map[time.Time]*event{}
 	for _, override := range s.overrides {
@@ -179,7 +180,8 @@ func endsBeforeItStarts(master *event) bool {
 	})
 }
 
-// exclusions returns a test of whether EXDATE removes a slot. A date without a time removes every occurrence on that day.
+// exclusions returns a function that reports whether EXDATE removes the occurrence whose original local start is slot. A date without a
+// time removes every occurrence on that day.
 func (s series) exclusions() func(slot time.Time) bool {
 	slots, days := map[time.Time]bool{}, map[time.Time]bool{}
 	if s.master != nil {

@@ -166,7 +166,8 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 	return true
 }
 
-// sentenceAt recognises a sentence with a date and its author, which the client may have wrapped over three lines.
+// sentenceAt recognises a sentence that introduces a quoted mail, such as "On 3 May 2026, Jane wrote:", starting at lines[at]. It returns
+// the sentence's line range and any sender address. The mail client may have wrapped it over up to three lines.
 func sentenceAt(lines []textLine, at int) (attribution, bool) {
 	text, end := lines[at].plain, at+1
 	if !datePattern.MatchString(text) {

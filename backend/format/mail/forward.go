@@ -45,7 +45,8 @@ func (m *Mail) Forwarded() *Forward {
 	}
 }
 
-// Inner returns the forward inside the original, with the remarks of both forwarders; nil if the original forwards nothing.
+// Inner unwraps a mail that was forwarded twice. If the forwarded mail is itself a forward, it returns that inner one, with the remarks
+// of both forwarders joined. Otherwise it returns nil.
 func (f *Forward) Inner() *Forward {
 	inner := forwardIn(f.Subject, f.Original, f.Files)
 	if f.attached != nil {

@@ -46,8 +46,8 @@ type converter struct {
 	last         string   // the prefix of the previous line
 }
 
-// fromHTML converts the visible content of a page to Markdown, or returns "" if it cannot be parsed. Only images that came with the
-// mail are kept.
+// fromHTML converts the visible content of an HTML mail to Markdown, or returns "" if it cannot be parsed. Only images that came with the
+// mail are kept; placeholders maps each to the temporary address that stands for it until the file is stored.
 func fromHTML(page string, placeholders map[string]string) string {
 	root, err := html.Parse(strings.NewReader(truncate(page, pageBytesMax)))
 	if err != nil {
@@ -290,5 +290,6 @@ func escapeFragment(text string) string {
 	return lead + markdown.Escape(words) + trail
 }
 
-// imageMarkdown returns a Markdown image without alternative text, whose address is the placeholder.
+// imageMarkdown returns a Markdown image without alternative text. placeholder is the temporary address that stands for a picture embedded
+// in a mail until the file is stored.
 func imageMarkdown(placeholder string) string { return "![](" + placeholder + ")" }

@@ -60,7 +60,8 @@ func endOfAnswer(lines []textLine, history []bool, end int) int {
 	return end
 }
 
-// signatureStart returns the first line of the signature that closes lines[:end], or end if there is none.
+// signatureStart returns the first line of the signature that closes lines[:end], or end if there is none. history marks the lines that
+// belong to a quoted earlier mail; the search for a "--" delimiter stops at them.
 func signatureStart(lines []textLine, history []bool, end int) int {
 	start, length := end, 0
 	if end > 0 && !lines[end-1].code && deviceSignature.MatchString(lines[end-1].plain) {

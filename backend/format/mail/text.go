@@ -18,7 +18,8 @@ func isText(part *enmime.Part) bool {
 }
 
 // textOf returns the text of a MIME part as Markdown, joining the pieces into which clients split it around a file or a picture. Of plain
-// and HTML alternatives it takes only the plain one, unless that is a stub or the HTML has embedded pictures.
+// and HTML alternatives it takes only the plain one, unless that is a stub or the HTML has embedded pictures. placeholders holds the
+// temporary addresses to write for those pictures.
 func textOf(part *enmime.Part, placeholders map[string]string) string {
 	switch {
 	case isText(part) && part.ContentType == "text/html":

@@ -60,7 +60,8 @@ func escapeAroundAddresses(line string) string {
 	return out.String() + escapeInline(line[done:], false)
 }
 
-// escapeInline escapes only what could be markup, so that the stored text stays readable: snake_case and C:\Temp are unchanged.
+// escapeInline escapes only what could be markup, so that the stored text stays readable: snake_case and C:\Temp are unchanged. inLabel
+// says that the text is a link's label, in which square brackets must be escaped too.
 func escapeInline(text string, inLabel bool) string {
 	var out strings.Builder
 	var before rune

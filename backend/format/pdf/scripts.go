@@ -94,7 +94,8 @@ type glyphChoice struct {
 	family string
 }
 
-// fontFor returns the character to print, which may be the box, and its font. Results are cached.
+// fontFor returns the character to print for r, which is a replacement box if no font can print it, and the font family to use, or "" for
+// the style's own font. Results are cached.
 func (d *Document) fontFor(r rune, style face) (rune, string) {
 	key := [2]rune{r, 0}
 	if style == mono {

@@ -39,7 +39,8 @@ func (d *Document) Table(table Table) {
 	d.advance(blockGap)
 }
 
-// drawRow draws one row with a rule below it and moves past it. Cells wrap and are cut off at cellLinesMax lines.
+// drawRow draws one table row with a rule below it and moves past it. Cells wrap and are cut off at cellLinesMax lines. style gives their
+// font, and height is that of one line of text.
 func (d *Document) drawRow(cells []string, widths []float64, style run, height float64) {
 	top, lines, x := d.pdf.GetY()+0.8, 1, d.left
 	for i, width := range widths {

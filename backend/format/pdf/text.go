@@ -57,7 +57,8 @@ func (d *Document) setStyle(r run) {
 	d.pdf.SetTextColor(c.r, c.g, c.b)
 }
 
-// setSegmentFont selects the font for a segment of a run.
+// setSegmentFont selects the font, size and colour of the styled text r for drawing one part of it. If that part needs a fallback font
+// for its characters, it selects that font instead.
 func (d *Document) setSegmentFont(part segment, r run) {
 	d.setStyle(r)
 	if part.family != "" {

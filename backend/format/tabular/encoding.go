@@ -134,7 +134,8 @@ func (s *byteStats) checkWestern(b byte) {
 // sampleBytes is the size of the sample that is shown to the user.
 const sampleBytes = 240
 
-// addSample adds the text around the first non-ASCII byte of each line to the sample, until that has sampleBytes.
+// addSample collects up to about sampleBytes of text with which candidate encodings are compared and previewed. From each line of the
+// chunk it takes the text around the first non-ASCII byte.
 func (s *byteStats) addSample(chunk []byte) {
 	for line := range bytes.Lines(chunk) {
 		if len(s.sample) >= sampleBytes {

@@ -162,7 +162,8 @@ var looksLikeDate = regexp.MustCompile(`\d{1,4}[-/. ]+(\d{1,2}|\pL{3,})\.?[-/., 
 // onlyDigits reports whether a text has no characters other than digits, as in 000104, whose leading zeros come from the cell's format.
 func onlyDigits(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
-// cellText returns a date in ISO 8601 form, a number unformatted, and anything else as it is displayed.
+// cellText returns a spreadsheet cell's text for import: a date in ISO 8601 form, a number unformatted, and anything else as displayed.
+// shown is the cell as the spreadsheet displays it, and raw is its stored value.
 func (s *sheetReader) cellText(shown, raw string) string {
 	number, err := strconv.ParseFloat(raw, 64)
 	if err != nil || shown == raw || onlyDigits(shown) {

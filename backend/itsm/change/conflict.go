@@ -247,7 +247,8 @@ func (s *Schedule) narrowTo(planned *Planned, from, to time.Time) *Schedule {
 	return narrowed
 }
 
-// nextCandidate returns the first slot after at that is not before the end of the conflicting changes.
+// nextCandidate returns the next start time to try in the search for a free slot, given the conflicts of a start at the time at. That is
+// the first later quarter hour by which all the conflicting changes have ended.
 func (s *Schedule) nextCandidate(at time.Time, conflicts []Conflict) time.Time {
 	next := at.Add(slotStep)
 	for _, conflict := range conflicts {

@@ -41,7 +41,8 @@ func IsNoticeCurrent(state *record.State) bool {
 	return false
 }
 
-// NoticePhase returns the notification phase for a state, or "" if there is nothing to announce yet.
+// NoticePhase returns which notice affected users get for a change in the given state: the one Before, During or After its implementation.
+// A cancelled change counts as After. It returns "" if the change is not scheduled yet.
 func NoticePhase(state string) string {
 	return map[string]string{Scheduled: Before, Implement: During, Review: After, Closed: After, Cancelled: After}[state]
 }

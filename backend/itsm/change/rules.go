@@ -30,7 +30,8 @@ type Period struct {
 // AppliesToAll reports whether a period has no scope and so applies to every change.
 func (p *Period) AppliesToAll() bool { return len(p.Classes)+len(p.Assets)+len(p.Services) == 0 }
 
-// DeriveRisk returns the value of the risk field, or nil while the risk cannot be determined.
+// DeriveRisk computes a change's risk level and returns it keyed by FieldRisk, or nil while it cannot be determined. value reads the
+// change's answers to the risk questions, and facts is what the configured risk conditions are matched against.
 func (r *Rules) DeriveRisk(value func(field string) record.Value, facts Facts) map[string]record.Value {
 	found := r.RiskModel.Assess(ParseAnswers(value(FieldRiskAnswers)), facts)
 	if found.Risk == "" {

@@ -99,7 +99,8 @@ func (h *Harness) NewRequest(price string) record.ID {
 	return state.ID
 }
 
-// Reprice replaces the description of a request as Ben, on his own device.
+// Reprice simulates a price change by replacing a request's description, in which these tests keep the price. It submits the edit as the
+// test technician Ben, without the checks of his device.
 func (h *Harness) Reprice(id record.ID, price string) {
 	h.T.Helper()
 	state := h.States[id]

@@ -94,7 +94,8 @@ func NewID(t *testing.T) record.ID {
 // Committed returns a committed record, or nil.
 func (h *Harness) Committed(id record.ID) (*record.State, error) { return h.States[id], nil }
 
-// View returns a record from Tentative if it is there, and otherwise the committed one.
+// View returns a record as a device would show it: the uncommitted version that the test has put in h.Tentative, or else the committed
+// one. It first sleeps for h.ViewDelay.
 func (h *Harness) View(id record.ID) (*record.State, error) {
 	time.Sleep(h.ViewDelay)
 	if state, tentative := h.Tentative[id]; tentative {
@@ -172,7 +173,8 @@ func (h *Harness) backlinks(to record.ID) []record.ID {
 	return ids
 }
 
-// having returns all records of a kind and ignores the filter, because lists that lag behind may also return too many.
+// having stands in for the desk's lookup of records by field values. It ignores the filter and returns all records of the kind, which
+// tests that callers cope with the extra results that an outdated index can return.
 func (h *Harness) having(kind string, _ map[string][]string) []record.ID {
 	var ids []record.ID
 	for id, state := range h.States {

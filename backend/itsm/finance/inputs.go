@@ -44,7 +44,8 @@ var (
 	}}
 )
 
-// InputsOf returns the effective-dated inputs of a kind of record.
+// InputsOf returns the billing inputs of a kind of record: the groups of fields, such as a price or the linked services, whose values
+// apply from an effective date and keep their history. It returns nil for a kind without any.
 func InputsOf(kind string) []Input {
 	switch kind {
 	case contract.Contract:
@@ -75,9 +76,9 @@ type Revision struct {
 	KeepPrevious bool     // the previous values still apply before it, and go into the billing history
 }
 
-// Revise determines the effective date of an edit, made today, that turns before into after. It returns false if the input's dates are
-// unaffected. dated is true if the edit sets the effective date itself. A date that is not later than the previous one makes the edit a
-// correction.
+// Revise decides from which day an edit of a billing input, such as a price, applies, and whether the version before must be kept in the
+// billing history. It is not kept if the new date is no later than its own, because that is a correction. dated is true if the edit, made
+// today, sets the effective date itself. It returns false if the edit begins no new version.
 func (in Input) Revise(before, after Version, dated bool, today sla.Date) (Revision, bool) {
 	changed := in.changedFields(before, after, !dated && before.From.IsZero() && !in.StartsEmpty)
 	if len(changed) == 0 || before.Archived() && before.From.IsZero() {
@@ -96,7 +97,8 @@ func (in Input) Revise(before, after Version, dated bool, today sla.Date) (Revis
 	return Revision{From: from, KeepPrevious: before.From.Before(from)}, true
 }
 
-// changedFields returns the fields that differ. If completing is true, filling in an empty field does not count.
+// changedFields returns the fields that differ between two versions of a billing input, such as a contract's price. If completing is true,
+// filling in an empty field does not count.
 func (in Input) changedFields(before, after Version, completing bool) (changed []string) {
 	fields := in.Fields
 	if in.End != "" && before.IsOneOff() {

@@ -31,7 +31,8 @@ const (
 	itemEntered = "entered"
 )
 
-// Current returns the version that a record's fields hold now. services are the services that it is linked with.
+// Current returns the values that a record now holds for this billing input, such as its price, with the date from which they apply.
+// services are the services that the record is linked with.
 func (in Input) Current(state *record.State, services []record.ID, zone *time.Location) Version {
 	day := func(field string) sla.Date {
 		if len(state.Shown(field)) == 0 {
@@ -127,7 +128,8 @@ func (v Version) IsOneOff() bool {
 // Timeline is the versions of an input that apply, in the order of their effective dates.
 type Timeline []Version
 
-// Timeline resolves versions given in the order of their entry: each one overrides the earlier ones from its effective date on.
+// Timeline returns which version of a billing input, such as a price, applies from which date. entered lists the versions in the order in
+// which they were saved, and each overrides the earlier ones from its effective date on.
 func (in Input) Timeline(entered []Version) (timeline Timeline) {
 	for _, v := range entered {
 		timeline = append(slices.DeleteFunc(timeline, func(earlier Version) bool { return !earlier.From.Before(v.From) }), v)

@@ -125,7 +125,8 @@ func LastTest(control *record.State, evidence []*record.State, now time.Time) Te
 	return test
 }
 
-// LastEffective returns when a control with the given light was last effective, or zero if that was never recorded.
+// LastEffective returns when a compliance control was last effective, or zero if that was never recorded. light is its current
+// traffic-light rating, and test its latest manual test; if that passed but had expired by then, the result is its expiry date.
 func LastEffective(control *record.State, light Light, test Test, now time.Time) (at time.Time) {
 	switch recorded := control.Text(FieldRecordedResult); {
 	case light.IsEffective() || recorded == Passed:

@@ -28,7 +28,7 @@ type Answer struct {
 	Decision, Note string
 }
 
-// AnswerEntry returns an item of FieldAnswers.
+// AnswerEntry encodes a reviewer's decision and note in an access review campaign, as an entry for an access grant's list of answers.
 func AnswerEntry(campaign record.ID, decision, note string) record.Value {
 	return record.Named(map[string]record.Value{
 		"review": record.Ref(campaign), "answer": record.Text(decision), trait.ItemText: record.Text(note),

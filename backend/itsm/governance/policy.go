@@ -53,7 +53,8 @@ func policyKinds() []record.Kind {
 	}
 }
 
-// AcknowledgementEntry returns an item of FieldAcknowledgements. It names the version, because a newer one may not have synced yet.
+// AcknowledgementEntry encodes a person's confirmation that they have read a policy, as an entry for its list of acknowledgements. It names
+// the version that they read, because a newer one may not have synced yet.
 func AcknowledgementEntry(version record.ID) record.Value {
 	return record.Named(map[string]record.Value{"version": record.Ref(version)})
 }

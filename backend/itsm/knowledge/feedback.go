@@ -23,7 +23,7 @@ type Feedback struct {
 	Answer *record.Item // the maintainer's answer; nil if there is none yet
 }
 
-// AnswerText returns the text of the answer, which may be empty.
+// AnswerText returns the text of the reply to a reader's feedback on a knowledge article, or "" if it is unanswered or has no text.
 func (f *Feedback) AnswerText() string {
 	if f.Answer == nil {
 		return ""

@@ -109,9 +109,9 @@ func (m *matching) competingAccounts(entry *Entry, found candidates) []*Entry {
 	return []*Entry{entry}
 }
 
-// link pairs an account with the unlinked person who has its email address, or else its login, records that in m.people, and returns a
-// description of any conflict, or "". An ambiguous account is marked as skipped and its candidates as contested, but an existing pairing
-// stays. A disabled account never causes a conflict, and is paired only with a person whom no enabled account claims.
+// link pairs a directory account with the not yet linked person who has its email address, or else its login, in m.people, and describes
+// any conflict, or returns "". An ambiguous account goes into m.skipped and its possible matches into m.contested; an existing pair stays.
+// A disabled account never causes a conflict, and is paired only with a person whom no enabled account could match.
 func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
 	if entry.Disabled { // an old account may still carry the address of a new one, which then comes first

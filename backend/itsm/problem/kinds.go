@@ -142,8 +142,8 @@ func DerivedFields(value func(field string) record.Value) map[string]record.Valu
 	return map[string]record.Value{FieldKnownError: record.Flag(known)}
 }
 
-// TransitionDefaults returns the default values for resolving a problem. During the fix, the code is FixApplied and the fix becomes the
-// resolution that requesters read. In earlier states the code is RiskAccepted.
+// TransitionDefaults returns the default field values for resolving a problem, or nil for other transitions. From the status Fixing, the
+// resolution code is FixApplied and the problem's fix becomes the resolution text. From earlier statuses the code is RiskAccepted.
 func TransitionDefaults(to string, value func(field string) record.Value) map[string]record.Value {
 	switch {
 	case to != Resolved:

@@ -135,7 +135,7 @@ func (g *historyGenerator) staff() (records []sampleRecord) {
 	return records
 }
 
-// budgets returns a twelve-month budget for each service that the vocabulary names, starting about 200 days ago.
+// budgets returns a twelve-month sample budget for each service listed in g.words.Budgets, starting about 200 days ago.
 func (g *historyGenerator) budgets() (records []sampleRecord) {
 	firstOfMonth := -200 - g.now.AddDate(0, 0, -200).Day() + 1
 	for _, budget := range g.words.Budgets {
@@ -165,7 +165,8 @@ func (g *historyGenerator) computer(n int) sampleRecord {
 	)}
 }
 
-// workingTimeAt returns the time at a fraction, from 0 to below 1, of all working hours up to yesterday.
+// workingTimeAt maps share, from 0 to below 1, to a time within the working hours of the sample history, which runs from pastDays ago to
+// yesterday. It spreads generated records evenly over weekdays.
 func (g *historyGenerator) workingTimeAt(share float64) time.Time {
 	if g.workdays == nil {
 		year, month, today := g.now.Date()

@@ -188,7 +188,7 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 	return nil
 }
 
-// lookupID returns the id for a key, with or without "@".
+// lookupID returns the id of the record that the sample files call key, with or without a leading "@". It fails for an unknown key.
 func (s *sampler) lookupID(key string) (record.ID, error) {
 	id, known := s.known[strings.TrimPrefix(key, "@")]
 	if !known {
@@ -258,7 +258,8 @@ type recordBuilder struct {
 	mutations []record.Mutation
 }
 
-// setOrigin sets the time and the author of the mutations that follow.
+// setOrigin sets the time and author for the mutations that are added to the sample record next. ago is a time in the past, such as
+// "3d 09:12", and by is the author's key in the sample files.
 func (b *recordBuilder) setOrigin(ago, by string) error {
 	when, err := b.parseAgo(ago)
 	if err == nil {

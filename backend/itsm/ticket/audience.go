@@ -22,7 +22,8 @@ func EncodeAudience(holder record.ID, tickets []record.ID) record.Value {
 	return record.Text(strings.ReplaceAll(strings.Join(uuid.UUIDs(tickets).Strings(), " "), holder.String(), ownTicket))
 }
 
-// AudienceOf returns the tickets to which a reply on the holder is restricted; none if it is not restricted.
+// AudienceOf returns the merged tickets to whose requesters and watchers a reply is restricted, or none if it is for everybody. holder is
+// the ticket that stores the reply.
 func AudienceOf(holder record.ID, reply record.Item) (tickets []record.ID) {
 	for word := range strings.FieldsSeq(reply.Value.AsNamed()[ItemAudience].AsText()) {
 		id, _ := uuid.Parse(strings.Replace(word, ownTicket, holder.String(), 1)) // an unreadable id matches no ticket

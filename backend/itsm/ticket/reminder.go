@@ -31,8 +31,8 @@ func ParseReminder(value record.Value) (r Reminder, ok bool) {
 	return r, r.Metric != "" && r.Step != ""
 }
 
-// Mutation returns the mutation that records the reminder. The item id derives from the ticket, the cycle and the step, so every device
-// produces the same entry.
+// Mutation returns the mutation that logs an SLA reminder on a ticket. The entry's id derives from the ticket, the SLA clock with its start
+// time, and the threshold reached (such as "75%"), so every device produces the same entry.
 func (r *Reminder) Mutation(ticket record.ID) record.Mutation {
 	key := strings.Join([]string{"step", r.Metric, r.Party, strconv.FormatInt(r.Start.UnixMilli(), 10), r.Step}, "\x00")
 	named := map[string]record.Value{

@@ -49,7 +49,8 @@ type Terms struct {
 // Empty reports whether the terms hold no SLA, priority, team or approval period, so that there is nothing to record.
 func (t *Terms) Empty() bool { return !t.Chosen && t.Team == (record.ID{}) && t.ApprovalSince.IsZero() }
 
-// PastTerms returns the terms that applied to a ticket earlier, oldest first.
+// PastTerms returns a ticket's former SLAs, priorities, teams and approval periods, each with the time until which it applied, oldest
+// first. SLA clocks are computed from them.
 func PastTerms(state *record.State) []Terms {
 	items := state.Fields[trait.FieldTerms].Items
 	if len(items) == 0 {
@@ -75,7 +76,8 @@ func timeOrZero(value record.Value) time.Time {
 	return value.AsInstant().Time()
 }
 
-// Mutation returns the mutation that records the terms which the edit e ends. The item id derives from the edit.
+// Mutation returns the mutation that adds t to a ticket's SLA history: the SLA, priority, team or approval period that applied until the
+// edit e. The entry's id derives from e, so it is added only once.
 func (t *Terms) Mutation(state *record.State, e *record.Edit) record.Mutation {
 	named := map[string]record.Value{}
 	if t.Chosen {

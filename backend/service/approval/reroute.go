@@ -41,9 +41,9 @@ func CanDecide(groups []Group) bool {
 	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
 }
 
-// refill returns the groups that replace one whose vacant seats belong to inactive approvers; each such seat goes to a substitute if
-// there is one. Approvals that its people still cannot give are requested from s.Fallback in a separate group, so that the fallback
-// cannot outvote them.
+// refill returns the groups that replace an approver group with inactive members, for whom vacant returns true. Each is replaced by a
+// substitute if there is one. If the group still cannot reach its quorum, the missing approvals are requested from s.Fallback in a
+// separate group, so that the fallback approvers cannot outvote the others.
 func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Substitutes) []Group {
 	group := status.Group
 	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
@@ -107,8 +107,8 @@ func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
 	return groups, true
 }
 
-// Reassignment returns the first seat that differs between r and the round that follows it, or zero ids if none does. For a seat in an
-// added group, from is zero.
+// Reassignment returns the first approver of round r who is replaced in the next round, and their replacement, or zero ids if there is
+// none. If next adds an approver group, from is zero and to is that group's first member.
 func (r *Round) Reassignment(next *Round) (from, to record.ID) {
 	if added := len(r.Groups); added < len(next.Groups) && len(next.Groups[added].Seats) > 0 {
 		return record.ID{}, next.Groups[added].Seats[0]

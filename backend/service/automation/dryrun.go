@@ -9,9 +9,9 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// DryRun replays a record's history and returns the times at which a rule would have fired, on edits or after periods of inactivity up to
-// now. Parked and poison edits are ignored, and the rule's own effects are not simulated. requesterField names the field that holds the
-// requester.
+// DryRun replays a record's history (rows) and returns the times up to now at which a rule would have fired, on edits or after inactivity.
+// It ignores parked and poison edits, and does not simulate the rule's effects. requesterField names the field that holds the requester,
+// and refers reports whether a name in the rule's conditions denotes the record with a given id.
 func DryRun(
 	rule *Rule, kind *record.Kind, rows []record.Change, requesterField string, refers func(record.ID, string) bool, now time.Time,
 ) []time.Time {
@@ -56,7 +56,8 @@ func DryRun(
 	return times
 }
 
-// applyRow applies one history row to the field values and notes in the moment what happened.
+// applyRow replays one row of a record's history for a dry run of a rule. It updates values, and notes in m which field changed or whether
+// the requester (the person in requesterField) or an agent replied.
 func (m *Moment) applyRow(kind *record.Kind, row *record.Change, values map[string][]record.Value, requesterField string) {
 	definition, known := kind.Field(row.Field)
 	if !known {

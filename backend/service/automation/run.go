@@ -34,8 +34,9 @@ type Run struct {
 	message   string    // Failure in the form of [i18n.Text.Encode]; empty in the entries of earlier releases
 }
 
-// NewRun returns the log entry that schedules a rule on a record. Its id derives from the record, the rule and cause, so the rule runs
-// once for each cause, whoever schedules it. A rule that is already in the chain would loop forever, so its entry records a failure.
+// NewRun returns the log entry that schedules an automation rule on the record on. Its id derives from the record, the rule and cause,
+// which identifies the trigger, so the rule runs once for each. chain lists the rules whose edits led to this run; if the rule is among
+// them, it would loop forever, so the entry records a failure.
 func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {

@@ -184,7 +184,7 @@ type Fact struct {
 	Keys        [Customer]string // the record's current value in each stored dimension
 }
 
-// Add appends a point and updates the time range and the event mask.
+// Add appends a data point, widens the fact's time range (First to Last) to cover it, and notes its event type in the bit set EventMask.
 func (f *Fact) Add(p Point) {
 	if len(f.Points) == 0 {
 		f.First, f.Last = p.At, p.At

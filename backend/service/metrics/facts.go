@@ -37,7 +37,8 @@ func PackFacts(all ...Fact) *Facts {
 	return facts
 }
 
-// Pack encodes a fact and interns its strings. The caller stores the result in Packed.
+// Pack returns a fact in its compact encoding, adding its strings to the collection's shared string table. It does not add the fact itself
+// to the collection.
 func (fa *Facts) Pack(f *Fact) Packed {
 	packed := make([]byte, 1, 256)
 	for _, key := range f.Keys {

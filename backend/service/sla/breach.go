@@ -46,7 +46,8 @@ func (ti *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	return clock, targeted || len(clock.Breaches) > 0, nil
 }
 
-// asOf returns a copy of the term with the targets of the SLA version that was in force at the given time.
+// asOf returns a copy of t, a period in which one set of SLA targets applies to a ticket, with the targets of the SLA version that was in
+// force at the given time.
 func (t term) asOf(at time.Time) term {
 	if t.event.TargetsAt != nil {
 		t.event.Targets, t.event.Policy = t.event.TargetsAt(at)
@@ -54,8 +55,8 @@ func (t term) asOf(at time.Time) term {
 	return t
 }
 
-// hasTarget reports whether the term's targets include one for the clock's metric. For an agreement (an OLA or underpinning contract)
-// with a party, it also sets the clock's Party.
+// hasTarget reports whether the SLA targets that apply during the period t include one for the clock's metric. For an OLA or underpinning
+// contract, it looks for one with assigned, the ticket's team or supplier, and sets clock.Party to that name.
 func (t term) hasTarget(clock *Clock, assigned party) bool {
 	if t.event.Targets == nil {
 		return false

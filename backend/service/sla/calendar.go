@@ -63,7 +63,8 @@ type wallTime struct {
 	seconds int
 }
 
-// cachedAt is At with a cache. It is only for the times at which windows open and close; caching others would fill the memory.
+// cachedAt returns the instant of a time of day, in seconds since midnight, on a date in the calendar's zone, and caches it. Use it only
+// for opening and closing times; caching arbitrary times would fill the memory.
 func (c *Calendar) cachedAt(d Date, seconds int) time.Time {
 	key := wallTime{d, seconds}
 	if known, found := c.instants.Load(key); found {

@@ -281,7 +281,8 @@ func (ti *timeline) options() ClockOptions {
 	return ClockOptions{}
 }
 
-// restartNextUpdate starts the next update clock if the policy requires updates even when the customer has not asked.
+// restartNextUpdate starts the SLA clock for the next status update to the requester, if the ticket is not done and its policy requires
+// regular updates even when the requester has not asked.
 func (ti *timeline) restartNextUpdate(at time.Time) {
 	if ti.options().KeepInformed && !ti.done {
 		ti.begin(NextUpdate, at)

@@ -17,8 +17,8 @@ const (
 	easternmost = 11 * time.Hour
 )
 
-// windowLead returns how long before a date's midnight UTC the 24 hours begin in which stored instants are read as that date. It
-// differs from defaultLead only for readers at UTC-11:00 and UTC+14:00.
+// windowLead returns how long before a date's midnight UTC its window opens. A date-only field stores an instant, and any instant in that
+// 24-hour window is read as the date. The result is defaultLead, unless the reader's zone is then at UTC-11:00 or UTC+14:00.
 func windowLead(at time.Time, zone *time.Location) time.Duration {
 	_, seconds := at.In(zone).Zone()
 	switch offset := time.Duration(seconds) * time.Second; {

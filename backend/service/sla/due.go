@@ -153,7 +153,7 @@ func (c *dueCalculator) hasOngoingPauseBefore(t time.Time) bool {
 	return n > 0 && c.pauses[n-1].To.IsZero() && c.pauses[n-1].From.Before(t)
 }
 
-// finish completes the explanation up to the due time, and returns both as a Deadline.
+// finish returns the Deadline for a computed due time, with its explanation of which business hours, holidays and pauses led to it.
 func (c *dueCalculator) finish(due time.Time) Deadline {
 	c.explanation.close(c.calendar, due, c.pauses)
 	return Deadline{Due: due, Explanation: c.explanation}

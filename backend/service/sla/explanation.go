@@ -69,7 +69,8 @@ func (e *Explanation) close(c *Calendar, end time.Time, pauses []Span) {
 	}
 }
 
-// measurePauses measures ongoing pauses up to end. If the clock has stopped, it also ends them there.
+// measurePauses sets, for each pause of an SLA clock that is still ongoing at end, how much business time it has covered by then. If the
+// clock has stopped, it also ends those pauses at end.
 func (e *Explanation) measurePauses(c *Calendar, end time.Time, stopped bool) {
 	for i := range e.Pauses {
 		if p := &e.Pauses[i]; p.Span.To.IsZero() || p.Span.To.After(end) {

@@ -25,7 +25,8 @@ type readyInfo struct {
 	Text  string `json:"text"`
 }
 
-// awaitReady polls for the program's ready file and returns its content. It fails if the program exits or wait has passed.
+// awaitReady polls for the file that the desktop program writes once its first screen is rendered, and returns its parsed content. It
+// fails if the program exits or wait has passed.
 func awaitReady(ctx context.Context, file string, exited <-chan struct{}, wait time.Duration) (r readyInfo, err error) {
 	timeout := time.After(wait)
 	poll := time.NewTicker(pollInterval)

@@ -171,7 +171,8 @@ func commandLine(pid int) string {
 	return string(bytes.ReplaceAll(bytes.TrimSuffix(raw, []byte{0}), []byte{0}, []byte{' '}))
 }
 
-// runningPIDs returns the processes that have the program's marker in their environment.
+// runningPIDs returns the ids of the program under test and its descendants that still run. It finds them by the HOLDFAST_SCREEN
+// environment entry that they all inherit.
 func (p *program) runningPIDs() (pids []int) {
 	files, err := filepath.Glob("/proc/[0-9]*/environ")
 	if err != nil {

@@ -14,7 +14,8 @@ const (
 	serialDirective = "//holdfast:serial"
 )
 
-// readDirectives adds the tests and directives of one test file to the package. If source is nil, the file is read.
+// readDirectives adds one test file's test names to the package, and notes its //holdfast:slow and //holdfast:serial comments. source is
+// the file's content; if it is nil, the file is read.
 func (p *goPackage) readDirectives(file string, source any) error {
 	tree, err := parser.ParseFile(token.NewFileSet(), file, source, parser.ParseComments|parser.SkipObjectResolution)
 	if err != nil {

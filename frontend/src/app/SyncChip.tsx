@@ -31,7 +31,10 @@ export interface ChipAppearance {
   label: string;
 }
 
-/** Chooses the chip's tone, icon and text. Conditions that need action take precedence over the sync state. */
+/**
+ * Chooses the tone, icon and text of the top bar's sync indicator; problems take precedence over the sync state. `isConnected` says whether
+ * the frontend can reach the program, and `since` is the formatted time at which sync went offline or was paused, or ''.
+ */
 export function chipAppearance(
   t: Catalogue,
   status: SyncStatus | undefined,

@@ -89,7 +89,10 @@ export function setWindowTitle(title: string): void {
     .catch(() => undefined);
 }
 
-/** Reports the text of the first screen to the window once it is painted. */
+/**
+ * Tells the native window that the first screen is painted, with its title, path and text, so that scripts such as the smoke test can wait
+ * for it. Does nothing in a browser.
+ */
 export function reportRendered(text: string): void {
   void methods()
     ?.Rendered?.(document.title, location.pathname, text)

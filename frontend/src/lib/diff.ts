@@ -73,7 +73,10 @@ function commonPrefixLength(parts: readonly (readonly string[])[]): number {
   return end < 0 ? first.length : end;
 }
 
-/** Removes the common prefix and suffix of several texts, leaving each at least one part. */
+/**
+ * Takes texts that are split into parts, and returns each with the leading and trailing parts that all share replaced by an ellipsis. At
+ * least one part remains, and the remainder is truncated to `max` characters.
+ */
 function trimCommonAffixes(parts: readonly (readonly string[])[], max: number): string[] {
   const shortest = Math.min(...parts.map((one) => one.length));
   const start = Math.max(0, Math.min(commonPrefixLength(parts), shortest - 1));

@@ -24,7 +24,7 @@ export function formatFileProgress(part: number, whole: number, language: string
   ];
 }
 
-/** Builds a timestamped file name for a pasted image, whose own name is meaningless. */
+/** Names a pasted image, such as "Screenshot 2026-03-10 14.05.09.png". `word` is the first word, and `type` is the image's media type. */
 export function screenshotName(word: string, at: Date, type: string): string {
   const two = (n: number) => String(n).padStart(2, '0');
   const day = `${String(at.getFullYear())}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;

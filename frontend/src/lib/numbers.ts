@@ -10,7 +10,10 @@ const decimalSeparatorOf = (language: string): string =>
 /** India groups the digits above the thousands in pairs: 1,23,45,678. */
 const lakhGrouping = /^[1-9]\d?(,\d\d)+,\d{3}$/;
 
-/** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */
+/**
+ * Splits a typed number at `decimalSeparator` into its whole and fractional digits, dropping thousands separators (points, commas, spaces
+ * or apostrophes). Returns null if the text is not such a number.
+ */
 function splitDecimal(text: string, decimalSeparator: string): { whole: string; fraction: string } | null {
   const [whole = '', fraction = '', ...more] = text.split(decimalSeparator);
   const grouped = /^[1-9]\d{0,2}([.,\s'’])\d{3}(\1\d{3})*$/.test(whole) || lakhGrouping.test(whole);

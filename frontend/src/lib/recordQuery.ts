@@ -43,7 +43,10 @@ export type FilterParams = Readonly<Record<string, string>>;
 
 const stringParams = ['by', 'group', 'saved', 'at'] as const;
 
-/** Parses a list query from URL parameters. Invalid values fall back to the defaults. */
+/**
+ * Parses a list query from URL parameters. Missing or invalid values fall back to the list's defaults in `start`. `filterParams` maps
+ * dedicated URL parameters to the fields that they filter; other filters are written as `filter=field:value`.
+ */
 export function readRecordQuery(
   params: Record<string, unknown>,
   filterParams: FilterParams = {},
@@ -103,7 +106,10 @@ export function isSameQuery(a: RecordQuery, b: RecordQuery): boolean {
   return sorted(serialise(a)) === sorted(serialise(b));
 }
 
-/** Returns the URL parameters of a query, omitting defaults. */
+/**
+ * Returns the URL parameters of a list query, omitting values that equal the list's defaults in `start`. `filterParams` maps dedicated URL
+ * parameters to the fields that they filter; other filters are written as `filter=field:value`.
+ */
 export function recordParams(
   query: RecordQuery,
   filterParams: FilterParams = {},

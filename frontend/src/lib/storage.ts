@@ -38,7 +38,7 @@ export function writeStoredJson(key: string, value: unknown): boolean {
   return writeStored(key, JSON.stringify(value));
 }
 
-/** The keys that begin with start, without the common prefix. */
+/** Returns the application's localStorage keys that begin with `start`, without the namespace prefix that all of them are stored under. */
 export function storedKeys(start: string): string[] {
   try {
     return Object.keys(localStorage)

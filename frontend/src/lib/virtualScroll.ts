@@ -20,7 +20,7 @@ export interface VisibleRange {
 /** Returns the height of the rows' container. */
 export const containerHeight = ({ count, size }: ListGeometry): number => Math.min(count * size, maxScrollHeight);
 
-/** Returns how many pixels of the list pass for each pixel that the element scrolls. */
+/** Returns how many pixels a virtual list moves per pixel scrolled: 1, or more if the list exceeds the height that browsers can lay out. */
 function scrollRatio(extent: ListGeometry): number {
   const [whole, height] = [extent.count * extent.size, containerHeight(extent)];
   return whole === height ? 1 : (whole - extent.view) / (height - extent.view);

@@ -46,7 +46,7 @@ export function setDraft(key: string, value: unknown, at = Date.now()): void {
   scheduleFlush(value === undefined ? 0 : debounceMs);
 }
 
-/** Schedules a flush unless one is already scheduled. A delay of 0 replaces the scheduled one. */
+/** Schedules sending the unsent drafts to the backend in `ms` milliseconds. An existing timer is kept, unless `ms` is 0. */
 function scheduleFlush(ms: number): void {
   if (timer !== undefined && ms > 0) return;
   clearTimeout(timer);

@@ -87,8 +87,8 @@ async function storeEdit(
 }
 
 /**
- * Adds the cached record's `sight` token to a transition, so that the server rejects the decision if the record has changed since it was
- * shown. Other mutations are returned unchanged.
+ * Adds to a workflow transition the `sight` token, which identifies the record as the user saw it, so that the server can reject the
+ * transition if the record has changed since. `shown` holds the record's query cache entries. Other mutations are returned unchanged.
  */
 function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown])[]): Mutation {
   const sight = shown
@@ -97,12 +97,12 @@ function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown
   return change.op === 'transition' && sight !== undefined ? { ...change, sight } : change;
 }
 
-/** Returns the fields of the cached records. */
+/** Returns the fields of all records among the given query cache entries, which are pairs of query key and data. */
 function fieldsOf(data: readonly (readonly [unknown, unknown])[]): FieldView[] {
   return data.flatMap(([, value]) => (isRecord(value) ? value.fields : []));
 }
 
-/** The editing operations of a record. Each edit states which values its author had seen. */
+/** Returns functions that edit a record: they save mutations, set one field, resolve a sync conflict or dismiss a parked edit. */
 export function useRecordEdits(id: string): RecordEdits {
   const client = useQueryClient();
   return useMemo(() => {

@@ -47,7 +47,7 @@ export const importUpload = createStore<ImportUpload | null>(null);
 /** The id of the import that the screen shows; '' for none. */
 export const currentImport = createStore<string>(readStored('import') ?? '');
 
-/** Makes an import the current one, also across reloads; '' clears it. */
+/** Sets the import job that the import screen shows, and stores its id in the browser so that it survives a reload; '' clears it. */
 export function rememberImport(id: string): void {
   currentImport.set(id);
   writeStored('import', id === '' ? null : id);

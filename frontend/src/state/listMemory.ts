@@ -59,7 +59,7 @@ export function rememberNeighbours(next: Neighbours): void {
   opening = true;
 }
 
-/** Neighbours for a short list that is loaded completely. */
+/** Returns the data for previous and next record navigation through a fully loaded list of ids, which needs no further requests. */
 export function fixedNeighbours(ids: readonly string[]): Neighbours {
   return { ids, first: 0, total: ids.length, request: null };
 }
@@ -94,7 +94,7 @@ export function ticketReturnAddress(): string {
 
 const neighbourPageSize = 200;
 
-/** Replaces the known neighbours with a page of the list, if that page contains the record. */
+/** Returns the data for previous and next record navigation: built from `page` if that contains the record `id`, or else `known`. */
 export function extendNeighbours(
   known: Neighbours,
   id: string,

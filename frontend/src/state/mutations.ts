@@ -29,7 +29,10 @@ export function sameValue(a: FieldValue, b: FieldValue): boolean {
   return (a ?? '') === (b ?? '');
 }
 
-/** Returns the mutations that take a field from its baseline to `next`; none when they are equal, or for a list or record number field. */
+/**
+ * Returns the mutations that change a field from `before`, its state when editing began, to `next`. There are none if the values are equal,
+ * or for a list or record number field.
+ */
 export function mutationsFor(field: { name: string; rule: FieldRule }, before: Baseline, next: FieldValue): Mutation[] {
   if (sameValue(before.value, next)) return [];
   switch (field.rule) {
@@ -103,7 +106,10 @@ export function inverseOf(mutation: Mutation, before: Baseline, now: FieldView):
   }
 }
 
-/** Applies mutations to a record optimistically, and marks the fields as pending. */
+/**
+ * Returns a copy of the record with the mutations applied and their fields marked as pending, for an optimistic update. `display`, if
+ * given, is the text to show for the new value, such as the name of a referenced record.
+ */
 export function withMutations<R extends RecordView>(
   record: R,
   mutations: readonly Mutation[],

@@ -24,7 +24,7 @@ const sequenceMs = 1200;
 let prefix = '';
 let prefixAt = 0;
 
-/** Formats a key event in the notation of `Shortcut.keys`. */
+/** Formats a key event as a shortcut string such as "k", "mod+z" or "shift+Enter", where "mod" stands for Ctrl or Cmd. */
 export function chordOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>): string {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
   const mod = event.ctrlKey || event.metaKey ? 'mod+' : '';

@@ -3,7 +3,7 @@ import { draftsOf, dropDraft, readDraft, writeDraft } from './drafts';
 
 const formDraftKey = (kind: TicketKind) => `new-${kind}`;
 
-/** Stashes the draft of a new ticket, to free the form for an incoming call. */
+/** Sets the new-ticket form's draft aside under a key that ends in `id`, so that the form is free for another ticket, such as a call. */
 export function stashTicketDraft(kind: TicketKind, id: string): void {
   const value = readDraft(formDraftKey(kind));
   if (value === undefined) return;

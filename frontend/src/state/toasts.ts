@@ -66,7 +66,7 @@ export function dismissToast(id: number): void {
   toasts.set((before) => before.filter((existing) => existing.id !== id));
 }
 
-/** Dismisses the toast that offered to undo this entry. */
+/** Dismisses the toast whose Undo button belongs to `undone`, an entry of the undo stack. */
 export function dismissUndoToast(undone: unknown): void {
   toasts.set((before) => before.filter((existing) => existing.undoes === undefined || existing.undoes !== undone));
 }

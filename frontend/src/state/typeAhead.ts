@@ -47,14 +47,14 @@ export function typeAheadAtStartup(field: OpenedField): void {
   window.addEventListener('focusin', stopOnOtherField, true);
 }
 
-/** Stops buffering and discards the buffer. */
+/** Stops capturing keystrokes for an input that a shortcut is about to open, and discards those captured so far. */
 export function stopTypeAhead(): void {
   buffer = null;
   window.removeEventListener('keydown', bufferKey, true);
   window.removeEventListener('pointerdown', stopTypeAhead, true);
 }
 
-/** Adds a keystroke to the buffer and hides it from the page. Escape or the timeout ends buffering. */
+/** Captures a keystroke meant for an input that has not rendered yet, and hides it from the page. Escape or a timeout ends the capture. */
 function bufferKey(event: KeyboardEvent): void {
   if (buffer === null || event.key === 'Escape' || Date.now() - buffer.since > timeoutMs) {
     stopTypeAhead();

@@ -39,7 +39,7 @@ export function pushUndo(entry: Undoable): void {
 /** The user's edits that are awaiting a response. */
 const editsInFlight = new Set<Promise<unknown>>();
 
-/** Makes undo wait for an edit that is not on the stack yet. */
+/** Registers a save request as in flight until it settles, so that undo waits for it. The returned promise has the request's result. */
 export function trackEdit<T>(edit: Promise<T>): Promise<T> {
   const ended = edit.finally(() => editsInFlight.delete(ended));
   editsInFlight.add(ended);
@@ -52,7 +52,7 @@ export function afterEdits(run: () => void): void {
   else void Promise.allSettled(editsInFlight).then(run);
 }
 
-/** Removes and returns the newest entry. */
+/** Removes and returns the newest entry of the undo stack, or null if the stack is empty. */
 export function popUndo(): Undoable | null {
   const entry = undoStack.get().at(-1) ?? null;
   if (entry !== null) undoStack.set((before) => before.slice(0, -1));
@@ -98,7 +98,10 @@ export function describeEdit(
   };
 }
 
-/** Returns the mutations that restore the fields that a transition cleared, such as the reason for a hold. */
+/**
+ * Returns the mutations that restore the fields that a status transition cleared, such as the reason for a hold. `beside` holds the other
+ * fields as they were before the transition. Only those emptied by the edit that set `status` are restored.
+ */
 function restoreClearedFields(
   beside: readonly FieldView[],
   currentFields: readonly FieldView[],
@@ -141,7 +144,10 @@ export function planUndo(
   return { changes: mergeIntoTransition(inverses) };
 }
 
-/** Moves field values into the transition, because the target state may require them. */
+/**
+ * If the mutations include a status transition, folds those that set a non-empty field value into it, because the target status may require
+ * those fields. Other mutations are kept.
+ */
 function mergeIntoTransition(changes: readonly Mutation[]): Mutation[] {
   const transition = changes.find((change) => change.op === 'transition');
   if (transition === undefined) return [...changes];

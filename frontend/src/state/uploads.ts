@@ -38,7 +38,10 @@ function removeUpload(item: string): void {
   uploads.set((all) => all.filter((upload) => upload.item !== item));
 }
 
-/** Uploads a file and attaches it. Returns whether that succeeded; the error is in `uploads`. */
+/**
+ * Uploads a file, attaches it to a record and returns whether that succeeded. Progress and errors are kept in the `uploads` store. For a
+ * signature image, `signature` gives the signer and the signed statement.
+ */
 export async function attachFile(
   client: QueryClient,
   record: string,

@@ -36,7 +36,7 @@ export function scaledMedia(condition: string, zoom: number): string {
 
 const originalConditions = new WeakMap<MediaList, string>();
 
-/** Browser zoom affects media queries but CSS zoom does not, so their lengths are scaled here. */
+/** Rewrites the media queries in `rules` with their lengths scaled by `zoom`, because CSS zoom, unlike browser zoom, leaves them alone. */
 function scaleConditions(rules: CSSRuleList, zoom: number): void {
   for (const rule of rules) {
     if (rule instanceof CSSMediaRule) {

@@ -92,7 +92,7 @@ func Claim(id record.ID, owner string) record.Draft {
 	return draft("take", record.Mutation{Op: record.OpClaim, Record: id, Field: Owner, Value: record.Text(owner)})
 }
 
-// draft returns a draft of the mutations in the space Lyon.
+// draft returns a draft edit with the given action and mutations, in the space of the tests' example site, Lyon.
 func draft(action string, mutations ...record.Mutation) record.Draft {
 	return record.Draft{Space: Lyon, Action: action, Mutations: mutations}
 }

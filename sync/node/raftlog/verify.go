@@ -266,7 +266,8 @@ func (v *pageView) elementsFit() bool {
 	return pageHeaderBytes+v.count()*elementBytes <= len(v.head)
 }
 
-// checkBounds checks that the range at a distance from the element at offset at lies within the page.
+// checkBounds returns errDamaged unless the length bytes at offset at+distance lie within the bbolt page. at is the offset of an
+// element's header, and distance is the offset of its key or value from there.
 func (v *pageView) checkBounds(at int, distance, length uint32) error {
 	if uint64(at)+uint64(distance)+uint64(length) > v.length {
 		return errDamaged
@@ -274,7 +275,8 @@ func (v *pageView) checkBounds(at int, distance, length uint32) error {
 	return nil
 }
 
-// bytes returns the range at a distance from the element at offset at. The caller has bounded its length.
+// bytes returns the length bytes at offset at+distance of the bbolt page, or errDamaged if they lie outside it. at is the offset of an
+// element's header, and distance that of its key or value from there. The caller must limit length, because that much may be allocated.
 func (v *pageView) bytes(at int, distance, length uint32) ([]byte, error) {
 	if err := v.checkBounds(at, distance, length); err != nil {
 		return nil, err

@@ -69,7 +69,8 @@ func (r *Replica) incarnation(name record.Space) record.Incarnation {
 	return record.Incarnation{Device: r.ID(), Number: r.own[name]}
 }
 
-// Append writes one signed batch of edits, one for each note.
+// Append adds tentative test edits to the named space, one for each text in notes, which the edit writes to a field called "note". The
+// last edit is signed, which covers the others.
 func (r *Replica) Append(name record.Space, notes ...string) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

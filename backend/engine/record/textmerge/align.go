@@ -138,7 +138,8 @@ func longestIncreasing(pairs []pair) []pair {
 	return run
 }
 
-// splitAtAnchors matches the anchors and returns the spans between them.
+// splitAtAnchors records each anchor, a line that occurs exactly once in both the old and the new text of s, as matched. It returns the
+// line ranges before, between and after the anchors, which remain to be compared.
 func (a *aligner) splitAtAnchors(s span, anchors []pair) []span {
 	spans := make([]span, 0, len(anchors)+1)
 	oldFrom, newFrom := s.oldFrom, s.newFrom

@@ -41,7 +41,8 @@ func diagonalStart(reach []int, at, k, d int) int {
 	return reach[at-1] + 1
 }
 
-// backtrack follows the path backwards and matches the equal lines on it.
+// backtrack walks the shortest edit script that the Myers diff found for span s from end to start, and records the unchanged lines as
+// matched. trail holds the furthest position on each diagonal for each step of the search, and last is the final step.
 func (a *aligner) backtrack(s span, trail [][]int, last int) {
 	x, y := s.oldTo-s.oldFrom, s.newTo-s.newFrom
 	for d := last; d >= 0; d-- {

@@ -210,7 +210,7 @@ func retiredRank(v *api.Services, id record.ID) int {
 	return 0
 }
 
-// seenAssets returns the assets that the rounds found, with the names of those who saw them.
+// seenAssets returns every asset that anybody counted in this stock-take, with the names of the people who saw it.
 func (t *stocktakeTally) seenAssets() map[record.ID][]string {
 	seen := map[record.ID][]string{}
 	for id, by := range t.found {
@@ -244,7 +244,8 @@ func (t *stocktakeTally) expectedAssets() []record.ID {
 	return slices.DeleteFunc(here, func(id record.ID) bool { return t.RecordSummary(id).Status == asset.Ordered })
 }
 
-// outcome classifies a seen asset as retired, found or elsewhere.
+// outcome classifies an asset that was seen during a stock-take: "retired" if its status is a closed one, "found" if its recorded location
+// lies within the place being counted, and otherwise "elsewhere".
 func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	switch {
 	case device.StatusPhase == string(workflow.Closed):
@@ -255,7 +256,7 @@ func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	return "elsewhere"
 }
 
-// countedAssetView builds a CountedAsset from the asset's list row.
+// countedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
 func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 	view := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
 	row, listed := v.Tables.Row(id)

@@ -120,7 +120,8 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 	return period, true
 }
 
-// parseRecurrence parses the times of a recurring period. It recurs on public holidays too.
+// parseRecurrence returns the times of a recurring maintenance window or blackout, which include public holidays. when gives its days,
+// and hours a range such as "22:00-02:00", or "" for the whole day. Invalid values are reported as problems of the file d.
 func parseRecurrence(d *config.Document, when automation.Recurrence, hours string, zone *time.Location) change.Times {
 	opens, closes, _ := strings.Cut(cmp.Or(hours, "00:00-24:00"), "-")
 	from, begins := config.ParseTimeOfDay(strings.TrimSpace(opens))

@@ -238,8 +238,8 @@ func (s routes) getRisk(ctx context.Context, in *api.ByID) (*api.Body[RiskView],
 	return api.Respond(assessRisk(v, state), nil)
 }
 
-// assessRisk returns a change's risk questions with their answers, its score and stored risk level, and the track record for the
-// history question.
+// assessRisk returns a change's risk questions with their answers, its score and its stored risk level. The question about past changes
+// also gets the success rate of recent changes with the same procedure or team.
 func assessRisk(v *api.Services, state *record.State) RiskView {
 	model := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
 	answers := change.ParseAnswers(state.Shown(change.FieldRiskAnswers))
@@ -271,8 +271,8 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	return view
 }
 
-// answerRisk merges answers into a change's risk assessment, saves it, and returns the new assessment. The history answer is raised to
-// at least what the track record suggests.
+// answerRisk merges answers into a change's risk assessment, saves it, and returns the new assessment. The answer about past changes is
+// raised to at least the risk that the success rate of recent changes with the same procedure or team suggests.
 func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskView], error) {
 	const op = "api.answerRisk"
 	v, state, err := s.loadChange(ctx, op, in.ID)

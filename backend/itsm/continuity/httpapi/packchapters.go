@@ -36,7 +36,8 @@ type chapter struct {
 // rebuildRunbook is part of every pack, because Holdfast is unavailable when it is needed.
 const rebuildRunbook = builtInRunbookPrefix + "rebuild-from-a-laptop.md"
 
-// render collects all chapters and writes them to each document.
+// render writes the emergency pack, the offline copy of the continuity plans, to each document: a table of contents, the call tree, the
+// recovery plans, the runbooks and the assets.
 func (p *packBuilder) render(ctx context.Context, documents ...api.Document) error {
 	all, err := listPlanRunbooks(ctx, p.ReadContext, nil)
 	if err != nil {
@@ -201,7 +202,8 @@ func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	d.Markdown(step.Text, true)
 }
 
-// addRunbooks adds the named runbooks and rebuildRunbook. A pack for all roles also gets every runbook of the organisation.
+// addRunbooks adds a chapter to the emergency pack for each runbook whose path is in named, and for the built-in one on rebuilding
+// Holdfast from a laptop. A pack that is not limited to one emergency role also gets every runbook of the organisation.
 func (p *packBuilder) addRunbooks(named []string) {
 	for _, runbook := range p.runbooks {
 		general := p.order.Role == "" && !strings.HasPrefix(runbook.Path, builtInRunbookPrefix)

@@ -102,7 +102,8 @@ func (s routes) registerPlans(router huma.API) {
 	)
 }
 
-// getPlanSchedule returns a recovery plan's forecast schedule with rendered instructions, its direct steps and its defects.
+// getPlanSchedule returns a recovery plan's forecast schedule with rendered instructions and its validation findings. It also lists the
+// steps that the plan defines itself, as opposed to those of the plans that it includes.
 func getPlanSchedule(ctx context.Context, r *api.ReadContext, in *api.ByID) (PlanView, error) {
 	state, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {

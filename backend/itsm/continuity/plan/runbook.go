@@ -75,7 +75,8 @@ type boundary struct {
 // itemLevel ranks list items below all heading levels.
 const itemLevel = 7
 
-// findBoundaries returns the start of the text, its headings and its numbered list items.
+// findBoundaries returns the places at which a Markdown runbook could be split into steps: its start, its headings and the items of its
+// top-level numbered lists.
 func findBoundaries(markdown string) []boundary {
 	boundaries := []boundary{{}}
 	add := func(node ast.Node, level int) {
@@ -100,7 +101,8 @@ func findBoundaries(markdown string) []boundary {
 	return boundaries
 }
 
-// stepPredicate chooses which boundaries are steps: the first style that occurs at least twice.
+// stepPredicate returns a test for which of a runbook's headings and list items begin a step. It picks the first of these that occurs at
+// least twice: numbered headings, numbered list items, second-level headings. If none does, the test accepts nothing.
 func stepPredicate(boundaries []boundary) func(boundary) bool {
 	for _, isStep := range []func(boundary) bool{
 		func(m boundary) bool { return m.level < itemLevel && numbering.MatchString(m.title) },

@@ -97,7 +97,8 @@ func (e *expander) expandPlan(plan *record.State, including Step, ancestors []*r
 	return finalSteps(e.steps[first:], slices.Concat(including.Restores, plan.Refs(FieldRestores)))
 }
 
-// add appends a step, or expands the plan that it includes, and returns the keys that its dependants must wait for.
+// add appends a step to the flattened recovery plan or, if its record state includes another plan, that plan's steps. It returns the keys
+// of the steps that its dependants must wait for. ancestors are the enclosing plans, for detecting cycles.
 func (e *expander) add(state *record.State, step Step, ancestors []*record.State) []string {
 	if id := state.Shown(FieldIncludes).AsRef(); id != (record.ID{}) {
 		if included := e.records.Get(id); included != nil && IsUsable(included) {
@@ -111,8 +112,8 @@ func (e *expander) add(state *record.State, step Step, ancestors []*record.State
 	return []string{step.Key}
 }
 
-// finalSteps returns the keys of the steps that no other step waits for. It also adds to their Restores, in place, those of the
-// services that no step restores yet.
+// finalSteps returns the keys of a recovery plan's last steps, those that no other step waits for. Any of the given services that no step
+// restores yet is marked, in place, as restored by these last steps.
 func finalSteps(steps []Step, services []record.ID) (last []string) {
 	awaited := map[string]bool{}
 	for i := range steps {
@@ -130,7 +131,9 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 	return last
 }
 
-// readStep builds a step from its record and the step that includes its plan. ends maps earlier step records to the keys to wait for.
+// readStep builds a recovery step from its record. It inherits conditions, and a role and prerequisites if it has none, from including,
+// the step that embeds its plan in another. ends maps each earlier step record to the keys of the steps that must end for it to be done.
+// A dependency on an answer that its decision does not offer is recorded as a finding.
 func (e *expander) readStep(state *record.State, including *Step, ends map[record.ID][]string) Step {
 	step := Step{
 		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From,

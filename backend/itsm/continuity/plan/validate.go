@@ -122,7 +122,8 @@ func StepFieldRefusal(records Records, plan, step record.ID, field string, value
 	return i18n.Text{}
 }
 
-// findPath returns a path between two records, including both ends, or nil if there is none.
+// findPath searches depth first for a path between two records and returns it with both ends, or nil if there is none. next returns the
+// records that one leads to, and visited collects those already tried.
 func findPath(records Records, from, to record.ID, next func(*record.State) []record.ID, visited map[record.ID]bool) []*record.State {
 	state := records.Get(from)
 	if state == nil || visited[from] {

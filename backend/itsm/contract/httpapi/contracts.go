@@ -288,7 +288,8 @@ func dueReminder(v *api.Services, state *record.State, today sla.Date, zone *tim
 	return view, next == nil, err
 }
 
-// key identifies one reminder step of one term, in the form that the contract stores.
+// key joins a reminder's notice deadline and the number of days ahead of it at which the reminder is due. A contract stores this key to
+// mark that reminder as snoozed.
 func (r *ReminderView) key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
 
 // snoozeReminder records a contract's current reminder as seen, which hides it until the next reminder step. It changes nothing if no

@@ -71,7 +71,8 @@ func (s routes) registerLicences(router huma.API) {
 		"Compare a product's licences with its installations and named users, and list those", s.getLicencePosition)
 }
 
-// getLicencePosition returns the licence position of a licence's pool. It fails with fault.Invalid for any other kind of record.
+// getLicencePosition compares the seats owned with those used, across a licence and all others for the same program and metric. It fails
+// with fault.Invalid if the record is not a licence.
 func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Body[LicencePosition], error) {
 	const op = "api.licencePosition"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)

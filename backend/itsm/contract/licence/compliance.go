@@ -85,7 +85,8 @@ type matching struct {
 	assigned []map[Use]int // for each entitlement, the seats assigned per edition and version
 }
 
-// assignSeat finds a seat for one more use of an edition and version, moving other uses along an augmenting path if necessary.
+// assignSeat assigns a licence seat to one more use of an edition and version, and reports whether it found one. If necessary it moves
+// other uses to other entitlements (an augmenting path). tried marks the entitlements that this search has already visited.
 func (m *matching) assignSeat(variant Use, tried []bool) bool {
 	for i := range m.owned {
 		if tried[i] || !m.owned[i].covers(variant) {

@@ -51,7 +51,8 @@ func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 	})
 }
 
-// isRenewalObsolete reports whether a proposed renewal is no longer due, or has already happened.
+// isRenewalObsolete reports whether the edit e, which proposes a contract's automatic renewal, is not due or differs from the renewal that
+// is. It judges as of the edit's own time, but no later than received, when the edit reached the leader.
 func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
 	pending, due, _ := renewAutomatically(d, r, state, min(e.Time, received).Time())
 	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool {

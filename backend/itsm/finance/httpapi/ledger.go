@@ -98,7 +98,8 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 	return entries, notes
 }
 
-// priceHistory returns a record's prices and linked services over time, from which its payments are computed.
+// priceHistory returns a record's prices and linked services over time, from which its payments are computed. price says which fields
+// hold the price, and source labels the type of cost in the ledger.
 func priceHistory(r *api.ReadContext, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Record: state, Source: source, Price: price,

@@ -128,8 +128,8 @@ func paidServices(s *desk.RecordCache, state *record.State, extraIDs []record.ID
 	return services
 }
 
-// Timeline returns the versions of one input of a record. Edits that are not committed yet are dated as the leader will date them, so
-// past months do not change on a device that is offline either.
+// Timeline returns the values over time of one of a record's billing inputs, such as its price, each with its effective date. Edits that
+// are not committed yet are dated as the leader will date them, so past months do not change on a device that is offline either.
 func Timeline(s *desk.RecordCache, state *record.State, input finance.Input, now time.Time) finance.Timeline {
 	zone := s.ZoneOf(state.Space)
 	versions, current := input.PastVersions(state), input.Current(state, paidServices(s, state, nil), zone)

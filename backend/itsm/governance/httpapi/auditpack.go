@@ -187,8 +187,8 @@ func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, l
 	return r.ExportValue(kind, *p.Field, p.Value)
 }
 
-// enclose reads an attachment for the dossier and counts it against maxDossierFileBytes. A file that does not fit or cannot be read has
-// only its name and hash.
+// enclose reads an attachment to embed it in an exported audit pack or subject access export, and counts it against the export's limit,
+// maxDossierFileBytes. A file that does not fit or cannot be read has only its name and hash.
 func (b *dossierBuilder) enclose(file attachment.File) audit.Enclosure {
 	content := readAttachment(b.ReadContext, file, maxDossierFileBytes-b.bytes)
 	b.bytes += int64(len(content))

@@ -39,7 +39,8 @@ func (s routes) registerDue(router huma.API) {
 	)
 }
 
-// listDue returns the user's records whose review is overdue or due within daysAhead, together with governanceDue, earliest first.
+// listDue returns the user's records whose review is overdue or due within daysAhead days, together with their other open governance work,
+// such as policies to read and controls to test, earliest first.
 func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error) {
 	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
 	for _, kind := range r.Kinds.Having(trait.HasReviewDate) {

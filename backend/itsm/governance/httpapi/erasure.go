@@ -34,8 +34,8 @@ type ErasureResult struct {
 	Removed int `json:"removed"`
 }
 
-// isErasable reports whether users may erase a passage. A site code is excluded: it says nothing about a person, and many look-ups
-// depend on it.
+// isErasable reports whether users may permanently erase the text of a field value or list entry in a record of the given kind. A site
+// code is excluded: it says nothing about a person, and many look-ups depend on it.
 func isErasable(kind string, p *governance.Passage) bool {
 	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
@@ -85,7 +85,8 @@ func (t ErasureTarget) entry() (entry listEntry, err error) {
 	return entry, err
 }
 
-// sharedFiles reports for each target whether its file stays attached somewhere else.
+// sharedFiles reports, for each attachment that is about to be erased, whether the same content stays attached somewhere else and must
+// therefore remain on disk.
 func sharedFiles(ctx context.Context, r *api.ReadContext, targets []ErasureTarget) (map[listEntry]bool, error) {
 	if !slices.ContainsFunc(targets, func(target ErasureTarget) bool { return target.Field == attachment.Field }) {
 		return nil, nil

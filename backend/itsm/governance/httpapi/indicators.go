@@ -136,7 +136,8 @@ type indicatorTally struct {
 	failing, unknown []record.ID
 }
 
-// tallyByFilter evaluates an indicator that list filters can decide.
+// tallyByFilter evaluates an automated control test (an indicator) by running its list queries. It returns how many records the test
+// covers, which of them fail, and which lack the data to be judged.
 func tallyByFilter(
 	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
 ) (found indicatorTally, err error) {

@@ -58,7 +58,8 @@ func (b *dossierBuilder) addProcessingActivities() {
 	}
 }
 
-// addMatches adds a sheet with the matches of one record.
+// addMatches adds a section to a subject access export with the texts and files in which one record holds the person's data. The matches
+// in all must belong to that record, and there must be at least one.
 func (b *dossierBuilder) addMatches(all []PersonalDataMatch) {
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
 	sheet.AddFact(b.localizer.Text(i18n.T("governance.created", "Created")), b.localizer.DateTime(all[0].created))

@@ -111,8 +111,9 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 	return tasks
 }
 
-// finishObsoleteAccessTasks returns the system edits that close the access tasks which are no longer needed: as done if the proof was
-// recorded after their creation, and otherwise as dropped. Tasks that people created stay open.
+// finishObsoleteAccessTasks returns the system edits that close the tasks to grant, change or revoke access which are no longer needed.
+// A task counts as done if the access has since been granted with evidence or revoked, and otherwise as dropped. Tasks that people created
+// stay open.
 func finishObsoleteAccessTasks(s *desk.RecordCache) (drafts []record.Draft) {
 	grants := uuid.UUIDs(s.Desk().Having(governance.KindGrant, nil)).Strings()
 	if len(grants) == 0 {

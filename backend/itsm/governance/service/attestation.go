@@ -9,8 +9,8 @@ import (
 )
 
 // attestationRefusal returns why the author may not overwrite or archive what another person has attested, or the zero Text if they
-// may. It protects control tests, audit findings (except from the audit's owner), the proofs on access grants, and the score of a
-// closed risk. If imports is true, it also protects the score, owner, review date and reason of an accepted risk.
+// may. It protects control tests, audit findings (except from the audit's owner), the evidence on access grants, and the score of a
+// closed risk. imports says that the edit comes from an import; then an accepted risk's score, owner, review date and reason are protected.
 func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, imports bool) i18n.Text {
 	switch {
 

@@ -139,7 +139,8 @@ func (r *mailRouter) isClosed(state *record.State) bool {
 	return r.desk.PhaseOf(state) == string(workflow.Closed)
 }
 
-// addPersonEdits queues edits of people, and keeps the first error.
+// addPersonEdits queues edits of person records, such as creating an unknown sender, to be saved with the incoming mail. err is the error
+// from building them; the router remembers the first one.
 func (r *mailRouter) addPersonEdits(drafts []record.Draft, err error) {
 	r.personEdits, r.err = append(r.personEdits, drafts...), cmp.Or(r.err, err)
 }
@@ -199,7 +200,8 @@ func (r *mailRouter) message(t thread) *ticketservice.Message {
 	return m
 }
 
-// attachIfPartial attaches the original to the message of a mail that could not be parsed completely.
+// attachIfPartial attaches the raw incoming mail to the ticket message m, and says so in its text, if the mail could not be parsed
+// completely.
 func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	if r.Partial {
 		m.Files = append(m.Files, r.Original)

@@ -56,7 +56,8 @@ func (r *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
 			other.Ref(connection.FieldSite) == r.Mailbox.Ref(connection.FieldSite)
 }
 
-// handledByOtherMailbox reports whether the thread is another team's, whose own mailbox the mail is also addressed to.
+// handledByOtherMailbox reports whether an incoming mail continues a conversation of another team's active mailbox and is addressed to
+// both mailboxes, so that the other one receives its own copy.
 func (r *mailRouter) handledByOtherMailbox(t thread) bool {
 	mailRecord, team := cmp.Or(t.answered, t.earlier), r.Mailbox.Ref(trait.FieldTeam)
 	if mailRecord == nil || r.Automatic || r.cameByThisQueue(mailRecord) || team != (record.ID{}) && t.about.Ref(trait.FieldTeam) == team {

@@ -122,7 +122,8 @@ func (r *mailRouter) inInternalThread(t thread) bool {
 	)
 }
 
-// isInternal reports whether a mail on an existing record is an internal note. proven is true if an agent answers a mail sent to them.
+// isInternal reports whether an incoming mail on an existing record becomes an internal note instead of a public reply. proven says that
+// an agent is answering a mail that Holdfast sent to them; such an answer can be public even if it is not addressed to the requester.
 func (r *mailRouter) isInternal(t thread, proven bool) bool {
 	switch {
 	case r.inInternalThread(t):

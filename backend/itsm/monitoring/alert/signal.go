@@ -52,13 +52,14 @@ func (c Classification) Or(other Classification) Classification {
 // check.
 func (s *Signal) SeriesID(origin record.ID) record.ID { return uuid.NewSHA1(origin, []byte(s.Series)) }
 
-// GroupID returns the id of the signal's group, unique to its origin.
+// GroupID returns an id shared by the signals whose alerts belong in one incident: those from the same origin (an alert source or a
+// check) with the same Group or, without one, about the same monitored condition.
 func (s *Signal) GroupID(origin record.ID) record.ID {
 	return uuid.NewSHA1(origin, []byte(cmp.Or(s.Group, s.Series)))
 }
 
-// AlertID returns the id of the alert that the signal would create. Two nodes that receive the same signal compute the same id,
-// provided that the tool sends an occurrence or a time.
+// AlertID returns the id of the alert that the signal would create. origin is the alert source or check that sent it. Two nodes compute
+// the same id if the signal has a time or the monitoring tool's own event id (Occurrence); otherwise the id depends on now.
 func (s *Signal) AlertID(origin record.ID, now time.Time) record.ID {
 	return uuid.NewSHA1(s.SeriesID(origin), []byte(cmp.Or(s.Occurrence, cmp.Or(s.Start, s.End, now).UTC().Format(time.RFC3339Nano))))
 }

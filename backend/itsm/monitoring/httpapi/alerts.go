@@ -88,7 +88,8 @@ func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (
 	return view, err
 }
 
-// addAlerts adds the alerts with a status to view, up to maxAlertsShown, and returns their total count.
+// addAlerts appends to view the alerts of the incidents that have the given status, most severe first, until it holds maxAlertsShown. It
+// returns the number of all such alerts.
 func addAlerts(r *api.ReadContext, view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
 		ids := r.Tables.For(alert.Kind).Matching(map[string][]string{

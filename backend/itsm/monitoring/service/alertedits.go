@@ -44,9 +44,9 @@ type signalRecorder struct {
 	drafts  []record.Draft
 }
 
-// add collects the edits for one signal: it finds or creates the signal's alert, and counts or clears it unless it is archived. A signal
-// that names its occurrence also clears the other firing alerts of its series. A clear signal without an occurrence clears them all, and
-// creates an alert only if it has an end time and the series has none yet.
+// add collects the edits for one monitoring signal: it finds or creates its alert, and counts or clears it unless it is archived. A signal
+// with the tool's own event id (Occurrence) also clears other firing alerts about the same condition. A clearing signal without that id
+// clears them all, and creates an alert only if it has an end time and the condition has no alert yet.
 func (r *signalRecorder) add(s *alert.Signal) error {
 	start, end := s.Times(r.now)
 	series := []string{s.SeriesID(r.origin).String()}
@@ -81,8 +81,8 @@ func (r *signalRecorder) add(s *alert.Signal) error {
 	return nil
 }
 
-// alertEndedAfter returns an alert of a series that ended after an instant, or nil. A signal from before that end is late and creates
-// no alert.
+// alertEndedAfter returns an alert that ended after at, or nil, so that a late signal joins it instead of creating a new one. series
+// holds the id of the monitored condition whose alerts are searched (see alert.Signal.SeriesID).
 func (r *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.State {
 	if at.IsZero() {
 		return nil

@@ -73,8 +73,8 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 	return err
 }
 
-// currentMatcher returns a matcher with the committed alert rules and the listed names of assets and services. It rebuilds only what
-// has changed.
+// currentMatcher returns the matcher that classifies incoming alerts, using the committed alert rules and the names of active assets and
+// services. It reloads only the parts that have changed since the last call.
 func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
 	m, records := &in.matcher, env.Desk.CommittedRecords()
 	if in.hasChanged(env.Tables.For(alert.KindRule)) {

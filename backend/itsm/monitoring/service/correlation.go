@@ -40,7 +40,8 @@ type correlationPass struct {
 	open    []string
 }
 
-// correlateAlerts returns the next system edits about alerts, or none if there is nothing left to do.
+// correlateAlerts returns the next system edits that attach new alerts to incidents or update incidents whose alerts have cleared, or none
+// if there is nothing to do. With params.Sweep, stale alerts and ended change windows are handled first. It saves nothing.
 func correlateAlerts(d *desk.Desk, params Correlation) ([]record.Draft, error) {
 	c := &correlationPass{Correlation: params, desk: d, records: d.CommittedRecords(), sites: map[record.Space]*siteIncidents{}}
 	steps := []func() error{c.assignNewAlerts, c.settleClearedAlerts}
@@ -74,7 +75,7 @@ func (c *correlationPass) nextAlerts(handling, status string) (found []*record.S
 	return found
 }
 
-// propose collects one system edit of this pass. Nothing is saved yet.
+// propose adds a system edit with these mutations to c.drafts, the result of matching alerts to incidents. Nothing is saved yet.
 func (c *correlationPass) propose(space record.Space, mutations ...record.Mutation) {
 	c.drafts = append(c.drafts, record.Draft{Space: space, Action: actionCorrelate, Mutations: mutations})
 }
@@ -191,8 +192,8 @@ func (c *correlationPass) sweep() error {
 	return nil
 }
 
-// isCorrelationObsolete reports whether a value that an edit replaces has changed: another leader was faster, or a person has started
-// on the incident.
+// isCorrelationObsolete reports whether a system edit that matches alerts to incidents is out of date: a value that it replaces has changed
+// since it was proposed, or it would change the status of an incident that a person has edited.
 func isCorrelationObsolete(r record.Reader, e *record.Edit) (bool, error) {
 	for i := range e.Mutations {
 		m := &e.Mutations[i]

@@ -43,7 +43,8 @@ func (c *correlator) run(ctx context.Context, env *scheduler.Env, sweep bool) (e
 	return err
 }
 
-// proposeCorrelation appends the edits that the current alerts call for, and returns their ids.
+// proposeCorrelation saves the system edits that create, update or resolve incidents for the current alerts, and returns their ids. With
+// sweep, it also handles stale alerts and alerts whose change window has ended.
 func proposeCorrelation(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []record.EditID, err error) {
 	before := env.Store.Revision()
 	drafts, err := correlationDrafts(ctx, env, sweep)
@@ -62,7 +63,8 @@ func proposeCorrelation(ctx context.Context, env *scheduler.Env, sweep bool) (pr
 	return proposed, nil
 }
 
-// correlationDrafts returns the edits that the current alerts call for.
+// correlationDrafts returns, without saving them, the system edits that create, update or resolve incidents for the current alerts. With
+// sweep, it also handles stale alerts and alerts whose change window has ended.
 func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record.Draft, error) {
 	env.CatchUp(ctx)
 	if env.Tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {

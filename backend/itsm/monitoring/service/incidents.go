@@ -43,9 +43,9 @@ type siteIncidents struct {
 	storm *alertGroup
 }
 
-// groupFor returns the group that an alert joins: the unresolved incident of its correlation group, or else a new one, which counts
-// towards the site's storm limit. Beyond that limit it returns the site's storm group. It returns nil if there is no incident and
-// mayCreate is false.
+// groupFor chooses an alert's incident, as an alertGroup: the unresolved incident of a related alert (same alert.FieldGroup), or else a
+// new one, which it counts for the site. Beyond stormIncidents recent incidents, a site's further alerts share one "alert storm" incident.
+// It returns nil if no related alert has an incident and mayCreate is false.
 func (c *correlationPass) groupFor(state *record.State, mayCreate bool) *alertGroup {
 	for _, id := range c.desk.Having(alert.Kind, map[string][]string{
 		alert.FieldGroup: {state.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents(),
@@ -89,7 +89,8 @@ func (c *correlationPass) openIncidents() []string {
 	return c.open
 }
 
-// incidentsAt returns a site's count of recent incidents and its group for an alert storm, and creates both on first use.
+// incidentsAt returns a site's count of incidents that alerts recently created, and the group that collects further alerts into a single
+// incident once there are too many (an alert storm). It creates both on first use.
 func (c *correlationPass) incidentsAt(space record.Space) *siteIncidents {
 	if c.sites[space] == nil {
 		c.sites[space] = &siteIncidents{storm: &alertGroup{storm: true}}

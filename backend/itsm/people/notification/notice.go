@@ -173,7 +173,8 @@ func noticeForEntry(state *record.State, item record.Item, occasion string) Noti
 	}
 }
 
-// addShiftUpdates notifies the people whose on-call shifts an edit has altered, as of the time at which it was recorded.
+// addShiftUpdates adds, for each stored version of a rota's schedule, a notice for the people whose on-call shifts it alters. The notice
+// says when that version takes effect.
 func (all *notices) addShiftUpdates(state *record.State) {
 	for _, version := range rota.Versions(state) {
 		zone := version.First.Location()

@@ -45,8 +45,8 @@ func EncodeOrder(members []record.ID) record.Value {
 // DecodeOrder decodes a value of FieldOrder.
 func DecodeOrder(value record.Value) []record.ID { return decodeIDs(value.AsNamed()[itemMembers]) }
 
-// settingsOf reads the settings from a rota's fields. Members come in the stored order, then in their former order, then
-// alphabetically. An unknown time zone means UTC.
+// settingsOf reads the rotation settings from a rota's fields, with active members only. They are ordered by FieldOrder, then by former
+// (the order in the previous schedule version), then alphabetically. An unknown time zone means UTC.
 func settingsOf(state *record.State, former []record.ID, person PersonLookup) Settings {
 	members := slices.DeleteFunc(state.Refs(identity.FieldMembers), func(id record.ID) bool { return !person.isActive(id) })
 	order := slices.Concat(DecodeOrder(state.Shown(FieldOrder)), former)
@@ -103,7 +103,8 @@ func Versions(state *record.State) (versions []RecordedVersion) {
 	return versions
 }
 
-// ScheduleOf returns a rota's recorded schedule. If there is none yet, the rota rotates from its first handover as its fields specify.
+// ScheduleOf returns the versions of the on-call schedule that the leader has stored in a rota. If there are none yet, it returns one
+// version built from the rota's current fields.
 func ScheduleOf(state *record.State, person PersonLookup) (schedule Schedule) {
 	for _, recorded := range Versions(state) {
 		schedule = append(schedule, recorded.Version)
@@ -114,7 +115,8 @@ func ScheduleOf(state *record.State, person PersonLookup) (schedule Schedule) {
 	return schedule
 }
 
-// WithEdits returns the schedule updated to the current state of the rota and its members, as edited at since.
+// WithEdits returns the schedule with any further versions that it needs to match the rota's current fields and active members. since is
+// when those were last edited; shifts before then stay as they were.
 func (s Schedule) WithEdits(state *record.State, person PersonLookup, since time.Time) Schedule {
 	return s.Updated(settingsOf(state, s[len(s)-1].Members, person), person.isActive, since)
 }

@@ -24,7 +24,8 @@ type Rota struct {
 	EscalationDelay time.Duration
 }
 
-// FromRecord reads a rota, including edits that its recorded schedule does not reflect yet. No inactive person is on call from now on.
+// FromRecord builds a Rota from its record and its temporary overrides (covers). The schedule includes edits for which the leader has not
+// stored a schedule version yet. No inactive person is on call from now on.
 func FromRecord(state *record.State, covers []*record.State, person PersonLookup, now time.Time) Rota {
 	r := Rota{
 		Schedule:        ScheduleOf(state, person).WithEdits(state, person, lastEdited(state, person, now)),
@@ -43,7 +44,8 @@ func FromRecord(state *record.State, covers []*record.State, person PersonLookup
 	return r
 }
 
-// lastEdited returns the time from which unrecorded edits apply. A tentative edit takes effect now at the earliest.
+// lastEdited returns when a rota was last edited or one of its members was deactivated or reactivated, but no later than now. It returns
+// now while the rota has tentative edits, so that they cannot alter past shifts.
 func lastEdited(state *record.State, person PersonLookup, now time.Time) time.Time {
 	if state.Pending > 0 {
 		return now
@@ -65,7 +67,7 @@ func activityChanged(person *record.State, now time.Time) time.Time {
 	return minTime(max(person.Origin(identity.FieldActive).At, person.Origin(record.FieldArchived).At).Time(), now)
 }
 
-// Latest returns the version that applies once all edits have taken effect.
+// Latest returns the newest version of the rota's schedule, which may take effect only at a future handover.
 func (r *Rota) Latest() *Version { return &r.Schedule[len(r.Schedule)-1] }
 
 // Shifts returns the shifts that overlap a period, in order and at their full length, with temporary overrides (covers) applied.

@@ -23,8 +23,8 @@ import (
 // who ever left.
 const maxLeaverAge = 7 * 24 * time.Hour
 
-// LeaverChecklists returns the system edits that create a checklist for each person who was recently deactivated. It lists the assets,
-// devices and tokens that they still have.
+// LeaverChecklists returns the system edits that create an offboarding record from the template checklist for each recently deactivated
+// person who has none yet. It lists the assets, devices and tokens that they still have.
 func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (drafts []record.Draft, err error) {
 	records := d.CommittedRecords()
 	for _, person := range records.Find(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {

@@ -73,8 +73,8 @@ type billingMonth struct {
 	people    func() (customerOf map[string]string, heads map[string]int64)
 }
 
-// newCostAllocator loads all customers, including archived ones, with their shares over time. People and ticket counts are loaded on
-// first use.
+// newCostAllocator prepares to split service costs among customers. It loads all customers, including archived ones, with the history of
+// the services and people that each pays for. People, and ticket counts from the cached facts, are loaded on first use.
 func (b *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 	s := &costAllocator{reportBuilder: b, customers: b.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
@@ -88,8 +88,8 @@ func (b *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 	return s
 }
 
-// weight returns a customer's weight in a bill under an allocation method: its number of tickets, its head count, or 1 for equal
-// shares.
+// weight returns a customer's weight when the cost of one service in one month (of) is split among customers. Depending on allocation,
+// that is its number of tickets, its head count, or 1 for equal shares.
 func (c *costAllocator) weight(allocation string, of billKey, customer string) int64 {
 	switch allocation {
 	case finance.ByTickets:
@@ -101,7 +101,8 @@ func (c *costAllocator) weight(allocation string, of billKey, customer string) i
 	return 1
 }
 
-// forMonth returns the customers that had a share in a month, with their people at that time. The result is cached.
+// forMonth returns the customers among whom service costs are split in a month, with the people who then belonged to each. The result is
+// cached.
 func (c *costAllocator) forMonth(month sla.Date) *billingMonth {
 	if known := c.months[month]; known != nil {
 		return known

@@ -87,7 +87,8 @@ func improvementProposals(ctx context.Context, r *api.ReadContext, _ *api.Locale
 	return p.All, err
 }
 
-// improvementFields returns the fields of an improvement that tracks a report's metric.
+// improvementFields returns the fields of an improvement record that tracks a report's metric from its current value, baseline, towards
+// target. where holds the metric's filters as FIELD=VALUE.
 func improvementFields(report *Report, baseline, target string, where ...string) map[string]any {
 	return map[string]any{
 		reporting.FieldMetric: report.Name, reporting.FieldPeriod: TrendPeriod, reporting.FieldFilters: append([]string{}, where...),

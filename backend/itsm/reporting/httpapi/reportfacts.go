@@ -61,8 +61,8 @@ func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 	return facts
 }
 
-// ledgerEntries returns the ledger entries whose day begins within the query's period and not in the future. For the report's own query,
-// it also sets the report's notes to those about costs that were left out.
+// ledgerEntries returns the cost ledger's entries whose day begins within the query's period and not in the future. If q is the report's
+// main query (b.q), it also replaces the report's notes with the ledger's notes about costs that were left out.
 func (b *reportBuilder) ledgerEntries(q *metrics.Query) []finance.Entry {
 	after := func(at time.Time) sla.Date {
 		return sla.DateOf(at.Add(-time.Millisecond).In(b.localizer.Location)).Add(1)

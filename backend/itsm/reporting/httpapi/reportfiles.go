@@ -55,8 +55,8 @@ func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput
 	return api.DownloadBytes(file.Media, file.Name, file.Content), err
 }
 
-// RenderScheduledReport renders a saved report as of now. If a desktop scheduled it, it covers only that desktop's sites and its own,
-// so that the node reveals nothing that the desktop could not see. If a node scheduled it, it covers all sites.
+// RenderScheduledReport renders a saved report as of now, as a mail attachment. If its schedule was set on a desktop, it covers only that
+// desktop's sites and the report's own site, so that it reveals nothing that the desktop could not see. Otherwise it covers all sites.
 func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
 	r := v.NewReadContext()
 	if device := r.Cache.Get(

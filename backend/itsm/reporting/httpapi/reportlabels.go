@@ -157,7 +157,8 @@ var missingValueLabels = map[metrics.Dimension]i18n.Text{
 	metrics.Team:        i18n.T("reporting.noTeam", "No team"),
 }
 
-// rowDisplay returns what screens and PDFs show for a row whose label is meant for scripts, or "" if the label suits both.
+// rowDisplay returns the translated text that screens and PDFs show for a report row that is a time interval, such as 2026-W11, or that
+// groups the records without a value ("Not set"). It returns "" for other rows, which show their ordinary label.
 func (b *reportBuilder) rowDisplay(key string) string {
 	switch {
 	case b.q.By == nil:

@@ -200,7 +200,8 @@ func servicesOfCustomers(r *api.ReadContext, customers []string) (services []str
 	return services
 }
 
-// customerKeys maps the requester of a fact to its customer. A charge names the customer itself, which may be archived by now.
+// customerKeys returns the map by which a report is grouped or filtered by customer: from each person's id to their customer's. For the
+// metric of costs charged to customers, whose facts already name a customer, it maps each customer, even an archived one, to itself.
 func (b *reportBuilder) customerKeys() map[string]string {
 	if b.q.Event == metrics.Charged {
 		return customer.CustomersOf(b.AllWithArchived(customer.Customer), nil)

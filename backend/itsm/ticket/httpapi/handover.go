@@ -152,7 +152,8 @@ type attentionItem struct {
 	held   bool
 }
 
-// selectForHandover picks the tickets that fit in a note and counts the rest.
+// selectForHandover picks a limited number of tickets for a shift handover note: the next to come off hold or fall due, then the most
+// recently overdue. moreComing and moreOverdue count those that it left out. It sorts found in place.
 func selectForHandover(found []attentionItem, now clock.Stamp) (chosen []attentionItem, moreComing, moreOverdue int) {
 	earliestFirst := func(a, b attentionItem) int { return cmp.Compare(a.at, b.at) }
 	slices.SortFunc(found, earliestFirst)

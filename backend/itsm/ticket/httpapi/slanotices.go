@@ -130,7 +130,8 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 	return notices
 }
 
-// summary describes the threshold that the notice's SLA target has reached. Step is in the syntax of the configuration.
+// summary returns the text of an SLA warning or breach: the target's name with the percentage of time used, the minutes left, or that it
+// is overdue. It reads the threshold from n.Step, such as "75%" or "30 minutes before".
 func (n *SLANotice) summary() i18n.Text {
 	target := n.Label
 	if n.Party != "" {

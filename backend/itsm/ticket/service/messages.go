@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// ShowPicture replaces the placeholder of a mail's picture with the path of the stored file. Other files have no placeholder.
+// ShowPicture replaces placeholder, which marks an inline picture in a mail's text and quoted text, with the path of the stored file. It
+// does nothing for an empty placeholder, as for an ordinary attachment.
 func (m *Message) ShowPicture(placeholder, path string) {
 	if placeholder != "" {
 		m.Text, m.Quoted = strings.ReplaceAll(m.Text, placeholder, path), strings.ReplaceAll(m.Quoted, placeholder, path)

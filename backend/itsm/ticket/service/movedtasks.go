@@ -20,8 +20,8 @@ func parentOf(state *record.State) record.ID {
 	return cmp.Or(state.Shown(task.FieldFor).AsRef(), state.Shown(visit.FieldFor).AsRef())
 }
 
-// childRecords returns the committed records of a kind whose field refers to the record to, sorted by id. recent is one that the lists
-// may not have yet.
+// childRecords returns the committed, unarchived records of a kind whose field refers to the record to, sorted by id. It finds them in the
+// list index, and also checks recent, a record that has just changed and may not be indexed yet.
 func childRecords(d *desk.Desk, r record.Reader, kind, field string, to, recent record.ID) ([]*record.State, error) {
 	ids := append(d.Having(kind, map[string][]string{field: {to.String()}}), recent)
 	slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })

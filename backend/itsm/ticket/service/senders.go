@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/format/mail"
 )
 
-// PersonByAddress returns the id of the person with a mail address. If there is none, it also returns the system edit that creates
-// them, without a role.
+// PersonByAddress returns the id of the person with a mail address, or zero for an empty address. If there is no such person, it also
+// returns the system edit that creates them without a role; action becomes that edit's system action name.
 func PersonByAddress(d *desk.Desk, book identity.AddressBook, who mail.Address, action string) (record.ID, []record.Draft, error) {
 	if person := book.ByAddress(who.Email); person != nil {
 		return person.ID, nil, nil

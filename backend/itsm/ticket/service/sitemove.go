@@ -34,8 +34,9 @@ func isArrivalObsolete(r record.Reader, e *record.Edit) (bool, error) {
 	return id != next || here != nil, err
 }
 
-// isForwardingObsolete reports whether a moved ticket already has its new number, does not exist, or has not arrived. A recovery may
-// have lost its arrival, and recording the number now would keep it from arriving again.
+// isForwardingObsolete reports whether to drop the edit that stores a moved ticket's new number in old, its record at the former site. That
+// is so if old is nil or has the number already, or if the ticket is missing at the new site: a cluster recovery may have lost it there,
+// and storing the number would keep it from being created again.
 func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	if old == nil || len(old.Shown(sitemove.FieldMovedAs)) > 0 {
 		return true, nil
@@ -105,8 +106,9 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool
 	return moveEditsFor(d, r, state, id, recoverySettled, drafts)
 }
 
-// moveEditsFor appends to drafts the next edits for the ticket old, if it was moved. recent is the record whose change prompted the
-// call.
+// moveEditsFor appends to drafts the next system edits that complete the move of the ticket old to another site, if it was moved. recent
+// is the record whose change prompted the call. A ticket that a cluster recovery lost at its new site is recreated only if recoverySettled
+// is true, meaning that devices have had time to bring it back.
 func moveEditsFor(
 	d *desk.Desk, r record.Reader, old *record.State, recent record.ID, recoverySettled bool, drafts []record.Draft,
 ) ([]record.Draft, error) {

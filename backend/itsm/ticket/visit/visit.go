@@ -91,8 +91,8 @@ func (r Report) Summary(locale i18n.Locale, site string) string {
 	)))
 }
 
-// SummarySeed returns the bytes from which the id of the note with the summary is derived. They must not change, or tickets that already
-// have the note would get a second one.
+// SummarySeed returns the bytes that determine the id of the note which summarises this visit on a ticket that moved away from site. Their
+// format must not change, or tickets that already have the note would get a second one.
 func (r Report) SummarySeed(site string) []byte {
 	return []byte(r.withDetails(fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.TravelMinutes(), r.WorkMinutes())))
 }

@@ -5,7 +5,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import classes from './schedule.module.css';
 
-/** Returns the first numbered period file path that the configuration does not use yet. */
+/** Returns a configuration path for a new maintenance window or blackout: the first changes/periods/period-N.yaml not in `taken`. */
 function unusedPeriodPath(taken: readonly string[]): string {
   for (let n = 1; ; n++) {
     const file = `changes/periods/period-${String(n)}.yaml`;

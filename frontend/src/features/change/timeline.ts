@@ -48,7 +48,10 @@ const day = 24 * hour;
 /** Returns the step, in milliseconds, to which a moved change snaps in the given span. */
 export const snapStepMs = (span: Span): number => ({ day: hour / 4, week: hour, month: day, quarter: day })[span];
 
-/** Returns the first day of the span that contains a day, shifted by `offset` spans. A quarter may start in any month. */
+/**
+ * Returns the first day of the day, week, month or quarter (`span`) that contains the day `at`, moved by `offset` such periods. A quarter
+ * starts with the month of `at`. Days are given as YYYY-MM-DD.
+ */
 export function spanStart(span: Span, at: string, offset = 0): string {
   if (span === 'day') return plusDays(at, offset);
   if (span === 'week') return plusDays(mondayOf(at), 7 * offset);

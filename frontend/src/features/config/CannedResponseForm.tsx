@@ -11,7 +11,10 @@ import { type UpdateValue, type Mapping, getMapping, splitList, getString, getSt
 /** The placeholders that are filled in when the response is used. */
 const placeholders = ['caller', 'number', 'title', 'service', 'me'] as const;
 
-/** Returns the fields required by any transition into a status, plus those that the response already sets. */
+/**
+ * Returns the names of the fields that a canned response needs in order to set `status`: those required by any transition into it, plus
+ * those in `filled`, which the response already sets.
+ */
 export function fieldsForStatus(kind: KindDetail | undefined, status: string, filled: Mapping): string[] {
   const steps = (kind?.states ?? []).flatMap((state) => state.steps.filter((step) => step.to === status));
   return [...new Set([...steps.flatMap((step) => step.required), ...Object.keys(filled)])];

@@ -21,7 +21,7 @@ function displayName(t: Catalogue, { path, label }: ConfigFileInfo): string {
   return lookUp<{ singular: string }>(t.kinds, name)?.singular ?? name;
 }
 
-/** Lists the configuration by topic, for users who do not know the file layout. */
+/** Links to the configuration files by topic, with buttons to add a file. It shows the topics whose path starts with `only`. */
 export function Topics({ files, only, onNewFile }: TopicsProps) {
   const t = useText();
   return (

@@ -13,7 +13,10 @@ export function gradeAt({ serious, unbearable }: Onsets, minutes: number): Grade
   return minutes >= serious ? 'serious' : 'slight';
 }
 
-/** Returns the onsets after setting the grade at one horizon. Impact never decreases over time, so other horizons change as needed. */
+/**
+ * Returns the outage durations at which an impact becomes serious and unbearable (its onsets), adjusted so that it has `grade` after
+ * `minutes`. `horizons` lists the durations that are rated. Impact never decreases over time, so their grades change as needed.
+ */
 export function withGrade(onsets: Onsets, horizons: readonly number[], minutes: number, grade: Grade): Onsets {
   const next = horizons.find((horizon) => horizon > minutes) ?? Infinity;
   const adjust = (onset: number, reached: boolean) => (reached ? Math.min(onset, minutes) : Math.max(onset, next));

@@ -23,7 +23,7 @@ import { GovernanceNav } from './GovernanceNav';
 
 type Occurrence = PersonalDataMatch;
 
-/** Shows the text of an occurrence. An attachment can be saved, so that it can be checked before it is erased. */
+/** Shows the text in which a search found personal data. An attachment's name is a button that saves the file for review before erasure. */
 function OccurrenceText({ occurrence: { record, field, item, text } }: { occurrence: Occurrence }) {
   const t = useText();
   if (field !== 'attachments' || item === undefined) return text;

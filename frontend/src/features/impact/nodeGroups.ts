@@ -60,7 +60,10 @@ function findGroups({ nodes, edges }: ImpactView): GraphBox[] {
   );
 }
 
-/** Keeps the first `max` boxes and the lines between them, and counts each omitted record on a box that leads to it. */
+/**
+ * Cuts the dependency map down to its first `max` boxes and the lines between them. An omitted record is counted as hidden on a kept box
+ * that has an edge to it. `boxOf` maps a record's id to the id of its box.
+ */
 function truncateGraph(
   boxes: readonly GraphBox[],
   max: number,

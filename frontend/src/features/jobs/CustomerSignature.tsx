@@ -34,7 +34,8 @@ export function SignDialog({ visits, opened, close }: SignDialogProps) {
 }
 
 /**
- * Shows a snapshot of the work and attaches the signature to the job as a PNG. If nothing was drawn, the typed name is rendered instead.
+ * Lets the customer sign for the work done on site, and attaches the signature to the job as a PNG; if nothing was drawn, it renders the
+ * typed name. The work summary is frozen when the form opens, so that later edits are not part of what is signed.
  */
 function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close: () => void }) {
   const t = useText();

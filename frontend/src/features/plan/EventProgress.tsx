@@ -74,8 +74,8 @@ export function EventProgress({ record }: SectionProps) {
 const maxCards = 3;
 
 /**
- * Shows up to three steps for the user to act on: disputed ones, then their own or unassigned ones that are begun or ready. Once no step is
- * open, it offers to validate the event.
+ * Shows up to three recovery steps of an exercise or emergency for the user to act on: decisions with conflicting answers, then their own
+ * or unassigned steps that are begun or ready. Once no step is open, a button moves the event to the status "validated".
  */
 function MySteps({ id, event }: { id: string; event: EventView }) {
   const t = useText();

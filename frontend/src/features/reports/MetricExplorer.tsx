@@ -186,7 +186,10 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
   );
 }
 
-/** Saves the current metric and filters as a report record and opens it. Hidden for fixed dates and without permission. */
+/**
+ * A button that saves the current metric and filters as a report record and opens it. It is hidden if the user may not create reports, or
+ * if the query has a fixed start date, because a saved report needs a rolling period.
+ */
 function SaveReportButton({
   question: { figure, by, period, from, where, statistic },
   title,

@@ -10,7 +10,10 @@ export interface Problem {
   code: string;
 }
 
-/** Runs a setup request and tracks whether it is in progress and how it failed. */
+/**
+ * Returns `run`, which sends one setup request at a time, such as creating or joining a site, and passes the resulting setup state to
+ * `onReady`. It also returns whether a request is in progress and the last error.
+ */
 export function useSetupRequest(onReady: (setup: Setup) => void): {
   busy: boolean;
   problem: Problem | null;

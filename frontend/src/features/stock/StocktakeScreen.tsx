@@ -23,7 +23,7 @@ import { ConfirmedAssets } from './ConfirmedAssets';
 import classes from './stock.module.css';
 import { fixMutations, type Discrepancy, listDiscrepancies, retireAsLost, type Outcome } from './discrepancies';
 
-/** Runs a stock-take of one location. Each scan is classified at once, and F2 resolves the selected discrepancy. */
+/** Loads a stock-take and shows the page on which the user scans a location's asset labels and resolves differences from the records. */
 export function StocktakeScreen({ id }: { id: string }) {
   const query = useQuery(queries.stocktake(id));
   return (
@@ -40,8 +40,8 @@ const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 
 /**
  * Records scans from the input or camera, and lists the discrepancies and the loaned and confirmed assets. Fixing a discrepancy updates an
- * asset, retires it as lost, or creates one for an unknown code. The stock-take can be exported, finished (which closes all its open
- * rounds) or resumed.
+ * asset, retires it as lost, or creates one for an unknown code. The stock-take can be exported, resumed or finished; finishing closes
+ * every open round (one person's pass through the location).
  */
 function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) {
   const t = useText();

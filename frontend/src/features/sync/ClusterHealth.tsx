@@ -161,8 +161,8 @@ function Fact({ name, action, children }: { name: string; action?: ReactNode; ch
 }
 
 /**
- * Counts the failed checks. Being revoked, inactive or left behind counts as one more, because it is reported in the status line and not as
- * a check.
+ * Shows the number of failed health checks, or that all is well. It adds one if this device is revoked, inactive or left out of a cluster
+ * recovery, because `checks` does not cover those states.
  */
 function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   const t = useText();

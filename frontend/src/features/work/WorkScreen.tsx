@@ -190,7 +190,7 @@ function SyncConflicts() {
   );
 }
 
-/** Lists the latest edits to all records, leaving out the starter records. */
+/** Lists the latest edits to all records, except those with which the starter pack set up a new site. */
 function RecentActivity() {
   const t = useText();
   const recent = useQuery(queries.recentActivity());

@@ -13,7 +13,10 @@ const closing = (length: number): string => `${' ··'.repeat(Math.floor(length 
 /** Converts English to the pseudo-locale, as backend/core/i18n does: accents, brackets and a third more length. */
 export const pseudoTranslate = (english: string): string => `⟦${accent(english)}${closing(english.length)}`;
 
-/** Adds accents to the text of a parsed message in place, and returns the length of its longest variant. */
+/**
+ * Adds accents to the literal text of a parsed ICU message in place, for the pseudo-locale. Returns the length of that text, counting only
+ * the longest branch of each plural or select.
+ */
 function accentElements(elements: MessageFormatElement[]): number {
   let length = 0;
   for (const element of elements) {

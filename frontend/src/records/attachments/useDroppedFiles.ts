@@ -15,7 +15,7 @@ function isTextInput(target: EventTarget | null): boolean {
   );
 }
 
-/** Gives a pasted image a screenshot name, because clipboard images have no useful name. */
+/** Pairs a file with its name. An unnamed image, or one called "image.png" or similar, is named with the word `screenshot` and the time. */
 function withFileName(file: File, screenshot: string): NamedFile {
   const nameless = file.name === '' || /^image\.(png|jpe?g)$/i.test(file.name);
   return {

@@ -16,7 +16,10 @@ const typingThrottleMs = 2_000;
 const mountCounts = new Map<string, number>();
 const leaveDelayMs = 500;
 
-/** Registers a mounted composer. The returned cleanup reports that the user has left unless another composer is mounted soon. */
+/**
+ * Counts one more mounted component that shows the record `id`. The returned cleanup uncounts it and, if none is mounted after a short
+ * delay, tells the backend that the user no longer has the record open.
+ */
 function trackMount(id: string): () => void {
   const count = (by: number) => {
     const total = (mountCounts.get(id) ?? 0) + by;

@@ -52,7 +52,7 @@ interface Options<D extends Draft> {
 /** Returns the API path by which Markdown text embeds an attachment as an image. */
 const picturePath = (id: string, item: string) => `/api/v1/records/${id}/attachments/${item}/content`;
 
-/** Returns a copy of the draft with the file appended, and generates the item id of the draft if it has none. */
+/** Returns a copy of an unsent reply or note with the file appended. If the draft has no id (`item`) yet, one is generated. */
 function withFile<D extends Draft>(draft: D, { item, name, size }: DraftFile): D {
   return { ...draft, item: draft.item || newId(), files: [...(draft.files ?? []), { item, name, size }] };
 }

@@ -109,7 +109,7 @@ export function valueTranslator(t: Catalogue, type: string): ((display: string) 
   return type === 'flag' ? (display) => (display === 'true' ? t.common.yes : t.common.no) : undefined;
 }
 
-/** Converts a concurrent value into one side of a conflict. */
+/** Converts one of a field's conflicting values into the form that the conflict card shows. `unknown` is the label for a missing author. */
 export function toConflictSide(
   concurrent: ConcurrentValue,
   unknown: string,

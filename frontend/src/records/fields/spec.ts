@@ -35,7 +35,10 @@ interface PartialField {
   day?: boolean | undefined;
 }
 
-/** Builds a field's spec, filling gaps from the kind's definition. */
+/**
+ * Returns what is needed to show and edit a field: its translated label, type, merge rule, choices and referenced kind. Whatever `field`
+ * leaves out is taken from the kind's definition in `meta`.
+ */
 export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: string, field: PartialField): FieldSpec {
   const defined = meta?.kinds.find((one) => one.name === kind)?.fields.find((one) => one.name === field.name);
   const own = field.choices ?? [];

@@ -43,8 +43,8 @@ export interface FieldEdit {
 }
 
 /**
- * Manages the inline editing of one field. The baseline is captured when editing begins and stored with the draft, so that a concurrent
- * edit by someone else is never treated as seen.
+ * Manages the inline editing of one field and keeps the unsaved value as a draft. The draft also records the field's state when editing
+ * began, so that saving never counts as having seen an edit that someone else made in the meantime.
  */
 export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEdits): FieldEdit {
   const key = `${recordId}/${field.name}`;

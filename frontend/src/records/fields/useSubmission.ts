@@ -45,7 +45,10 @@ interface Submission {
   onKey: (event: KeyboardEvent) => boolean;
 }
 
-/** Returns submit and key handlers that wait for the form's pickers to resolve their text and ignore repeated submissions. */
+/**
+ * Returns a form's send function and Ctrl+Enter handler. Both wait for pickers to match their typed text, then call `submit`, and ignore
+ * repeats meanwhile. Ctrl+Shift+Enter sets `another`, which asks to start another record afterwards.
+ */
 export function useSubmission(submit: (another: boolean) => Promise<void>): Submission {
   const latest = useRef(submit);
   const inFlight = useRef(false);

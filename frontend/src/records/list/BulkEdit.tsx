@@ -141,7 +141,10 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   );
 }
 
-/** Builds the mutations for the chosen value. The server fills in each record's current state and seen edits. */
+/**
+ * Returns the mutations of a bulk edit that gives a field `value`, or adds it to a set. `extraValues` holds other fields that the value
+ * requires. The server fills in each record's current status and the earlier edits that are overwritten.
+ */
 function buildMutations(field: FieldMeta, value: FieldValue, extraValues: Values): Mutation[] {
   if (field.rule === 'set') return asList(value).map((one) => ({ op: 'add', field: field.name, value: one }));
   if (isOverride(field) && value === null) return [];

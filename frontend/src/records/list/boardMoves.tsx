@@ -14,7 +14,10 @@ export type MoveCheck = { allowed: true; step?: Transition } | { allowed: false;
 
 const emptyColumnKey = '-';
 
-/** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
+/**
+ * Returns whether a record's card may move to the Kanban column in which `field` has the value `key`, or why not. A status needs an allowed
+ * workflow transition; any other field must be editable.
+ */
 export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
   const state = record.fields.find((candidate) => candidate.name === field);
   if (state === undefined) return { allowed: false, reason: t.records.boardNoTransition };
@@ -91,7 +94,7 @@ export async function fetchRecordToMove(id: string): Promise<RecordDetail | null
 export const isMovable = (kind: KindDetail | undefined, date: string): boolean =>
   kind?.fields.some((field) => field.name === date && !field.readOnly) === true && kind.may.edit;
 
-/** Sets a date field, using a freshly fetched copy of the record as the baseline. */
+/** Saves a new value in a record's date field. It fetches the record first, so that the edit is based on the field's current value. */
 export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
   const record = await fetchRecordToMove(id);
   const current = record?.fields.find((candidate) => candidate.name === field);

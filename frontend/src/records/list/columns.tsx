@@ -168,7 +168,10 @@ function Title({ row }: { row: RecordRow }) {
 
 const almostHourMs = 3_540_000;
 
-/** Returns the text to measure for a relative time: its current text or that of a time almost an hour ago, whichever is longer. */
+/**
+ * Returns the text by which to size a column that shows `at` as a relative time. It is the longer of the current text and the text for
+ * almost an hour ago, so that the column still fits as time passes.
+ */
 function widestTimeText(language: Language, at: unknown): string {
   const instant = typeof at === 'string' ? parseInstant(at) : null;
   if (instant === null) return '';

@@ -37,7 +37,10 @@ function hasDedicatedControl(field: FieldView, kind: KindDetail): boolean {
   return kind.traits.includes('prioritised') && priorityFields.includes(field.name);
 }
 
-/** Groups a record's fields, keeping the order of the kind's definition. Empty fields are collapsed unless they are key fields. */
+/**
+ * Sorts a record's fields into the sections of its page: long texts, people, details and a collapsed "more" section. Empty fields are
+ * collapsed unless they are named in `shows` or are important for the kind, such as required, custom or filterable ones.
+ */
 export function groupFields(
   fields: readonly FieldView[],
   kind: KindDetail,

@@ -9,7 +9,10 @@ interface TransitionRunner {
   run: (step: () => Promise<unknown>) => void;
 }
 
-/** Allows one transition of a record at a time, because the buttons are stale until the record has been fetched again. */
+/**
+ * Returns `run`, which performs a workflow transition and refetches the record, and a `busy` flag. Calls made while busy are ignored,
+ * because the status buttons are stale until the refetch ends.
+ */
 export function useTransitions(id: string): TransitionRunner {
   const client = useQueryClient();
   const inFlight = useRef(false);

@@ -46,7 +46,10 @@ interface SearchedPickerProps extends PickerProps {
 
 const fallbackKey = ' beyond';
 
-/** Returns the text to search for, which is empty while the field shows its selected value. */
+/**
+ * Returns the text that a picker should search for: the `typed` text, or `display` if that is null. It is empty while the input just shows
+ * `display` as the label of the selected `value`.
+ */
 export function pickerSearchText(value: string | null, display: string, typed: string | null): string {
   const shownValue = (value ?? '') !== '' && (typed === null || typed === display);
   return shownValue ? '' : (typed ?? display).trim();
