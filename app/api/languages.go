@@ -26,7 +26,5 @@ func languageSchema(values ...string) *huma.Schema {
 	for _, language := range i18n.Languages() {
 		values = append(values, language.Tag)
 	}
-	return &huma.Schema{
-		Type: huma.TypeString, Pattern: "^(" + strings.Join(values, "|") + ")$", PatternDescription: "one of " + strings.Join(values, ", "),
-	}
+	return &huma.Schema{Type: huma.TypeString, Pattern: "^(" + strings.Join(values, "|") + ")$"}
 }

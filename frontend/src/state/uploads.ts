@@ -72,7 +72,7 @@ export function retryUpload(client: QueryClient, item: string): Promise<boolean>
   return uploadAndAttach(client, { ...upload, error: null });
 }
 
-/** Cancels an upload that is not attached yet. */
+/** Stops an upload that is not attached yet, removes it from the list, and asks the program to delete what it has received. */
 export function cancelUpload(item: string): void {
   const upload = uploads.get().find((candidate) => candidate.item === item);
   upload?.stop.abort();

@@ -60,7 +60,7 @@ type majorUpdateInput struct {
 	Body MajorUpdateRequest
 }
 
-// registerMajors adds the routes that list candidates for major incidents, propose one, return one, and post a status update.
+// registerMajors adds the routes that list and check candidates for major incidents, propose one, return one, and post a status update.
 func (s routes) registerMajors(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/majors/candidates", "major-candidates", "List the incidents that the rules propose as major incidents",
