@@ -136,7 +136,8 @@ type Runbooks struct {
 	Runbooks []Runbook `json:"runbooks"`
 }
 
-// registerConfig adds the routes that read, edit, compare, merge and publish the configuration.
+// registerConfig adds the routes that read, edit, compare, merge, revert and publish the configuration, discard its draft, list its
+// versions, list and add starter pack updates, and list the published runbooks.
 func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "Get the published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "Get a file of the draft or of a version", s.configFile)

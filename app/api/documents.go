@@ -80,7 +80,7 @@ func (l Localizer) Labelled(name i18n.Text, value string) string {
 	return l.Text(name) + ": " + value
 }
 
-// JoinNonEmpty joins the texts that are not empty with a separator.
+// JoinNonEmpty joins the texts that are not empty with a separator. A slice that is passed as texts is filtered in place.
 func JoinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }

@@ -74,7 +74,7 @@ var httpStatusByCode = map[fault.Code]int{
 // ProblemFrom converts an error to a Failure with the matching HTTP status.
 func ProblemFrom(err error) error { return FailureFrom(err) }
 
-// FailureFrom is like ProblemFrom, for a Failure that is part of another response.
+// FailureFrom converts an error to a Failure with its HTTP status, code and message, for use as part of another response.
 func FailureFrom(err error) *Failure {
 	code := fault.CodeOf(err)
 	status, ok := httpStatusByCode[code]

@@ -78,7 +78,7 @@ func (l Localizer) Duration(minutes int64) string {
 	return l.Minutes(int(minutes))
 }
 
-// Minutes is like Duration, but formats zero as "0 min".
+// Minutes formats minutes, such as "1 h 30 min". Unlike Duration, it formats zero as "0 min".
 func (l Localizer) Minutes(minutes int) string {
 	hours := i18n.T("format.hours", "{{.hours}} h", "hours", minutes/60)
 	rest := i18n.T("format.minutes", "{{.minutes}} min", "minutes", minutes%60)

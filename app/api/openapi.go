@@ -99,7 +99,7 @@ func refineSchemas(api *huma.OpenAPI) {
 	schemas.Map()[fieldValueName] = fieldValueSchema()
 }
 
-// refineProperty returns the schema of a struct field, corrected for what huma's own tags cannot express.
+// refineProperty returns the schema of a struct field, corrected for what huma's own tags cannot express. It may modify property in place.
 func refineProperty(field reflect.StructField, property *huma.Schema) *huma.Schema {
 	if property.Ref != "" && field.Type.Kind() == reflect.Pointer && !strings.Contains(field.Tag.Get("json"), ",omitempty") {
 		return &huma.Schema{Description: property.Description, AnyOf: []*huma.Schema{{Ref: property.Ref}, {Type: "null"}}}

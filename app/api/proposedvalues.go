@@ -121,7 +121,7 @@ func addProposal(proposals []*fieldProposal, kind *record.Kind, state *record.St
 }
 
 // newProposal starts the before-and-after preview of the field that m changes. Both sides hold the field's current values, since m is
-// not applied yet. state is nil for a record that does not exist.
+// not applied yet. They are empty if m appends a list entry or if state is nil, which stands for a record that does not exist.
 func newProposal(kind *record.Kind, state *record.State, m *record.Mutation) *fieldProposal {
 	definition, known := kind.Field(m.Field)
 	if m.Op == record.OpArchive || m.Op == record.OpRestore {

@@ -89,7 +89,7 @@ func (r *ReadContext) RecordSummaries(states []*record.State) []RecordSummary {
 	return views
 }
 
-// FindAny is like Find for a record of any kind.
+// FindAny returns the record of any kind with the id in text, through the request's cache. It fails if the id is invalid or unknown.
 func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := ParseID(text)
 	if err == nil && r.Cache.Get(id) == nil {

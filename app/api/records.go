@@ -59,8 +59,8 @@ type editInput struct {
 	}
 }
 
-// registerRecords adds the routes that list the kinds, and list, export, create, read, edit and erase records of any kind, with their
-// history.
+// registerRecords adds the routes that list the kinds; list, export, create, read and edit records of any kind; permanently erase a text or
+// entry; and return a record's history.
 func (s *Server) registerRecords(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/kinds", "list-kinds", "List the record types with their fields, workflows and permitted actions",

@@ -294,7 +294,7 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	return se.Label(kind, definition.Name, value.AsText())
 }
 
-// displayText is like display, but keeps the description of a structured value translatable.
+// displayText returns a field's value as text for people. Unlike display, it keeps the description of a link or list entry translatable.
 func (se *Services) displayText(kind string, definition record.Definition, value record.Value) i18n.Text {
 	if len(value) > 0 && definition.Type == record.TypeLink {
 		return se.describeLink(value)

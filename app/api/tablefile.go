@@ -77,7 +77,7 @@ func (f *TableFile) MediaType() string {
 	return "text/csv; charset=utf-8"
 }
 
-// Write writes the table in the requested format. Headings from the request replace the default ones.
+// Write writes the table as CSV or as a workbook whose sheet has the given name. Headings from the request replace the default ones.
 func (f *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
 	newWriter := tabular.NewCSVWriter
 	if f.Format == "xlsx" {

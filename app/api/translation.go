@@ -77,7 +77,8 @@ func translateFields(value reflect.Value, locale i18n.Locale) {
 // typesWithText caches containsText.
 var typesWithText sync.Map
 
-// containsText reports whether values of a type can hold an i18n.Text or a Failure. It does not look inside interfaces.
+// containsText reports whether values of a type can hold an i18n.Text or a Failure, and caches the answer for the type. It does not look
+// inside interfaces.
 func containsText(t reflect.Type) bool {
 	known, found := typesWithText.Load(t)
 	if !found {
@@ -87,7 +88,8 @@ func containsText(t reflect.Type) bool {
 	return known.(bool)
 }
 
-// reachesText computes containsText without the cache. seen holds the types already visited, so that recursive types end the search.
+// reachesText reports whether a value of type t can contain a translatable text or failure. It adds the visited types to seen, so that
+// recursive types end the search.
 func reachesText(t reflect.Type, seen map[reflect.Type]bool) bool {
 	if translatable := t == textType || t == failureType; translatable || seen[t] {
 		return translatable

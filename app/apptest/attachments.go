@@ -27,7 +27,7 @@ func (a *App) Attach(t testing.TB, id, name, media string, content []byte) (apiP
 	return apiPath, Post[api.Attachments](t, a, apiPath+"/attach", file)
 }
 
-// AttachItem is [App.Attach] for tests that need only the attachment's id.
+// AttachItem attaches a file to the record id and returns the attachment's id.
 func (a *App) AttachItem(t testing.TB, id, name, media string, content []byte) string {
 	t.Helper()
 	apiPath, _ := a.Attach(t, id, name, media, content)

@@ -21,7 +21,7 @@ func (a *App) ImportTable(t testing.TB, kind, table string, corrections api.Impo
 	return a.RunImport(t, planned.ID)
 }
 
-// ImportDetected is [App.ImportTable] with a detected kind and no corrections.
+// ImportDetected imports a table like [App.ImportTable], but lets Holdfast detect the kind and makes no corrections.
 func (a *App) ImportDetected(t testing.TB, table string) api.Import {
 	t.Helper()
 	return a.ImportTable(t, "", table, api.ImportCorrections{})

@@ -25,7 +25,7 @@ func (a *App) Edit(t testing.TB, id string, operations ...Fields) {
 	Post[api.RecordView](t, a, "/records/"+id+"/changes", EditBody(operations...))
 }
 
-// CommitEdit is [App.Edit] followed by [App.WaitCommitted].
+// CommitEdit applies the operations to a record as one edit and waits until it is committed.
 func (a *App) CommitEdit(t testing.TB, id string, operations ...Fields) {
 	t.Helper()
 	a.Edit(t, id, operations...)
@@ -60,7 +60,7 @@ func (a *App) Mutate(t testing.TB, id record.ID, mutations ...record.Mutation) {
 	}
 }
 
-// CommitMutations is [App.Mutate] followed by [App.WaitCommitted].
+// CommitMutations saves the mutations as an edit of a record and waits until it is committed.
 func (a *App) CommitMutations(t testing.TB, id record.ID, mutations ...record.Mutation) {
 	t.Helper()
 	a.Mutate(t, id, mutations...)

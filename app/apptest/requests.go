@@ -51,7 +51,7 @@ func Call[T any](t testing.TB, a *App, method, path string, body any) T {
 	return value
 }
 
-// Get is [Call] for a GET request.
+// Get sends a GET request, requires status 200 and decodes the response.
 func Get[T any](t testing.TB, a *App, path string) T {
 	t.Helper()
 	return Call[T](t, a, http.MethodGet, path, nil)

@@ -102,7 +102,7 @@ func (g *authGuard) isValidToken(token string) bool {
 	return subtle.ConstantTimeCompare([]byte(token), []byte(g.token)) == 1
 }
 
-// exchangeTokenForCookie moves the token from the URL into a cookie and redirects to the start page.
+// exchangeTokenForCookie moves the token from the URL into a cookie and redirects to the start page. A wrong token gets 401.
 func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Request) {
 	if !g.isValidToken(r.URL.Query().Get("token")) {
 		refuse(

@@ -276,8 +276,8 @@ func (b *Bundles) write(ctx context.Context, j *job, request bundle.ExportReques
 	return nil
 }
 
-// replaceLastExport deletes the parts of the previous export, which have been saved by now or can be written again. It fails if that
-// export is still running.
+// replaceLastExport makes j the latest export and deletes the parts of the previous one, which have been saved by now or can be written
+// again. It fails if that export is still running.
 func (b *Bundles) replaceLastExport(j *job) error {
 	const op = "bundles.makeRoom"
 	b.mu.Lock()

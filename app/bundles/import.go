@@ -14,7 +14,8 @@ import (
 	"holdfast/sync/bundle"
 )
 
-// RegisterUpload returns the file with a new id, under which its chunks can be uploaded. It fails if filesMax files are registered.
+// RegisterUpload registers a bundle file for upload and returns it with a new id, under which its chunks can be sent. It fails if filesMax
+// files are already registered.
 func (b *Bundles) RegisterUpload(_ context.Context, file api.BundleFile) (api.BundleFile, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {

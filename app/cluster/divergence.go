@@ -123,8 +123,8 @@ func (s *Service) watchDivergence(ctx context.Context) {
 	}
 }
 
-// findDivergedNodes returns the nodes whose commits differ from this device's. It returns nil while this node is left behind, halted or
-// rebuilding.
+// findDivergedNodes records each compared node's progress in detector, and returns the nodes whose commits differ from this device's. It
+// returns nil while this node is left behind, halted or rebuilding.
 func (s *Service) findDivergedNodes(detector *divergenceDetector) (found []record.DeviceID) {
 	if s.IsFenced() || len(s.haltChecks()) > 0 {
 		return nil

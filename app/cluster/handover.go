@@ -59,7 +59,7 @@ func (h Handover) IsComplete() bool {
 	return h.IsCovered()
 }
 
-// IsCovered reports whether a node that no recovery has left behind holds all of this node's data.
+// IsCovered reports whether a connected node, other than one that a recovery has left behind, holds all of this node's data.
 func (h Handover) IsCovered() bool {
 	former := h.replica.formerNodes()
 	return slices.ContainsFunc(h.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {

@@ -46,8 +46,8 @@ func (r *Replica) Maintainer() desk.Actor {
 	return actor
 }
 
-// operator is who manages invites, devices, nodes and backups on this device. A server whose person is inactive is managed like a node
-// that belongs to nobody. On a desktop, even one that is a node, the inactive person remains the operator and has no rights.
+// operator returns the actor who manages invites, devices, nodes and backups on this device. A server whose person is inactive is managed
+// like a node that belongs to nobody. On a desktop, even one that is a node, the inactive person remains the operator and has no rights.
 func (r *Replica) operator() desk.Actor {
 	if r.server {
 		return r.Maintainer()

@@ -135,7 +135,7 @@ func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
 }
 
 // succeedOwnGeneration recovers a cluster's only node when it was restored from a copy that predates a generation it began itself. It
-// has stood down and no other node can lead, so it catches up with the desktops and then begins the next generation.
+// has stood down and no other node can lead, so it waits until it has caught up with the desktops, begins the next generation and restarts.
 func (s *Service) succeedOwnGeneration(serviceCtx context.Context) {
 	for settled := 0; ; {
 		select {

@@ -72,7 +72,7 @@ func (r *Replica) saveRebuildState(state rebuildState) error {
 	return diskfile.Replace(r.rebuildStateFile(), raw, 0o600)
 }
 
-// SetDamagedLogAside moves the Raft log aside if the store was just emptied for a rebuild.
+// SetDamagedLogAside moves the Raft log aside if the store was just emptied for a rebuild, and then saves that the rebuild has begun.
 func (r *Replica) SetDamagedLogAside(context.Context) error {
 	if !r.rebuild.needsEmptyStore() {
 		return nil

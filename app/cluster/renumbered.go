@@ -40,7 +40,8 @@ func (r *Replica) renumberedChecks(ctx context.Context) []api.Check {
 	}}
 }
 
-// renumberedCount counts the records that recoveries renumbered in the last week.
+// renumberedCount counts the records that recoveries renumbered in the last week. It refreshes the cached renumbering times if the former
+// numbers have changed.
 func (r *Replica) renumberedCount(ctx context.Context) (count int) {
 	cache := &r.renumbered
 	if r.Generations.Generation() == 0 {

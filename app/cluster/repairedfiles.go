@@ -55,7 +55,8 @@ func (r *Replica) NoteRepairedFiles(ctx context.Context) error {
 	return r.Store.SetMeta(ctx, repairedFilesKey, raw)
 }
 
-// loadRepairedFiles returns what NoteRepairedFiles last saved. If that cannot be read, it logs a warning.
+// loadRepairedFiles returns the report of damaged and repaired files that NoteRepairedFiles last saved. If that cannot be read, it logs a
+// warning.
 func (r *Replica) loadRepairedFiles() (reported repairedFiles) {
 	raw, err := r.Store.Meta(repairedFilesKey)
 	if err == nil && len(raw) > 0 {

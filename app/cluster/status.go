@@ -54,7 +54,8 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	return nil
 }
 
-// watchSyncStatus notifies the interface whenever the sync status changes, and obeys a request to wipe the device.
+// watchSyncStatus notifies the interface whenever the sync status changes, marks a rebuilt store as complete once it has caught up, and
+// obeys a request to wipe the device.
 func (s *Service) watchSyncStatus(serviceCtx context.Context) {
 	changes, done := s.syncer.Changes()
 	defer done()
@@ -261,7 +262,7 @@ func (s *Service) Pause() error {
 	return s.config.Prefs.Update(func(settings *prefs.Settings) { settings.SyncPaused = true })
 }
 
-// Resume starts syncing again.
+// Resume starts syncing again, and clears the saved setting that keeps it paused across restarts.
 func (s *Service) Resume() error {
 	s.syncer.Resume()
 	return s.config.Prefs.Update(func(settings *prefs.Settings) { settings.SyncPaused = false })

@@ -94,8 +94,8 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	return readError(j.Read, inspect)
 }
 
-// readError returns an error with the reason for each rejected file and the code of the first, or else the first bundle's problem. The
-// other files were read regardless.
+// readError returns an error with the reason for each rejected file and the code of the first, or else, unless the bundles are only
+// inspected, the first bundle's problem. The other files were read regardless.
 func readError(read *api.BundleReadResult, inspect bool) error {
 	var code fault.Code
 	var reasons []i18n.Text

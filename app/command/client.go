@@ -134,7 +134,8 @@ func isValidWait(wait time.Duration) bool {
 	return seconds >= 0 && seconds <= maxWaitSeconds
 }
 
-// withWritingClient is withClient for commands that change records. It returns once the edits are committed or the --wait time is over.
+// withWritingClient calls act with an API client, for commands that change records. If act saved edits, it then waits until they are
+// committed or the --wait time is over.
 func (e *environment) withWritingClient(ctx context.Context, act func(*client) error) error {
 	return e.withClient(ctx, func(conn *client) error {
 		if err := act(conn); err != nil {

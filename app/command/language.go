@@ -50,8 +50,8 @@ func defaultSiteLanguage(locale i18n.Locale) string {
 	return defaultLanguage
 }
 
-// isTranslationOf reports whether a word is a label in any language, or was in an earlier release. People type labels as they see them,
-// and scripts keep the labels that they were written with.
+// isTranslationOf reports whether word is the given label in any language, or was in an earlier release. People type labels as they
+// see them, and scripts keep the labels that they were written with.
 func isTranslationOf(label, word string) bool {
 	return slices.ContainsFunc(languageTags(), func(tag string) bool {
 		locale := i18n.For(tag)

@@ -45,7 +45,8 @@ func extractLinkEdits(
 	return links, rest, nil
 }
 
-// resolveLinkEdits resolves one link argument. A removal without a link type removes all links between the two records.
+// resolveLinkEdits looks up the record that one link argument names, and returns the links to add to or remove from record id without
+// saving them. A removal without a link type covers all links between the two records.
 func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, id string, a *assignment) ([]linkEdit, error) {
 	linkType, word := splitLinkType(a.value)
 	other, err := resolveRecordID(ctx, conn, word, "")

@@ -147,7 +147,8 @@ func isTicketsAlias(word string) bool {
 	return strings.EqualFold(word, "ticket") || strings.EqualFold(word, "tickets")
 }
 
-// findKind finds a kind by its label, or by its name in the singular or plural.
+// findKind fetches the kinds from the API and finds one by its label, or by its name in the singular or plural. It fails with fault.Invalid
+// if none matches.
 func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, error) {
 	var all api.KindList
 	if err := conn.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {

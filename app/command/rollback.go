@@ -101,7 +101,7 @@ func (e *environment) checkNoPendingEdits(ctx context.Context) error {
 	)
 }
 
-// pauseSync keeps a folder that was set aside from syncing when somebody opens it: it has the same device identity, and may be damaged.
+// pauseSync saves the setting that pauses sync in a data folder that was set aside, which has the same device identity and may be damaged.
 func pauseSync(folder string) error {
 	settings, err := prefs.Open(filepath.Join(folder, "settings.json"))
 	if err != nil {

@@ -100,7 +100,7 @@ func (e usageError) Error() string { return e.message.String() }
 // errFindings means that a check has already printed the problems that it found.
 var errFindings = errors.New("findings")
 
-// reportError prints an error and returns the exit code for it.
+// reportError prints an error to standard error and returns the exit code for it. For errFindings it prints nothing.
 func (e *environment) reportError(err error) int {
 	var wrong usageError
 	switch {

@@ -68,7 +68,8 @@ func (e *environment) withClient(ctx context.Context, act func(*client) error) e
 	return e.runWithClient(ctx, false, act)
 }
 
-// withSetupClient is withClient for commands that create or join a site, in a folder that may be new.
+// withSetupClient calls act with an API client for the data folder. Unlike withClient, it accepts a new folder, as needed by commands that
+// create or join a site.
 func (e *environment) withSetupClient(ctx context.Context, act func(*client) error) error {
 	return e.runWithClient(ctx, true, act)
 }

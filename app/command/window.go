@@ -33,8 +33,8 @@ func (e *environment) openWindow(ctx context.Context, options WindowOptions) err
 	return err
 }
 
-// waitForOtherWindow waits for the process that has the folder open to show its window. It returns inUse if none does, for example
-// because that process is another user's or is a command.
+// waitForOtherWindow repeatedly asks the process that has the folder open to show its window at screen. It returns inUse if none answers
+// within otherWindowTimeout, for example because that process is another user's or is a command.
 func waitForOtherWindow(ctx context.Context, screen string, inUse error, dataFolder string) error {
 	ctx, cancel := context.WithTimeout(ctx, otherWindowTimeout)
 	defer cancel()

@@ -106,7 +106,7 @@ func Open(ctx context.Context, env Config) (*Service, error) {
 	return c, err
 }
 
-// load puts the published version in force and checks that the draft can be read.
+// load initialises the repository's branches, puts the newest valid published version in force, and checks that the draft can be read.
 func (se *Service) load(ctx context.Context) error {
 	head, err := se.initBranches(ctx)
 	if err != nil {

@@ -48,8 +48,8 @@ func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) 
 	return se.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
-// dryRun replays the histories of the rule's records, newest first, and counts where the rule would have fired. If ctx ends, the
-// remaining records count as skipped.
+// dryRun replays the histories of the rule's records, newest first, and counts where the rule would have fired, with some examples. Unless
+// all is set, it checks only the newest records. Those that it leaves out, or does not reach before ctx ends, count as skipped.
 func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
 	now := se.env.Wall()
 	result := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}

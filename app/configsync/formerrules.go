@@ -41,8 +41,8 @@ func (se *Service) listPublications() []publication {
 	return all
 }
 
-// rulebookAt returns the rulebook that was in force at an instant, because a stopped SLA clock keeps the targets of its time. If that
-// version cannot be read, it returns the current rulebook.
+// rulebookAt returns the rulebook that was in force at an instant, because a stopped SLA clock keeps the targets of its time. It loads and
+// caches former versions. If that version cannot be read, it returns the current rulebook.
 func (se *Service) rulebookAt(at time.Time) *desk.Rulebook {
 	current := se.current.Load()
 	versions := current.published()

@@ -124,9 +124,9 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 	return rows[:min(len(rows), maxPreviewRecords)]
 }
 
-// DraftDesks returns preview desks that work by the draft, with the file name replaced by text. draft applies it from now on;
-// retroactive applies it to the past too, and is nil if no workflow or SLA changes. It fails with fault.Invalid if the draft has
-// errors.
+// DraftDesks returns preview desks that use the configuration draft, with text as the content of the file called name. draft applies it
+// from now on; retroactive applies it to the past too, and is nil if no workflow or SLA changes. It fails with fault.Invalid if the draft
+// has errors.
 func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
 	tree, err := se.draftTreeWith(ctx, name, text)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// mergePublishedIntoDraft merges the published version into the draft; in a conflict the draft's lines win. The user has been told
-// about the conflicts, reviews them in the draft's diff, and publishes again.
+// mergePublishedIntoDraft merges the published version into the draft and returns the draft's new commit; in a conflict the draft's lines
+// win. The user has been told about the conflicts, reviews them in the draft's diff, and publishes again.
 func (se *Service) mergePublishedIntoDraft(ctx context.Context, message string) (string, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()

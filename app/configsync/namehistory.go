@@ -71,7 +71,7 @@ func (h *NameHistory) OfRecord(state *record.State) []reference.Tenure {
 	return tenures
 }
 
-// OfName returns which records of a kind have or had a name, and in which periods. Archived records are left out.
+// OfName returns which records of a kind have or had a name, and in which periods, and caches the result. Archived records are left out.
 func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
 	if h.service.env.Tables() == nil || h.service.env.Tables().For(kind) == nil {
 		return nil
@@ -120,8 +120,8 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 	return names
 }
 
-// Published returns since when a published configuration file has continuously referred to a record by a name; name identifies both.
-// The time decides which record is meant after a rename. A name that only the draft contains counts as written now.
+// Published returns, and caches, since when a published configuration file has continuously referred to a record by a name; name
+// identifies both. The time decides which record is meant after a rename. A name that only the draft contains counts as written now.
 func (h *NameHistory) Published(name reference.Name) clock.Stamp {
 	current := h.service.current.Load()
 	if known, ok := cached[publishedName](&h.published, name); ok && known.version == current.Commit {

@@ -38,8 +38,8 @@ func (se *Service) Publish(ctx context.Context, message string) (api.Publication
 	return se.publishDraft(ctx, message)
 }
 
-// publishDraft publishes without checking permissions. The leader checks a person's permissions again, and a node may publish when it
-// founds a cluster.
+// publishDraft submits the configuration draft for publication and waits for the result. It checks no permissions: the leader checks a
+// person's permissions again, and a node may publish when it founds a cluster.
 func (se *Service) publishDraft(ctx context.Context, message string) (api.Publication, error) {
 	se.publishMu.Lock()
 	publication, err := se.submitAndAwait(ctx, message)
@@ -126,10 +126,9 @@ func (se *Service) submit(ctx context.Context, message string) (api.Publication,
 	return api.Publication{Commit: string(draft)}, edit, err
 }
 
-// publicationBase returns the version on which the next publication builds. The draft's base and the value that the compare-and-swap
-// expects must be the same, however the branch moves meanwhile. A tentative publication of this device counts if the draft contains it,
-// so that publishing twice in a row does not conflict with itself. Before the first publication, from is "" and published is the
-// starter.
+// publicationBase imports the committed publications, and returns the commit that the next publication's compare-and-swap expects (from)
+// and the version on which it builds (published). They are equal, except that before the first publication from is "" and published is the
+// starter. A tentative publication of this device counts if the draft contains it, so that publishing twice in a row does not conflict.
 func (se *Service) publicationBase(ctx context.Context) (from, published config.Hash, err error) {
 	if from, err = se.importPublications(ctx); err != nil {
 		return "", "", err
@@ -171,7 +170,7 @@ func (se *Service) pendingCommit() (to config.Hash) {
 }
 
 // rebaseDraft turns the draft into one commit whose parent is the published commit: a squash, or a merge if the published branch has
-// moved. It moves the draft there, or returns the conflicting paths.
+// moved. It moves the draft branch there and returns that commit, or returns the unchanged draft's commit and the conflicting paths.
 func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {

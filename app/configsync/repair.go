@@ -138,8 +138,8 @@ func (se *Service) intactCommit(ctx context.Context, head config.Hash) (config.H
 	return head, err
 }
 
-// repairBranch leaves an intact branch alone. It moves a damaged one to its backup copy or, if that is damaged too, to the fallback. It
-// returns the branch's commit.
+// repairBranch moves a damaged branch to the commit backup or, if that is damaged too, to fallback. For an intact branch it only updates
+// the backup copy. It returns the branch's commit.
 func (se *Service) repairBranch(ctx context.Context, branch string, backup, fallback config.Hash) (config.Hash, error) {
 	head, err := se.intactHead(ctx, branch)
 	if err != nil {

@@ -99,7 +99,7 @@ func (c *Connector) runAsLeader(ctx context.Context) {
 	}
 }
 
-// repeat runs a task once every poll interval until ctx ends. After a failure it waits for retryMax.
+// repeat calls CatchUp and then task, at once and then every poll interval, until ctx ends. It logs a failure and then waits for retryMax.
 func (c *Connector) repeat(ctx context.Context, task func(context.Context) error) {
 	for wait := time.Duration(0); sleep(ctx, wait); {
 		c.CatchUp(ctx)
@@ -195,7 +195,7 @@ func (c *Connector) peopleRevision() query.Version {
 	return c.Services.Tables.For(identity.Person).Version()
 }
 
-// AddressBook returns an index of all people as committed. Callers must not modify it.
+// AddressBook returns a cached index of all people as committed, and rebuilds it if people have changed. Callers must not modify it.
 func (c *Connector) AddressBook() (identity.AddressBook, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

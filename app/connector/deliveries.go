@@ -26,7 +26,8 @@ func (j *job) dueDeliveries(records *desk.RecordCache) (due []*record.State) {
 	return due
 }
 
-// recordAttempt stores the status and the server's response on deliveries, and counts the attempt.
+// recordAttempt saves the status and the server's response on deliveries, and counts the attempt. next is when to retry those that are
+// still waiting.
 func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, status string, response any, next time.Time) error {
 	var updates []desk.Creation
 	for _, delivery := range deliveries {

@@ -94,7 +94,8 @@ func (j *job) syncPeople(ctx context.Context) error {
 	return j.reportSuccess(ctx, run)
 }
 
-// withoutLastAdministrator removes the deactivation of the last administrator, which the leader would refuse again in every run.
+// withoutLastAdministrator removes from updates, in place, the deactivation of the last administrator, which the leader would refuse again
+// in every run. keptAdministrator reports whether there was one.
 func (j *job) withoutLastAdministrator(updates []people.Update) (rest []people.Update, keptAdministrator bool, err error) {
 	for i, update := range updates {
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {

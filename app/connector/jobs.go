@@ -107,7 +107,7 @@ func (j *job) start(ctx context.Context, direction string) {
 	})
 }
 
-// updateProgress sets fields on the job's progress record.
+// updateProgress saves fields on the job's progress record, creating it if necessary. It adds the connection's id to the given map.
 func (j *job) updateProgress(ctx context.Context, fields map[string]record.Value) error {
 	fields[connection.FieldConnection] = record.Ref(j.connection.ID)
 	return j.upsert(ctx, desk.Creation{ID: j.id, Kind: connection.KindProgress, Fields: fields})

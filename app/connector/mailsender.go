@@ -93,8 +93,8 @@ func (s *mailSender) run(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// resolveDeliveries finds the notice for each due delivery, and the deliveries that are obsolete. Notices are computed at sending time,
-// so that nothing goes out that has been undone.
+// resolveDeliveries returns the notice for each due delivery, except those that the recipient's preferences hold back, and the deliveries
+// that are obsolete. Notices are computed at sending time, so that nothing goes out that has been undone.
 func (s *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pendingNotice, obsolete []*record.State) {
 	own, notices := ownAddresses(records), map[*record.State][]notification.Notice{}
 	for _, delivery := range s.dueDeliveries(records) {
@@ -119,7 +119,7 @@ func (s *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pen
 
 // dueEnvelopes groups notices into the mails that are due, oldest first, one for each person and record. A mail that pages someone is due
 // at once, and the others after batchDelay. An agent gets routine mail about a record at most once per agentMailInterval, and as one digest
-// if at least digestRecordsMin records are due.
+// if at least digestRecordsMin records are due. It also drops the expired entries of s.lastMail.
 func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	now := s.Services.Now()
 	maps.DeleteFunc(s.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })

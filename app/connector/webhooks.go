@@ -49,8 +49,8 @@ func webhookPayload(state *record.State, edit *record.Edit, outcome *record.Outc
 	return string(body)
 }
 
-// runWebhook sends due deliveries every poll interval until the endpoint is unreachable, another error occurs or ctx ends. A rejected
-// delivery is retried later. After a 410 response it sends nothing until the webhook is edited.
+// runWebhook clears an outdated error from the connection's status, then sends due deliveries every poll interval until an error occurs
+// or ctx ends. A rejected delivery is retried later. After a 410 response it sends nothing until the webhook is edited.
 func (j *job) runWebhook(ctx context.Context) error {
 	secret, secretErr := j.Secret(j.connection)
 	trust, err := remote.NewTrust(j.connection.Text(connection.FieldCertificate))

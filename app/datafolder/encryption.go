@@ -54,9 +54,9 @@ func (f *Folder) LoadDevice() (err error) {
 	return ExplainWrongKey(err)
 }
 
-// Encrypt prepares a new folder, encrypted if wanted, and returns its recovery code, or "" if it is not encrypted. An encrypted store
-// left by an unfinished first run is kept, under a new recovery code, because nobody has seen the first. A non-empty passphrase takes
-// precedence over the one in Keys.
+// Encrypt prepares a new folder, encrypted if wanted, sets f.Key, and returns the recovery code, or "" if it is not encrypted. An encrypted
+// store left by an unfinished first run is kept, under a new recovery code, because nobody has seen the first. A non-empty passphrase
+// takes precedence over the one in Keys.
 func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, err error) {
 	keys := f.Keys
 	keys.Passphrase = cmp.Or(passphrase, keys.Passphrase)

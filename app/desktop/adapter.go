@@ -72,7 +72,8 @@ func (a *adapter) notify(title, body string) error {
 	return runtime.SendNotification(a.ctx, runtime.NotificationOptions{ID: title, Title: title, Body: body})
 }
 
-// prepareNotifications connects at the first notification, not at start-up: most sessions never send one.
+// prepareNotifications initialises system notifications and asks for permission to show them, unless that has already succeeded. It returns
+// errNoNotifications if they are unavailable or denied. It runs at the first notification, because most sessions never send one.
 func (a *adapter) prepareNotifications() error {
 	a.notifications.Lock()
 	defer a.notifications.Unlock()
@@ -106,7 +107,8 @@ func (a *adapter) closeNotifications() {
 	}
 }
 
-// hasSessionBus keeps Linux from starting a message bus of its own, which would outlive the program.
+// hasSessionBus reports whether the environment points to a D-Bus session bus, and is always true outside Linux. Checking first keeps Linux
+// from starting a message bus of its own, which would outlive the program.
 func hasSessionBus(env func(string) string) bool {
 	if goruntime.GOOS != "linux" || env("DBUS_SESSION_BUS_ADDRESS") != "" {
 		return true

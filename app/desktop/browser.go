@@ -11,8 +11,9 @@ import (
 // launchTimeout is how long to wait for the system's opener to fail. On Linux it may run for as long as the browser does.
 const launchTimeout = 2 * time.Second
 
-// openInBrowser passes an address to the system's opener as one argument, without a shell. Wails' BrowserOpenURL is not used: it silently
-// drops addresses that contain ( ) ~ ! ; * $ [ ] and the like, and percent-encoding those can change what an address means.
+// openInBrowser opens an address in the default browser, without a shell, and assumes success if the opener still runs after launchTimeout.
+// Wails' BrowserOpenURL is not used: it silently drops addresses that contain ( ) ~ ! ; * $ [ ] and the like, and percent-encoding those
+// can change what an address means.
 func openInBrowser(address string) error {
 	ended := make(chan error, 1)
 	go func() { ended <- browser.OpenURL(escapeLink(address)) }()

@@ -58,7 +58,8 @@ func (w *Window) saveAll(path string, addresses []string) error {
 	return nil
 }
 
-// download writes one response to a temporary file and then renames it, so that the target is never incomplete.
+// download requests address, which must be a path of Holdfast's own API, and saves the response as the file target. It writes a temporary
+// file and then renames it, so that the target is never incomplete.
 func (w *Window) download(address, target string) error {
 	const op = "desktop.SaveAnswers"
 	link, err := url.Parse(address)

@@ -33,8 +33,8 @@ func wrapForWindow(next http.Handler, log *slog.Logger) http.Handler {
 	})
 }
 
-// isScreen distinguishes a request for a screen's page from one for an asset or the API. Wails handles paths that end with a slash
-// itself.
+// isScreen reports whether a request is a GET for a screen's page rather than for an asset or the API. It is false for paths that end with
+// a slash, which Wails handles itself.
 func isScreen(r *http.Request) bool {
 	path := r.URL.Path
 	last := path[strings.LastIndexByte(path, '/')+1:]

@@ -27,8 +27,8 @@ func startSize(w prefs.Window) (width, height int) {
 	return max(w.Width, widthMin), max(w.Height, heightMin)
 }
 
-// startPosition returns the saved position, and whether enough of the window would be visible there. If not, because it was never
-// placed or its monitor is gone, the window is centred.
+// startPosition returns the saved position, and whether to use it. place is false if the window was never placed or too little of it
+// would be visible on the monitors; the caller then centres it.
 func startPosition(w prefs.Window, monitors []monitorBounds) (x, y int, place bool) {
 	width, _ := startSize(w)
 	shows := func(m monitorBounds) bool {

@@ -150,7 +150,8 @@ func (h *host) onStartup(wailsCtx context.Context) {
 	})
 }
 
-// onDomReady runs after every page load; only the first one shows the window.
+// onDomReady runs after every page load. The first one shows the window and marks it as loaded. If a ready file was requested, it also runs
+// readyScript in the page.
 func (h *host) onDomReady(context.Context) {
 	<-h.started
 	h.show()
@@ -246,7 +247,8 @@ func (h *host) show() {
 	})
 }
 
-// raiseOnActivate brings the window to the front each time somebody starts the program again.
+// raiseOnActivate brings the window to the front and sends EventAgain to the page each time somebody starts the program again. It runs
+// until the host's context ends.
 func (h *host) raiseOnActivate() {
 	for {
 		select {

@@ -81,7 +81,7 @@ func (d *Drafts) ensureLoaded() error {
 	return nil
 }
 
-// All returns the drafts, most recently changed first.
+// All returns the drafts, most recently changed first. It loads them on first use.
 func (d *Drafts) All() ([]Draft, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -128,7 +128,8 @@ func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	return d.put(draft)
 }
 
-// Delete removes a draft that was saved or discarded.
+// Delete removes a draft that was saved or discarded. sequence orders the requests for a key: an outdated request is ignored, and so is
+// a reserved key.
 func (d *Drafts) Delete(key string, sequence Sequence) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -206,7 +207,7 @@ func (d *Drafts) DeleteFunc(isObsolete func(*Draft) (bool, error)) error {
 // recentRecordsMax is how many opened records are remembered.
 const recentRecordsMax = 8
 
-// RecentRecords returns the ids of the records that were opened last, most recent first.
+// RecentRecords returns the ids of the records that were opened last, most recent first. On first use it loads the drafts into memory.
 func (d *Drafts) RecentRecords() ([]string, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -144,7 +144,8 @@ func (f *fileStore) readAll() ([]Draft, error) {
 	return found, nil
 }
 
-// loadAndAppend appends the draft in a file to found, setting the file aside or encrypting it as necessary.
+// loadAndAppend appends the draft in a file to found. A damaged file is renamed and reported as an error, and a plain file in an
+// encrypted store is replaced with an encrypted one.
 func (f *fileStore) loadAndAppend(found []Draft, path string) ([]Draft, error) {
 	draft, err := f.read(path)
 	if errors.Is(err, errDamaged) {

@@ -14,7 +14,7 @@ type Secrets struct {
 // IsEmpty reports whether s holds neither a recovery code nor a recovery key for the user to write down.
 func (s Secrets) IsEmpty() bool { return s == Secrets{} }
 
-// UnconfirmedSecrets returns the secrets that nobody has confirmed writing down.
+// UnconfirmedSecrets returns the secrets that nobody has confirmed writing down. It first loads the drafts folder into memory if necessary.
 func (d *Drafts) UnconfirmedSecrets() (Secrets, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

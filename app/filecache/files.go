@@ -149,7 +149,8 @@ func policyKeeps(policy prefs.Files, info fileInfo, now time.Time) bool {
 	return true
 }
 
-// Wanted returns the files to request from peers: first those that somebody asked for or that are partly downloaded, then the newest.
+// Wanted returns up to limit files to request from peers: first those that somebody asked for or that are partly downloaded, then the
+// newest. It refreshes its cached list if that is stale, and returns none while the disk is nearly full.
 func (f *Files) Wanted(limit int) []record.Hash {
 	revision, now := f.MissingRevision(), f.cfg.Wall()
 	policy, _ := f.Policy()
@@ -166,7 +167,7 @@ func (f *Files) Wanted(limit int) []record.Hash {
 }
 
 // computeWanted returns the missing attachments to download, requested ones first and then the newest, and the revision of the store's
-// list of missing files from which it chose them. The caller holds mu.
+// list of missing files from which it chose them. It also refreshes f.known, the cached details of missing files. The caller holds mu.
 func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash, uint64) {
 	type candidate struct {
 		hash  record.Hash

@@ -30,7 +30,8 @@ type agentResponse struct {
 	Tasks      map[string]struct{} `json:"tasks,omitempty"`
 }
 
-// Agents returns the endpoint for the GLPI agent and for scripts that post its output. It responds once the inventory is on disk.
+// Agents returns the endpoint to which the GLPI agent and scripts post inventories. It imports each through importAll, and responds once
+// the inventory is on disk.
 func Agents(importAll ImportInventories) http.Handler {
 	slots := make(chan struct{}, concurrentAgentsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -77,7 +78,8 @@ func handleAgentRequest(r *http.Request, importAll ImportInventories) error {
 	return importAll(r.Context(), parsed)[0]
 }
 
-// readDecompressedBody reads up to one byte more than an inventory may have. The agent states its compression in the content type.
+// readDecompressedBody returns an agent's request body, decompressed if its content type or encoding names zlib or gzip. It stops one
+// byte beyond inventory.BytesMax, so that an oversized inventory can be recognised.
 func readDecompressedBody(r *http.Request) (raw []byte, err error) {
 	body := r.Body
 	switch compression := r.Header.Get("Content-Type") + r.Header.Get("Content-Encoding"); {

@@ -60,7 +60,8 @@ func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 // Close releases the folder.
 func (f *Folder) Close() error { return f.root.Close() }
 
-// Watch scans the folder every few seconds until ctx ends.
+// Watch imports the inventory files that arrive in the folder, scanning it every few seconds until ctx ends. It logs when scans start
+// to fail.
 func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 	ticker := time.NewTicker(scanInterval)
 	defer ticker.Stop()

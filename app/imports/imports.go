@@ -180,7 +180,7 @@ func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impo
 	return j.view, nil
 }
 
-// evictOldest removes the oldest idle job and reports whether there was one. The caller holds mu.
+// evictOldest removes the oldest idle import job, deletes its uploaded file and reports whether there was one. The caller holds mu.
 func (im *Imports) evictOldest() bool {
 	var oldest *job
 	for _, j := range im.jobs {

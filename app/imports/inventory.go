@@ -83,7 +83,8 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	)
 }
 
-// openInventory reads an import's file as an inventory.
+// openInventory parses an import's file as an inventory, stores in s the directory of existing records to match it against, and makes s
+// read its rows with the user's corrections.
 func (im *Imports) openInventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
 	report, err := readInventory(s.file)
 	if err != nil {

@@ -139,7 +139,7 @@ func (c *Cache) add(f metrics.Packed) {
 	c.indexes[f.ID], c.Facts.Packed = int32(len(c.Facts.Packed)), append(c.Facts.Packed, f)
 }
 
-// readAll computes the facts of all records in parallel.
+// readAll computes the facts of all records in parallel and puts them in the cache.
 func (c *Cache) readAll(ctx context.Context) error {
 	var readers sync.WaitGroup
 	var mu sync.Mutex

@@ -80,8 +80,8 @@ type claims struct {
 	account  string
 }
 
-// exchangeCode checks the callback's state, exchanges the authorisation code and returns the verified claims. If the ID token has no
-// address, it asks the UserInfo endpoint.
+// exchangeCode clears the cookie of the pending sign-in, checks the callback's state against it, exchanges the authorisation code and
+// returns the verified claims. If the ID token has no address, it asks the UserInfo endpoint.
 func (v *visit) exchangeCode() (user claims, err error) {
 	pending := strings.Fields(v.signedCookie(providerCookie))
 	v.setSignedCookie(providerCookie, "", 0)

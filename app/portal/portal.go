@@ -75,7 +75,8 @@ var errPageNotFound = fault.New(
 	fault.NotFound, "portal", i18n.T("portal.pageNotFound", "This page does not exist, or you do not have access to it."),
 )
 
-// pageHandler wraps a page with the security headers, the access check, form parsing and error handling.
+// pageHandler wraps a page with the security headers, the access check, form parsing and error handling. If the page requires signing in,
+// an anonymous visitor is redirected there, and a cookie remembers the page.
 func (p *portal) pageHandler(level access, handle func(*visit) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")

@@ -43,7 +43,8 @@ func (l *rateLimiter) allow(key string, limit int, now time.Time) bool {
 	return true
 }
 
-// allowSignInAttempt applies the limits per IP address and per user name. It sets the error message if one is exceeded.
+// allowSignInAttempt counts a sign-in attempt and reports whether it is within the limits per IP address and per user name. If not, it
+// sets v.ErrorMessage.
 func (v *visit) allowSignInAttempt(name string) bool {
 	ip, _, _ := net.SplitHostPort(v.r.RemoteAddr)
 	now := v.services.Now()

@@ -42,8 +42,8 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 	return err
 }
 
-// readMessage builds a message from the form and stores its files. The id is derived from everything submitted, so a double click sends
-// once, while going back and writing something else sends that too.
+// readMessage builds a message from the form, counts it against the visitor's rate limit and stores its files. The id is derived from
+// everything submitted, so a double click sends once, while going back and writing something else sends that too.
 func (v *visit) readMessage() (*ticketservice.Message, error) {
 	m := &ticketservice.Message{
 		ID: uuid.NewSHA1(v.person.ID, []byte(v.IdempotencyKey()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal,

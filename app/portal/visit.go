@@ -231,7 +231,7 @@ func (v *visit) FormValue(name string) string {
 	return strings.TrimSpace(strings.ToValidUTF8(strings.ReplaceAll(v.r.Form.Get(name), "\r\n", "\n"), ""))
 }
 
-// IdempotencyKey returns the token that makes a form count only once, however often it is submitted.
+// IdempotencyKey returns the token that makes a form count only once: the submitted one, or else a new random one.
 func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), rand.Text()) }
 
 // FormatTime formats an instant in the time zone of the visitor's site.

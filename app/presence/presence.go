@@ -123,7 +123,7 @@ func (t *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Sign
 	return reply, before == nil || isTyping(before, now) != isTyping(after, now)
 }
 
-// Others returns the other devices that have a record open.
+// Others returns the other devices that have a record open, and whether each is typing. It first drops the entries that have expired.
 func (t *Tracker) Others(id record.ID, now time.Time) []Viewer {
 	t.mu.Lock()
 	defer t.mu.Unlock()

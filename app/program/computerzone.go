@@ -9,7 +9,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ComputerZone returns this computer's time zone under its IANA name. Go calls it "Local", which can be neither stored nor shown.
+// ComputerZone returns this computer's time zone under its IANA name, which it looks up once and caches. Go calls it "Local", which can be
+// neither stored nor shown.
 func (p *Program) ComputerZone() *time.Location {
 	p.zoneOnce.Do(func() { p.zone = namedZone(p.config.Wall(), append([]string{os.Getenv("TZ")}, systemZoneNames()...)) })
 	return p.zone

@@ -112,7 +112,8 @@ func Open(ctx context.Context, c Config) (*Program, error) {
 	return start(ctx, c)
 }
 
-// start is Open without the check for an unfinished rejoin, so that a rejoin can use it.
+// start opens the data folder, creating it if necessary, and returns the running program, which also logs to that folder. Unlike Open, it
+// does not check for an unfinished rejoin, so that a rejoin can use it.
 func start(ctx context.Context, c Config) (*Program, error) {
 	const op = "program.Open"
 	c = withDefaults(c)

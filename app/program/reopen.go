@@ -59,7 +59,8 @@ func (p *Program) currentSite() *site {
 }
 
 // applySiteAssignment renews the certificate when the device's committed record names other sites, then restarts the sync sessions, or
-// reopens the site if one is left or the home site changed. A site is left only once it has no tentative edits. Nodes leave none.
+// reopens the site if one is left or the home site changed. A site to be left is retired in the store at once, but left only when it has
+// no tentative edits. Nodes leave none.
 func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 	identity := s.replica.Trust.Identity()
 	wanted := s.replica.SitesOf(identity.Device)

@@ -105,7 +105,7 @@ func (f *Feed) Close() {
 	f.FlushIndex(ctx)
 }
 
-// load fills the lists from the snapshot, or else from all records, and brings the index up to date.
+// load counts the parked edits, fills the lists from the snapshot or else from all records, and brings the search index up to date.
 func (f *Feed) load(ctx context.Context) error {
 	if err := f.parked.recount(ctx); err != nil {
 		return err
@@ -120,7 +120,7 @@ func (f *Feed) load(ctx context.Context) error {
 	return f.loadIndex(ctx)
 }
 
-// loadTables reads all records into the lists.
+// loadTables reads all records into the lists, and counts every row as changed and not yet saved in the list snapshot.
 func (f *Feed) loadTables(ctx context.Context) error {
 	_, err := f.tables.Load(ctx)
 	f.unsavedRows.Store(int64(f.tables.Len()))
@@ -184,7 +184,7 @@ func (f *Feed) releaseMemory() {
 	}
 }
 
-// handleChanges applies a change set, advances the feed's revision and logs a failure.
+// handleChanges applies a change set and advances the feed's revision. On an error it marks the feed as failed and logs the error.
 func (f *Feed) handleChanges(ctx context.Context, set store.ChangeSet) {
 	err := f.applyChanges(ctx, set)
 	f.changedSinceRelease += len(set.Records)
@@ -334,7 +334,8 @@ func (f *Feed) readRecords(ids []record.ID) (states []*record.State, gone []reco
 	return states, gone, nil
 }
 
-// refreshDependents updates the rows that the areas derive from the changed records, and reports whether there were any.
+// refreshDependents updates the list rows that the areas derive from the changed records, and queues those rows' records for pending work.
+// It reports whether there were any.
 func (f *Feed) refreshDependents(changed []*record.State) (bool, error) {
 	found := false
 	for _, source := range changed {
@@ -354,7 +355,7 @@ func (f *Feed) refreshDependents(changed []*record.State) (bool, error) {
 	return found, nil
 }
 
-// refreshRows updates the rows of records that have not changed themselves.
+// refreshRows rereads records that have not changed themselves, updates their list rows, and adds them to the count of unsaved rows.
 func (f *Feed) refreshRows(ids []record.ID) error {
 	states, _, err := f.readRecords(ids)
 	f.tables.Refresh(states...)

@@ -88,7 +88,8 @@ func (f *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeade
 	return false
 }
 
-// save writes the file, but discards it if stillValid returns false at the end.
+// save writes the list tables and the header to the snapshot file. If stillValid returns false at the end, it discards what it wrote and
+// fails with errConfigurationChanged.
 func (f *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillValid func() bool) error {
 	raw, err := record.Encode(header)
 	if err != nil {
@@ -165,7 +166,8 @@ func (f *Feed) unreliableRows() []record.ID {
 // refreshBatchSize is how many records are read at once to refresh their rows.
 const refreshBatchSize = 1000
 
-// refreshRestoredRows updates the rows of the given records and of their dependents.
+// refreshRestoredRows updates or removes the list rows of the given records, updates those of their dependents, and passes the records to
+// the scheduler's queue of pending work.
 func (f *Feed) refreshRestoredRows(ctx context.Context, ids []record.ID) error {
 	for batch := range slices.Chunk(ids, refreshBatchSize) {
 		if err := ctx.Err(); err != nil {

@@ -164,8 +164,8 @@ func (r *recovery) probeNode(
 	return cmp.Or(peer.Name, address)
 }
 
-// discoverAddresses returns the addresses at which devices of the cluster announce themselves on the local network, or nil if the
-// settings turn discovery off.
+// discoverAddresses searches the local network for the duration discoveryTime and returns the addresses at which devices of the cluster
+// announce themselves. It returns nil if the settings turn discovery off or it cannot start.
 func (r *recovery) discoverAddresses(ctx context.Context) []string {
 	settings, err := prefs.Open(r.config.SettingsFile)
 	if err != nil || !settings.Get().Nearby {

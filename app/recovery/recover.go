@@ -226,7 +226,8 @@ func fingerprintOf(m *enrol.Membership) enrol.Fingerprint {
 	return trust.Fingerprint()
 }
 
-// salvageRaftLog applies the entries of a node's Raft log that have not reached the store. A missing or unreadable log is no error.
+// salvageRaftLog applies the entries of a node's Raft log that have not reached the store, and keeps their count and the earlier frontiers
+// in r. A missing or unreadable log is no error.
 func (r *recovery) salvageRaftLog(ctx context.Context) error {
 	r.beforeSalvage = map[record.Space]record.Frontier{}
 	for _, f := range r.store.Frontiers() {
@@ -244,7 +245,8 @@ func (r *recovery) salvageRaftLog(ctx context.Context) error {
 	return err
 }
 
-// beginGeneration signs and saves the statement of the new generation, and returns its number.
+// beginGeneration signs and saves the statement of the new generation, adds it to r.membership, fills in r.result, and returns the
+// generation's number.
 func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 	history, err := r.openGenerationHistory()
 	if err != nil {

@@ -355,7 +355,8 @@ func (r *rejoiner) formerListenAddress() string {
 	return at.Listen
 }
 
-// copyAttachments copies the attachments of the old, unlocked folder into the new store, which saves downloading them.
+// copyAttachments copies the attachments of the old, unlocked folder into the new store, which saves downloading them, and counts them in
+// r.result.Files.
 func (r *rejoiner) copyAttachments(ctx context.Context, p *datafolder.Folder, into *store.Store) (err error) {
 	from, err := store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if err != nil {

@@ -73,7 +73,7 @@ func googleTokenSource(authority, user, keyFile string) func(context.Context) (*
 	}
 }
 
-// fetchBearer requests a new token for each sign-in, so that it is never stale.
+// fetchBearer requests a new OAuth token and returns the XOAUTH2 sign-in string for it. A refusal is a fault.Forbidden.
 func (a *Account) fetchBearer(ctx context.Context) (xoauth2, error) {
 	token, err := a.Token(a.Trust.Context(ctx))
 	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is && answer.Response.StatusCode < http.StatusTooManyRequests {

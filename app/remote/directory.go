@@ -39,7 +39,8 @@ var attributes = map[string][]string{
 	identity.FieldSite:       {"l", "physicalDeliveryOfficeName"},
 }
 
-// OpenDirectory connects and binds. The connection ends when ctx does or Close is called.
+// OpenDirectory connects to the LDAP server that a directory record names, and signs in with the record's user and the password. The
+// connection ends when ctx does or Close is called.
 func OpenDirectory(ctx context.Context, directory *record.State, password string) (*Directory, error) {
 	trust, err := NewTrust(directory.Text(connection.FieldCertificate))
 	if err != nil {

@@ -173,7 +173,8 @@ func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
 	return raw, mailFault(err)
 }
 
-// Describe names a message so that an administrator can find it: by sender and subject, if the server reveals them.
+// Describe names a message so that an administrator can find it: by its UID, and by the sender and subject that it fetches from the server
+// if it can.
 func (in *Inbox) Describe(mail imap.UID) string {
 	name := fmt.Sprintf("UID %d", mail)
 	_ = in.conn.withTimeout(stepTimeout, func() error { // without an envelope, the UID has to do

@@ -41,7 +41,8 @@ func (p *PacedStore) Append(ctx context.Context, drafts ...record.Draft) ([]reco
 	return ids, err
 }
 
-// awaitCommits blocks until few enough edits are uncommitted, nothing was committed for Patience, or ctx ends.
+// awaitCommits blocks until at most Ahead edits are uncommitted or ctx ends. If nothing is committed for Patience, it gives up and records
+// the commit count in gaveUpAt.
 func (p *PacedStore) awaitCommits(ctx context.Context) {
 	changes := p.Subscribe(1)
 	defer changes.Close()

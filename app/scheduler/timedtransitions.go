@@ -39,7 +39,8 @@ type nextTransition struct {
 	at      clock.Stamp // zero: never
 }
 
-// proposeDue proposes every timed transition that is due, except on records with undecided edits.
+// proposeDue proposes every timed transition that is due, except on records with undecided edits. It also refreshes the cache of each
+// record's next timed transition.
 func (c *transitionCache) proposeDue(ctx context.Context, env *Env) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

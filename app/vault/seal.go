@@ -112,7 +112,7 @@ func (s *sealer) sealWithPassphrase(f *vaultFile, key []byte, passphrase string)
 	return err
 }
 
-// sealWithRecoveryCode seals key with a new recovery code, which it returns formatted.
+// sealWithRecoveryCode encrypts key with a new recovery code, stores the result in f.Recovery, and returns the formatted code.
 func (s *sealer) sealWithRecoveryCode(f *vaultFile, key []byte) (string, error) {
 	code := make([]byte, codeBytes)
 	if err := fillRandom(s.random, code); err != nil {

@@ -154,7 +154,8 @@ func Reseal(folder string, credentials Credentials, random io.Reader) error {
 	return write(folder, content)
 }
 
-// unconfirmedPassphraseFault returns the error for a new passphrase that was not given twice.
+// unconfirmedPassphraseFault returns the error for a new passphrase that was not given twice. hasPassphrase says whether the data folder
+// currently uses a passphrase rather than a keyring.
 func unconfirmedPassphraseFault(hasPassphrase bool) error {
 	found := i18n.T("vault.passphraseMismatch", "The passphrase in HOLDFAST_PASSPHRASE does not unlock this data folder.")
 	if !hasPassphrase {

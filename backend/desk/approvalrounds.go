@@ -89,8 +89,8 @@ func firstApprovalState(machine *workflow.Machine) string {
 	return ""
 }
 
-// submitForApproval moves a new record to the state that awaits approval and starts its round, so that filling in a form is enough. A
-// record that lacks a required field stays where it is.
+// submitForApproval returns the mutations that move a new record's status field to the state to, which awaits approval, and start its
+// round, so that filling in a form is enough. It returns nil if the record lacks a required field.
 func (d *Decider) submitForApproval(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string,
 ) []record.Mutation {
@@ -108,7 +108,8 @@ func (d *Decider) submitForApproval(
 }
 
 // startRound returns the mutations that start an approval round and list its pending approvers, or that approve at once if the policy
-// asks nobody. If nobody is eligible, the round has no approvers until it is rerouted or an administrator assigns one.
+// asks nobody. former is the previous round, or nil. If nobody is eligible, the round has no approvers until it is rerouted or an
+// administrator assigns one.
 func (d *Decider) startRound(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, former *approval.Round, status string,
 ) []record.Mutation {
@@ -344,8 +345,8 @@ func (d Approvals) CheckApproval(state *record.State, person record.ID, mutation
 	return nil
 }
 
-// OfferedTransitionsAt is like OfferedTransitions, but also disallows the transitions that other approvers still have to decide at that
-// instant.
+// OfferedTransitionsAt returns the transitions that a record offers a person, each marked as allowed or not. Unlike OfferedTransitions,
+// it also disallows those that other approvers still have to decide at now.
 func (d Transitions) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
 	steps, err := d.OfferedTransitions(state, field, person)
 	state = d.Approvals().withPredictedRound(state)

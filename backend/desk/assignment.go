@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// assignedState returns the first state after the initial one that requires an assignee, or "".
+// assignedState returns the first state that is one transition away from the initial one and requires an assignee, or "".
 func assignedState(machine *workflow.Machine) string {
 	for _, next := range machine.Next(machine.Initial()) {
 		if slices.Contains(machine.Required("", next.To), trait.FieldAssignee) {

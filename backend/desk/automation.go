@@ -299,7 +299,8 @@ func (d Automation) Placeholders(state *record.State) func(placeholder string) s
 	return d.placeholdersFrom(d.Views(), state)
 }
 
-// placeholdersFrom is like Placeholders, but reads referenced records from r.
+// placeholdersFrom returns a function that gives a record's value for the placeholders caller, service, number and title, and "" for any
+// other. It reads referenced records from r.
 func (d Automation) placeholdersFrom(r record.Reader, state *record.State) func(placeholder string) string {
 	return func(placeholder string) string {
 		switch placeholder {

@@ -188,7 +188,7 @@ func (d *Desk) History(id record.ID) ([]record.Change, bool) {
 	return rows, err == nil
 }
 
-// Kinds returns the kinds of records, with the custom fields of the configuration in force.
+// Kinds returns the kinds of records, with the custom fields of the configuration in force. The result is cached for each rulebook.
 func (d *Desk) Kinds() record.Catalogue {
 	rules := d.Rulebook()
 	if len(rules.Fields) == 0 {
@@ -238,7 +238,8 @@ type Intent struct {
 	Kept []record.Pair
 }
 
-// Create validates and saves a creation, and returns the new record. If the id already exists, it returns that record unchanged.
+// Create validates and saves a creation together with its planned tasks, and returns the new record. If the id already exists, it returns
+// that record unchanged.
 func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.State, error) {
 	const op = "desk.Create"
 	if c.ID != (record.ID{}) {

@@ -14,7 +14,7 @@ import (
 // actionResume is the action of the system edits that resume a record whose hold has expired.
 const actionResume = "auto_resume"
 
-// Resume returns the system edit that resumes a committed record whose hold has expired. The leader proposes it, as with AutoClose.
+// Resume returns the system edit that resumes a committed record, for the leader to propose. due is false unless its hold has expired.
 func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	at, resumes := d.resumesAt(state)
 	if !resumes || at > clock.At(now) {

@@ -28,7 +28,8 @@ func wasImported(state *record.State) bool {
 	return state.Created.On != 0 || isFilled(state, trait.FieldSource) || isFilled(state, trait.FieldSourceNumber)
 }
 
-// validateImport applies the rules for blackouts, approvals and attestations to an import's updates of existing records.
+// validateImport returns the reason to refuse an import's updates of existing records under the rules for blackouts, approvals and
+// attestations, or nil.
 func (d validator) validateImport(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
 		return nil, nil
@@ -69,7 +70,8 @@ func (d validator) skipsApproval(state *record.State, to string) bool {
 	return !free && machine.Phase(to) == workflow.Open && !machine.IsPastApproval(from) && machine.IsPastApproval(to)
 }
 
-// reapproveImported requests approval again for the records in which an import changes a field under approval.
+// reapproveImported returns the mutations that request approval again for the records in which an import changes a field under approval.
+// touched holds the records as they are after the edit.
 func (d timedDecider) reapproveImported(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (derived []record.Mutation) {
 	ordinary := *e
 	ordinary.Action = "edit"

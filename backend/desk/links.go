@@ -124,7 +124,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	}}})
 }
 
-// Unlink removes a link, from whichever of the two records holds it.
+// Unlink removes the link of type as between the records id and to, from whichever holds it, and returns the first record, updated.
 func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
 	const op = "desk.Unlink"
 	state, err := d.Find(op, id)

@@ -95,8 +95,8 @@ func (d derivation) withPriority(state *record.State, mutations []record.Mutatio
 	}), nil
 }
 
-// backfillPriority sets the default impact and urgency, and the resulting priority, on a new ticket that lacks them because an older
-// release or an import created it.
+// backfillPriority returns the mutations that set the default impact and urgency, and the resulting priority, on a new ticket that lacks
+// them because an older release or an import created it. first is the edit's first mutation of that ticket.
 func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *record.Mutation) []record.Mutation {
 	if first.Op != record.OpCreate || e.Action == ActionImport && !hasOnlyImpactOrUrgency(state) && !d.isOpenWithoutPriority(state) {
 		return nil

@@ -60,7 +60,7 @@ func Memoise[T any](s *RecordCache, key any, compute func() T) T {
 	return value
 }
 
-// Get returns a record, even an archived one, or nil if this device does not have it.
+// Get returns a record, even an archived one, or nil if this device does not have it. It caches the result and keeps a read error for Err.
 func (c *RecordCache) Get(id record.ID) *record.State {
 	state, known := c.read[id]
 	if !known {
@@ -87,7 +87,8 @@ func (c *RecordCache) Linked(kind string, with *record.State) []*record.State {
 	return slices.Compact(c.OfKind(kind, c.LinkedAs("", with.ID)))
 }
 
-// LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if linkType is "".
+// LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if linkType is "". It loads the
+// record into the cache, and keeps a read error for Err.
 func (c *RecordCache) LinkedAs(linkType string, id record.ID) (ids []record.ID) {
 	if c.Get(id) == nil {
 		return nil

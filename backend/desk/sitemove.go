@@ -143,7 +143,8 @@ func invalidMoveRefusal() *record.Reason {
 	)
 }
 
-// validateMove checks the single mutation with which a person moves a ticket to another site.
+// validateMove returns why a person's edit may not move a ticket to another site, or nil. The edit must consist of that one mutation, and
+// its device must sync the target site.
 func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil || state == nil {

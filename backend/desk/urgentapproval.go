@@ -73,8 +73,8 @@ func (d Approvals) editRequestingApproval(state *record.State) (request *record.
 	return request, approve
 }
 
-// advanceIfApproved takes the approving transition of an urgent record that has enough votes, without waiting for the leader to count
-// them.
+// advanceIfApproved saves the approving transition of an urgent record that has enough votes, without waiting for the leader to count
+// them. It returns the updated record, or state unchanged if the transition is not due or the actor may not take it.
 func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
 	status := d.ApprovalOf(state, actor.Person)
 	if !d.isUrgent(state) || status == nil || !status.Open || status.Result.Outcome != approval.Approved {

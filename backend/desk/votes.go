@@ -326,8 +326,8 @@ func (d Approvals) validateVote(r record.Reader, state *record.State, author rec
 // RoundClosed is the code of a vote that arrived too late to count.
 const RoundClosed fault.Code = "round_closed"
 
-// refuseLateVote parks a vote that no longer counts, so that its author learns of it: the record has changed or was reassigned, or the
-// vote contradicts the decision. A late vote that agrees with the decision is kept.
+// refuseLateVote returns the reason to park a vote that no longer counts, so that its author learns of it: the record has changed or was
+// reassigned, or the vote contradicts the decision. It returns nil for a late vote that agrees with the decision.
 func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
 	if at < 0 || e.Author == (record.ID{}) || e.Action == ActionImport {

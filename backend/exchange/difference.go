@@ -32,7 +32,7 @@ func (r *recordUpdate) keepLocalValue(item *Item, field string, imported record.
 	item.addDifference(field, r.existing.Shown(field), imported, true)
 }
 
-// describeUpdates lists the item's mutations as differences from the existing record, under that record's current title.
+// describeUpdates adds to i.Differences what the item's mutations would change in the existing record, under that record's current title.
 func (i *Item) describeUpdates(kind *record.Kind, existing *record.State) {
 	for _, m := range i.Mutations {
 		switch {

@@ -133,7 +133,8 @@ func (d *Directory) IndexKind(kind *record.Kind) error {
 	})
 }
 
-// TitleOf returns the title of the record of a kind that has the value in its title or in a unique field, or "" if there is none.
+// TitleOf returns the title of the record of a kind that has the value in its title or in a unique field, or "" if there is none. It first
+// adds the kind's records to the directory's index, unless they are in it already.
 func (d *Directory) TitleOf(kind *record.Kind, field, value string) (string, error) {
 	if err := d.IndexKind(kind); err != nil {
 		return "", err

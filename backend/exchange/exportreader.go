@@ -91,8 +91,8 @@ func (r *ExportReader) Next() (Item, error) {
 	return r.skipDuplicate(next.item), next.err
 }
 
-// skipDuplicate skips the second occurrence of a record in the file. The store cannot detect it, because the first may not be stored
-// yet.
+// skipDuplicate remembers a new record as seen and returns the item, with Skip set if the record appeared earlier in the file. The store
+// cannot detect such a duplicate, because the first may not be stored yet.
 func (r *ExportReader) skipDuplicate(item Item) Item {
 	if !item.Problem.IsZero() || !item.Skip.IsZero() || !item.IsNew || item.Chunk != nil {
 		return item

@@ -264,7 +264,7 @@ func (p *fastParser) parseBool() bool {
 	return false
 }
 
-// parseDigits returns the text of an integer. Any other number fails the parse.
+// parseDigits consumes an integer and returns its text. Any other number fails the parse.
 func (p *fastParser) parseDigits() string {
 	p.skipSpace()
 	n := 0
@@ -302,7 +302,7 @@ func (p *fastParser) parseUnescaped() []byte {
 	return raw[1 : len(raw)-1]
 }
 
-// scanString returns a string with its quotes, and whether it contains escapes.
+// scanString consumes the next JSON string and returns it with its quotes, and whether it contains escapes. Invalid input fails the parse.
 func (p *fastParser) scanString() (raw []byte, escaped bool) {
 	p.skipSpace()
 	if p.failed || len(p.rest) == 0 || p.rest[0] != '"' {
@@ -345,10 +345,10 @@ func (p *fastParser) parseString() string {
 	return text
 }
 
-// parseInterned parses a string that is likely to repeat in other lines.
+// parseInterned parses a string that is likely to repeat in other lines, and interns it so that the repetitions share one copy.
 func (p *fastParser) parseInterned() string { return p.intern(p.parseUnescaped()) }
 
-// intern returns raw as a string, reusing an earlier copy to save an allocation.
+// intern returns raw as a string. It caches short strings in p and reuses them to save allocations.
 func (p *fastParser) intern(raw []byte) string {
 	if word, known := p.interned[string(raw)]; known {
 		return word

@@ -37,7 +37,8 @@ func (q *itemQueue) ensureRecord(kind, name string, line int) (record.ID, error)
 	return q.ensureRecordWithKey(kind, name, name, "", line)
 }
 
-// ensureRecordWithKey is ensureRecord for a record that is identified by more than its name, such as a person with an e-mail address.
+// ensureRecordWithKey returns the id that key derives for a referenced record, and queues its creation once, marked as skipped if it
+// already exists. name and address are its title and optional e-mail address, and line is the line of the file that refers to it.
 func (q *itemQueue) ensureRecordWithKey(kind, key, name, address string, line int) (record.ID, error) {
 	id := q.deriveID(kind, key)
 	if q.queued[id] {

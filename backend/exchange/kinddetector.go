@@ -142,7 +142,8 @@ func isFieldOf(kind *record.Kind, heading string) bool {
 	})
 }
 
-// kindByNames returns the kind whose existing records most rows name. People, teams and locations have no numbers to go by.
+// kindByNames returns the kind whose existing records more than half of the rows name, or "". It has the directory index the candidate
+// kinds. It is meant for people, teams and locations, which have no numbers to go by.
 func (d kindDetector) kindByNames(rows []tabular.Row) string {
 	best, most := "", len(rows)/2
 	for i := range d.kinds {

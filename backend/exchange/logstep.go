@@ -96,7 +96,8 @@ func (b *incidentBuilder) addCreation(row *logRow) error {
 	return nil
 }
 
-// addChangedFields adds a mutation for each mapped column that differs from the previous row.
+// addChangedFields adds a mutation for each mapped column that differs from the previous row. A changed state adds a status transition and
+// its timestamps.
 func (b *incidentBuilder) addChangedFields(row *logRow) error {
 	state := row.cells[b.log.mapping.StateField]
 	before, after := b.log.mapping.States[b.previous[b.log.mapping.StateField]], b.log.mapping.States[state]
@@ -134,7 +135,7 @@ func (b *incidentBuilder) addStateTimes(row *logRow, before, after string) {
 	}
 }
 
-// mapValue translates a cell through the field's value mapping.
+// mapValue translates a cell through the field's value mapping. An unlisted cell is returned unchanged, or as "" if ListedOnly is set.
 func mapValue(field *config.MappedField, cell string) string {
 	if mapped, ok := field.Values[cell]; ok || field.ListedOnly {
 		return mapped

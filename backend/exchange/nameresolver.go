@@ -132,7 +132,8 @@ func (r nameResolver) reportMatch(item *Item, kind, cell string, known Directory
 	item.Matches = append(item.Matches, Match{Line: item.Line, Kind: kind, Name: cell, DirectoryEntry: known})
 }
 
-// queueNewRecord queues a record for a name that does not exist yet, and returns its id.
+// queueNewRecord queues a record for a name that does not exist yet, and returns its id. For a person it also sets the login, and reports
+// on item if the name in cell was matched to a different one.
 func (r nameResolver) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
 	if kind != identity.Person {
 		return r.ensureRecord(kind, r.firstSpelling(kind, person.name), item.Line)
@@ -211,7 +212,7 @@ func (i *peopleIndex) bestSpelling(person personRef) string {
 	return known
 }
 
-// complete fills in a person's name, accents and address from the rest of the table.
+// complete returns the person with the name, accents and address filled in from the rest of the table.
 func (i *peopleIndex) complete(person personRef) personRef {
 	if person.name == "" {
 		person.name = i.names[person.address]

@@ -322,7 +322,7 @@ func (r *runner) flush(ctx context.Context) error {
 	return nil
 }
 
-// awaitBatch waits for the batch that is being stored, and counts it.
+// awaitBatch waits for the import batch that is being stored, if any. It returns the batch's error, or adds it to the import's totals.
 func (r *runner) awaitBatch() error {
 	if r.storing == nil {
 		return nil

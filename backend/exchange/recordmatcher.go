@@ -21,7 +21,7 @@ type recordMatcher struct{ *Table }
 // recordMatcher returns the table's operations that decide which record a row describes.
 func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
 
-// assignID derives the item's record id from the row's identifying value, its source number or else all its cells, and returns the
+// assignID sets the item's record id, derived from the row's identifying value, its source number or else all its cells, and returns the
 // record if it already exists. A plain number such as 17 is unique within one list only, so it is combined with the row's creation
 // time, or else its title.
 func (m recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
@@ -133,8 +133,8 @@ func shareWord(a, b string) bool {
 	})
 }
 
-// findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
-// ambiguous. A person with a different login or e-mail address does not match a namesake.
+// findExisting returns the existing record that a row matches by number, unique value or name, indexing the kind's records if necessary.
+// problem is set if the match is ambiguous. A person with a different login or e-mail address does not match a namesake.
 func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	cells := row.Cells
 	if len(m.identifying) > 0 {
@@ -167,7 +167,8 @@ func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, pr
 	return nil, m.ambiguityMessage(column, cell, m.kind.Name, len(found)), nil
 }
 
-// findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id.
+// findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id. On
+// first use it loads the kind's records into the import's directory index.
 func (m recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
 	if found, _, err := m.ownerOfNumber(cells); err != nil || found != (record.ID{}) {
 		return found, err
@@ -190,7 +191,8 @@ func (m recordMatcher) findByUniqueField(cells []string) (record.ID, error) {
 	return record.ID{}, nil
 }
 
-// ownerOf returns the id of the existing record with the value in a unique field, or the zero id.
+// ownerOf returns the id of the existing record with the value in a unique field, or the zero id. On first use it loads the kind's
+// records into the import's directory index.
 func (m recordMatcher) ownerOf(field, value string) (record.ID, error) {
 	if err := m.options.Directory.IndexKind(m.kind); err != nil {
 		return record.ID{}, err

@@ -132,7 +132,8 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	return t, t.open(from)
 }
 
-// open reads the file from its start up to the headings, and adds a question if its encoding, separator or sheet is ambiguous.
+// open reads the file from its start up to the headings, and stores the row reader, headings and file options in t. It adds a question
+// if the encoding, separator or sheet is ambiguous.
 func (t *Table) open(from io.ReadSeeker) error {
 	rows, err := tabular.Open(from, tabular.Options{
 		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
@@ -154,8 +155,8 @@ func (t *Table) open(from io.ReadSeeker) error {
 	return nil
 }
 
-// mapColumns decides which field each column goes into, suggesting a mapping if there is none, and finds the key column. It returns an
-// error for an unknown or non-importable kind or field, or if no column can identify a record.
+// mapColumns stores in t which field each column goes into and which is the key column, suggesting a mapping if there is none. It returns
+// an error for an unknown or non-importable kind or field, or if no column can identify a record.
 func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
 	kind, known := kinds.Kind(t.Mapping.Kind)

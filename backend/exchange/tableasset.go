@@ -65,7 +65,8 @@ func (m recordMatcher) noteIdentifiers(row tabular.Row) {
 }
 
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
-// value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
+// value that exists, or else by name. problem is set if a value belongs to another record or an earlier row. It first has the
+// directory index the kind's records.
 func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem i18n.Text, err error) {
 	if err := m.options.Directory.IndexKind(m.kind); err != nil {
 		return nil, i18n.Text{}, err
@@ -187,8 +188,8 @@ func (r nameResolver) setLogin(id record.ID, login string) {
 // warrantyMonthsMax distinguishes a number of months from a year.
 const warrantyMonthsMax = 600
 
-// warrantyEnd converts a warranty given in months from the purchase into its end date. It returns any other cell unchanged, and "-" if
-// no date can be computed.
+// warrantyEnd converts a warranty given in months from the purchase into its end date, and returns any other cell unchanged. It returns
+// "-" for zero months, and also, with an import warning, if there is no purchase date.
 func (t *Table) warrantyEnd(cells []string, column int, cell string) string {
 	months, counted := parseInteger(strings.TrimSuffix(strings.ToLower(cell), " months"))
 	if !counted || months < 0 || months > warrantyMonthsMax {

@@ -24,8 +24,8 @@ type choiceWord struct {
 // choiceCacheMax bounds the cached words. Most tables repeat a few.
 const choiceCacheMax = 10_000
 
-// choiceKey returns the key that a word stands for in a choice field. It tries the user's mapping, the configuration and then the
-// vocabulary of other tools; known is false if none has the word.
+// choiceKey returns the key that a word stands for in a choice field, and caches the result. It tries the user's mapping, the configuration
+// and then the vocabulary of other tools; known is false if none has the word.
 func (t *Table) choiceKey(field, word string) (key string, known bool) {
 	of := choiceWord{t.kind, field, word}
 	found, cached := t.choiceCache[of]

@@ -82,7 +82,7 @@ func equivalentField(kind *record.Kind, target string) string {
 	return ""
 }
 
-// noteLeftOut lists the row's values for which its kind has no field.
+// noteLeftOut records on item the fields that the row has a value for but its kind lacks, so that they are reported as not imported.
 func (t *Table) noteLeftOut(item *Item, cells []string) {
 	for i, target := range t.targetsByKind[t.defaultKind.Name] {
 		field, has := t.defaultKind.Field(target)

@@ -245,7 +245,7 @@ func (s *surveyor) collectPeople(cells []string) {
 
 var zoneName = regexp.MustCompile(`\b(?:[A-Z][A-Za-z]+(?:/[A-Z][A-Za-z_+-]+)+|UTC)\b`)
 
-// findZone reads the time zone that a line above or below the table names.
+// findZone sets s.zone if text, a line above or below the table, names a valid time zone.
 func (s *surveyor) findZone(text string) {
 	name := zoneName.FindString(text)
 	if _, err := time.LoadLocation(name); name != "" && err == nil {

@@ -90,8 +90,8 @@ func (t *Table) linkTypeFor(column int, other linkTarget) string {
 	return cmp.Or(linkType, link.RelatesTo)
 }
 
-// findByNumber returns the row of this table or the existing record with the number. It returns the zero value if none or several have
-// it.
+// findByNumber returns the row of this table or the existing record with the number, or the zero value if none or several have it. It
+// builds the directory's index of numbers when it first needs it.
 func (t *Table) findByNumber(number string) (linkTarget, error) {
 	number = normaliseName(normaliseNumber(number))
 	if row, is := t.rowByNumber(number); is {

@@ -340,7 +340,8 @@ func (b *rowBuilder) setTime(field string, at time.Time) {
 	}
 }
 
-// addComments adds the row's replies and notes, each with its time and author if the cell has them.
+// addComments adds the row's replies and notes, each with its time and author if the cell has them. An unknown author is queued as a new
+// person, and problem says why an author could not be resolved.
 func (b *rowBuilder) addComments() (problem i18n.Text, err error) {
 	t := b.table
 	for i, target := range t.targets {

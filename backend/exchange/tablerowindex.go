@@ -51,7 +51,7 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 	}
 }
 
-// indexRow determines the id and the kind of a row's record.
+// indexRow determines the id of a row's record and stores it in item.Record, and notes the record's kind in t.rowKinds.
 func (t *Table) indexRow(item *Item, cells []string) error {
 	existing, err := t.recordMatcher().assignID(item, cells)
 	if err != nil {

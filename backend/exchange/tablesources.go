@@ -59,7 +59,8 @@ func (r *recordUpdate) wasCreatedManually() bool {
 	return r.hasSeveralSources() && (len(facts) == 0 || facts.AsNamed()[factByHand].AsFlag())
 }
 
-// addSourceChecksums stores the checksums of the row's values beside those of the other sources.
+// addSourceChecksums adds a mutation that sets the record's source field to the source tool's name and the checksums of the row's values,
+// keeping what earlier imports from other sources stored there.
 func (b *rowBuilder) addSourceChecksums() {
 	t := b.table
 	facts := map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}

@@ -6,7 +6,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// firstSpelling returns a name as the table first spells it, so that other spellings refer to the same new record.
+// firstSpelling returns a name as the table first spells it, and remembers the spelling of a new name, so that other spellings refer to
+// the same new record.
 func (r nameResolver) firstSpelling(kind, name string) string {
 	key := nameKey{kind, normaliseName(name)}
 	if _, seen := r.firstSpellings[key]; !seen {
@@ -15,7 +16,8 @@ func (r nameResolver) firstSpelling(kind, name string) string {
 	return r.firstSpellings[key]
 }
 
-// resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
+// resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed. A
+// match with a different spelling is noted in item.
 func (r nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem i18n.Text, err error) {
 	switch found := r.options.Directory.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:

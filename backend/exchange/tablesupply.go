@@ -11,7 +11,8 @@ func isStock(kind *record.Kind, field string) bool {
 	return kind.Name == supply.Supply && field == supply.FieldQuantity
 }
 
-// findSupply returns the existing supply for a row. The same item in another location is another supply, with its own stock.
+// findSupply returns the existing supply for a row, or nil; problem is set if several match. The same item in another location is another
+// supply, with its own stock.
 func (m recordMatcher) findSupply(cells []string) (existing *record.State, problem i18n.Text, err error) {
 	if existing, err = m.assignID(&Item{}, cells); existing != nil || err != nil {
 		return existing, i18n.Text{}, err
@@ -39,8 +40,8 @@ func (m recordMatcher) findSupply(cells []string) (existing *record.State, probl
 	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, len(found)), nil
 }
 
-// completeStock sets the quantity of an existing supply that was never counted. Otherwise the stock stays, because withdrawals since
-// the file was written would be lost, and a different quantity is reported.
+// completeStock adds the mutation count, which sets the quantity, to item if the existing supply was never counted. Otherwise the stock
+// stays, because withdrawals since the file was written would be lost, and a different quantity is reported in item.
 func (t *Table) completeStock(item *Item, existing *record.State, count record.Mutation) {
 	stock, counted := existing.Fields[count.Field]
 	switch {

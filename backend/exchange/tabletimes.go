@@ -28,7 +28,8 @@ func (t *Table) parseAnyDate(cell string) (time.Time, bool) {
 	return dates.Read(cell, dates.Unknown, t.zone)
 }
 
-// parseRowTimes parses the times of a row, each in the date order of its column.
+// parseRowTimes returns when a row's record was created, changed, resolved, closed and last commented on, reading each column in its date
+// order. problem describes the first invalid date.
 func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 	places := map[string]*time.Time{
 		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved,

@@ -65,7 +65,7 @@ func (t *Table) warnOfUnusedText(cells []string) {
 	}
 }
 
-// isUnreadable reports whether a cell of the current row that goes into a field could not be read. It must not empty the field.
+// isUnreadable reports whether the current row's cell for a field could not be read, in which case the import must not empty the field.
 func (t *Table) isUnreadable(field string) bool {
 	return slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == WarnUnreadable && t.FieldOf(w.Column) == field })
 }

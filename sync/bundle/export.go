@@ -321,7 +321,8 @@ func (e *exporter) addAllFilesIfNeeded() error {
 	return err
 }
 
-// writeFiles writes the included files one by one, in order of their hashes.
+// writeFiles requests the included files from the session one by one, in order of their hashes, and writes them to the bundle. It
+// increments received for each message that must be acknowledged.
 func (e *exporter) writeFiles(ctx context.Context, s *session.Session, received *uint64) error {
 	hashes := make([]record.Hash, 0, len(e.files))
 	for hash := range e.files {

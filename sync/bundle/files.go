@@ -25,7 +25,8 @@ func (b *sectionBlobs) Wanted(int) []record.Hash {
 	return slices.DeleteFunc(slices.Clone(b.next), b.Has)
 }
 
-// isWanted reports whether a stored edit refers to the file and the file was missing when this was first called.
+// isWanted reports whether a stored edit refers to the file and the file is missing. The first call caches the set of missing files,
+// and later calls answer from that set.
 func (b *sectionBlobs) isWanted(hash record.Hash) bool {
 	if b.wanted == nil {
 		b.wanted = map[record.Hash]bool{}

@@ -359,7 +359,8 @@ func (im *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot
 	return nil
 }
 
-// step passes a message to the session and inspects its replies.
+// step passes a message from the bundle to the sync session, which stores its content. From the session's replies it records why data is
+// skipped, and where a snapshot or file continues.
 func (im *importer) step(ctx context.Context, m session.Message) error {
 	replies, err := im.session.Step(ctx, m)
 	im.inspectReplies(replies)

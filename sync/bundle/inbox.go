@@ -142,8 +142,8 @@ func partFileName(number int) string { return strconv.Itoa(number) + ".part" }
 // readMarkerName returns the name of the file that marks a part as imported.
 func readMarkerName(number int) string { return strconv.Itoa(number) + ".read" }
 
-// createBundleFolder creates a bundle's folder, dropping the bundle that has waited longest if there are too many. Its parts can be
-// read again from their source.
+// createBundleFolder creates a bundle's folder and writes its manifest there. If too many bundles are pending, it first deletes the one
+// that has waited longest, whose parts can be read again from their source.
 func (i *Inbox) createBundleFolder(folder string, manifestBytes []byte) error {
 	waiting, err := i.listPending()
 	if err != nil {

@@ -149,7 +149,7 @@ func truncatedError() error {
 	)
 }
 
-// openPart reads the first line and the head.
+// openPart reads and validates the format line and the head block of a bundle's part file, and returns a reader for the remaining blocks.
 func openPart(from io.Reader) (*partReader, error) {
 	r := &partReader{in: bufio.NewReaderSize(from, 1<<18), sum: sha256.New()}
 	line := make([]byte, len(firstLine))
@@ -190,7 +190,8 @@ func (r *partReader) addToHash(p []byte) {
 	r.size += int64(len(p))
 }
 
-// next returns the next block, whose bytes are valid until the next call. The tail is not included in the hash.
+// next reads the next block and returns its kind and body, which is valid until the next call. It checks the block's size and order, and
+// adds every block but the tail to the running hash.
 func (r *partReader) next() (byte, []byte, error) {
 	var blockHeader [blockHeadBytes]byte
 	if err := r.readFull(blockHeader[:]); err != nil {

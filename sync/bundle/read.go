@@ -91,7 +91,8 @@ type sectionVisitor struct {
 	unreadable int
 }
 
-// visitPart calls visitSection for every section of a part, stopping at the first error. made is when the bundle was written.
+// visitPart reads one part file of a bundle and passes each section to visitSection with this device's decryption key, stopping at the
+// first error. made is when the bundle was written.
 func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made time.Time) error {
 	framing, err := newFraming()
 	if err != nil {
@@ -119,8 +120,8 @@ func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made tim
 	}
 }
 
-// visitSection decrypts a section, verifies its author and passes both to v.visit. A section that is encrypted only for other devices
-// is counted as unreadable and skipped.
+// visitSection decrypts a section, verifies its author, counts it as readable and passes both to v.visit. A section that is encrypted
+// only for other devices is counted as unreadable and skipped. made is when the bundle was made.
 func (v *sectionVisitor) visitSection(
 	ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time,
 ) error {

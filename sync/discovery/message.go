@@ -196,7 +196,7 @@ func (a *announcement) readTXT(texts []string) {
 	}
 }
 
-// complete returns the announcements that have a port, a salt and at least one tag.
+// complete filters the set in place and returns the announcements that have a port, a salt and at least one tag.
 func (s announcementSet) complete() []announcement {
 	return slices.DeleteFunc(s, func(a announcement) bool { return a.port == 0 || a.salt == nil || len(a.tags) == 0 })
 }

@@ -114,7 +114,7 @@ func (se *Service) isSearching() bool {
 	return se.searching
 }
 
-// run keeps a socket open, and reopens it whenever the interfaces change.
+// run sends and receives discovery messages until ctx ends. It reopens its socket whenever the network interfaces change.
 func (se *Service) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		interfaces, err := se.cfg.Interfaces()

@@ -150,7 +150,7 @@ func (c *Credentials) Pool() *x509.CertPool {
 	return pool
 }
 
-// Verify calls Trust.Verify with the cluster's authority.
+// Verify checks a DER certificate against the cluster's authority and returns the identity of its device; see Trust.Verify.
 func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Load().trust.Verify(der) }
 
 // StatusOf returns whether a device is active, revoked or to be wiped, or belongs to an inactive person.

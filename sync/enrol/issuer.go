@@ -68,7 +68,7 @@ const (
 	concurrentServes  = limit.HandshakesMax
 )
 
-// NewIssuer fills in the defaults of c, without validating it.
+// NewIssuer returns an issuer with the configuration c. It fills in the defaults and does not validate c.
 func NewIssuer(c IssuerConfig) *Issuer {
 	if c.Timeout == 0 {
 		c.Timeout = enrolmentTimeout

@@ -129,8 +129,8 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 	return diskfile.ReplaceWithBackup(path, sealed, secretMode)
 }
 
-// LoadAuthority reads what SaveAuthority wrote. It returns fault.NotFound if this device does not hold the authority. A damaged file is
-// restored from its spare copy.
+// LoadAuthority reads and decrypts the cluster's certificate authority from its file. It returns fault.NotFound if this device does not
+// hold the authority. A damaged file is restored from its spare copy.
 func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, error) {
 	return diskfile.Load(path, secretMode, func(path string) (*Authority, error) {
 		sealed, err := readStored(

@@ -149,7 +149,7 @@ func (t *Trust) VerifyStatement(statement, signature []byte) bool {
 	return isEd25519 && ed25519.Verify(key, append([]byte(statementContext), statement...), signature)
 }
 
-// VerifyStatement calls Trust.VerifyStatement with the cluster's authority.
+// VerifyStatement reports whether a recovery statement's signature is valid for this device's cluster; see Trust.VerifyStatement.
 func (c *Credentials) VerifyStatement(statement, signature []byte) bool {
 	return c.current.Load().trust.VerifyStatement(statement, signature)
 }
@@ -163,7 +163,7 @@ func (k RecoveryKey) PublicKey() (ed25519.PublicKey, error) {
 	return holder.PublicKey(), nil
 }
 
-// FileIdentity opens files that were encrypted to PublicKey in the age format.
+// FileIdentity returns the age identity (private key) that decrypts files which were encrypted to PublicKey.
 func (k RecoveryKey) FileIdentity() (age.Identity, error) {
 	holder, err := k.asDevice()
 	if err != nil {

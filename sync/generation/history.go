@@ -93,7 +93,8 @@ func (h *History) Learn(ctx context.Context, statements [][]byte) error {
 	return err
 }
 
-// storeNew stores the statements that are not yet known, and reports whether the newest generation changed.
+// storeNew saves the recovery statements that are not yet known and adds them to the lineage; raw[i] is the encoded form of opened[i].
+// It returns the resulting lineage and whether the newest generation changed.
 func (h *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -115,11 +116,11 @@ func (h *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byt
 // Generation returns the newest generation that is known, or 0.
 func (h *History) Generation() uint64 { return h.Lineage().Generation() }
 
-// IsAbandoned calls Lineage.IsAbandoned on the current lineage.
+// IsAbandoned reports whether a frontier lies on a branch that the known cluster recoveries have left behind.
 func (h *History) IsAbandoned(f record.Frontier) bool { return h.Lineage().IsAbandoned(f) }
 
-// NextGeneration calls Lineage.NextGeneration on the current lineage.
+// NextGeneration returns the generation that starts exactly at a frontier, or 0.
 func (h *History) NextGeneration(f record.Frontier) uint64 { return h.Lineage().NextGeneration(f) }
 
-// LastCommonCommit calls Lineage.LastCommonCommit on the current lineage.
+// LastCommonCommit returns the commit number up to which a frontier's history is shared with the newest generation, or 0 if unknown.
 func (h *History) LastCommonCommit(f record.Frontier) uint64 { return h.Lineage().LastCommonCommit(f) }

@@ -96,7 +96,7 @@ func Name(generation uint64) string {
 	return fmt.Sprintf("%d-%08x", ordinal(generation), uint32(generation))
 }
 
-// Sign returns the encoded statement with the authority's signature, as it is stored and transmitted.
+// Sign validates the statement and returns it encoded, with the authority's signature from sign. It sorts s.Bases in place.
 func (s Statement) Sign(sign func(message []byte) []byte) ([]byte, error) {
 	s.Format = format
 	slices.SortFunc(s.Bases, func(a, b Base) int { return cmp.Compare(a.Space, b.Space) })

@@ -39,7 +39,7 @@ func (m *stateMachine) applySingle(l *raft.Log) any {
 	return m.Apply(l)
 }
 
-// batchLength returns how many leading entries may be tried together, at least 1.
+// batchLength returns how many leading Raft log entries form one batch: consecutive commands within limit.EntryBytes, and at least 1.
 func batchLength(logs []*raft.Log) int {
 	n, size := 0, 0
 	for n < len(logs) && logs[n].Type == raft.LogCommand && (n == 0 || size+len(logs[n].Data) <= limit.EntryBytes) {

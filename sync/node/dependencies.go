@@ -10,9 +10,9 @@ import (
 // relays it, so it arrives within moments or not at all.
 const dependencyWaitMax = 10 * time.Second
 
-// awaitsDependency reports whether an edit must wait for another device's edit that its author had seen. Edits travel device by device,
-// so a transition can arrive before the transition or vote that it follows, and would then be parked. Plain values need not wait,
-// because they merge the same in any order.
+// awaitsDependency reports whether an edit must wait for another device's edit that its author had seen. It asks input.Awaits, which
+// starts and limits the wait. Edits travel device by device, so a transition can arrive before the transition or vote that it follows,
+// and would then be parked. Plain values need not wait, because they merge the same in any order.
 func (b *entryBuilder) awaitsDependency(e *record.Edit) bool {
 	if b.input.Awaits == nil {
 		return false

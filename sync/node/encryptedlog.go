@@ -43,7 +43,7 @@ func newLogStore(s *raftlog.Store, key []byte) (raft.LogStore, error) {
 	return sealed, sealed.checkKey()
 }
 
-// checkKey decrypts the last entry. Raft would read it next, but does not preserve the error's code.
+// checkKey verifies the encryption key by decrypting the last log entry. Raft would read that entry next, but loses the error's code.
 func (l encryptedLog) checkKey() error {
 	last, err := l.LastIndex()
 	if err != nil || last == 0 {

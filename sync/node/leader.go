@@ -130,7 +130,7 @@ func (l *leaderTerm) catchUp() (reelected, ready bool) {
 }
 
 // handOver transfers leadership because this member has stopped applying entries and cannot decide. It does not know which others are
-// in the same state, so leadership is passed round the voters until one keeps it.
+// in the same state, so leadership is passed round the voters until one keeps it. reelected is always false.
 func (n *Node) handOver() (reelected bool) {
 	n.cfg.Log.Error("This node cannot write what is agreed and hands the lead over.", "error", n.machine.haltReason())
 	if n.Embedded() {
@@ -246,7 +246,7 @@ func (l *leaderTerm) propose(pipe *pipeline) bool {
 	return true
 }
 
-// format returns the format for the next entry, which is the newest that all voters read, and logs when it changes.
+// format returns the format for the next entry, which is the newest that all voters read. It remembers the result and logs any change.
 func (l *leaderTerm) format() uint64 {
 	format := l.node.commonFormat()
 	if format != l.lastFormat && len(l.node.cfg.Formats) > 1 {

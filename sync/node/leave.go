@@ -136,7 +136,7 @@ type grantedLeave struct {
 
 // approveLeave decides on the leader whether a member with damaged data may leave the Raft cluster, and returns nil if it may or is no
 // longer a member. It refuses if there is no other voter, and otherwise removes a stopped member at once. A running member gets
-// fault.Unavailable while the others cannot do without it.
+// fault.Unavailable while the others cannot do without it, and is otherwise recorded as the one that is leaving.
 func (n *Node) approveLeave(ctx context.Context, device record.DeviceID, stopped bool) error {
 	const op = "node.letGo"
 	if err := n.Barrier(ctx); err != nil {

@@ -132,7 +132,8 @@ type entryBuilder struct {
 	poisonCauses []string
 }
 
-// Committed implements record.Reader, including the effects of the edits planned so far.
+// Committed returns a record's state, including the effects of the edits planned so far, and caches what it reads from the store. It
+// implements record.Reader.
 func (b *entryBuilder) Committed(id record.ID) (*record.State, error) {
 	if state, decided := b.states[id]; decided {
 		return state, nil
@@ -239,7 +240,8 @@ func (b *entryBuilder) consider(ctx context.Context, e *record.Edit) (added, ful
 }
 
 // completeRedaction adds to the outcome of an erasure the history steps that held the erased data, and returns it with the states. An
-// invalid redaction gets a poison outcome. It returns nil if the redaction must wait, as while entries are in flight.
+// invalid redaction gets a poison outcome. It returns nil if the redaction must wait: while entries are in flight, or after another error,
+// which it stores in b.failed.
 func (b *entryBuilder) completeRedaction(
 	ctx context.Context,
 	e *record.Edit,

@@ -173,9 +173,9 @@ func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStor
 	return nil
 }
 
-// handleStoreBehindLog handles a node whose data is older than its log, as after a disk failure. Its log is intact, so its vote still
-// counts and may be needed: it stays a member that applies nothing until the others can do without it. If there are no others, the log
-// is salvaged and replaced.
+// handleStoreBehindLog handles a node whose data is older than its Raft log, as after a disk failure. If there are other members, it marks
+// the node as one that still votes but applies nothing until they can do without it. Otherwise it applies what the log holds to the store,
+// marks the node as the sole member and returns errNeedNewLog.
 func (n *Node) handleStoreBehindLog(newest *raft.SnapshotMeta) error {
 	if others, err := n.hasOtherMembers(newest); err != nil || others {
 		n.storeBehindLog = true
@@ -352,7 +352,8 @@ func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	return raft.NewRaft(n.raftConfig(), n.machine, cache, n.log, snapshots, n.transport)
 }
 
-// triggerElection makes an embedded cluster elect itself at once. Its timeouts are long so that it costs nothing while idle.
+// triggerElection makes an embedded one-node cluster elect itself at once, instead of after its long election timeout. It does nothing
+// for other clusters, and only logs a failure.
 func (n *Node) triggerElection() error {
 	local, embedded := n.transport.(*raft.InmemTransport)
 	if !embedded {

@@ -79,7 +79,7 @@ func (t blobTransfer) reportBlobMissing(hash record.Hash) {
 }
 
 // nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window is
-// full. A blob that is damaged or gone is reported to the peer as missing instead of causing an error.
+// full. It advances the uploads and counts the chunks as in flight. A damaged or lost blob is reported to the peer as missing.
 func (t blobTransfer) nextBlobMessages() ([]Message, error) {
 	if t.cfg.Blobs == nil {
 		return nil, nil
@@ -117,7 +117,8 @@ func (t blobTransfer) nextBlobMessages() ([]Message, error) {
 	return out, nil
 }
 
-// readChunk reads the next chunk of an upload. The file is checked against its hash only for the first chunk.
+// readChunk reads the chunk of an upload at want.Offset, without advancing the offset. The first call checks the file against its hash and
+// sets want.verified, so that later calls skip the check.
 func (t blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
 	size, err := t.cfg.Blobs.Size(want.Hash)
 	if err != nil {

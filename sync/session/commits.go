@@ -139,7 +139,7 @@ func verifyChain(frontier record.Frontier, m *Commits, rows []CommitRow) error {
 }
 
 // applyRows applies the rows that follow the frontier at. If a row's edit is neither stored here nor included, it requests the commits
-// again from that row.
+// again from that row. It returns false if the store did not apply the run.
 func (s *Session) applyRows(ctx context.Context, state *spaceState, at record.Frontier, rows []CommitRow) (bool, error) {
 	entries, missing, err := s.buildEntries(&at, rows)
 	if err != nil {
@@ -229,6 +229,7 @@ func (s *Session) handleWantCommits(m *WantCommits) error {
 }
 
 // nextCommitsMessage returns the next message that brings the peer's committed state forward (commits or a part of a snapshot), or nil.
+// It advances the sending position in state, and opens or drops the snapshot as needed.
 func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Message, error) {
 	frontier := s.replica.Frontier(state.space)
 	if s.peer.OwnCommits || state.sentCommit >= frontier.Commit || s.cfg.Generations.IsAbandoned(frontier) {

@@ -41,8 +41,8 @@ func (s *Session) handleWantDevices(m *WantDevices) error {
 	return nil
 }
 
-// introduce returns the message that introduces an author to a peer that may not know it, once per session. It returns nil if none is
-// needed or the author is unknown.
+// introduce returns the message that introduces an author to a peer that may not know it, and marks the author as introduced for the rest
+// of the session. It returns nil if no message is needed or the author is unknown.
 func (s *Session) introduce(state *spaceState, author record.DeviceID) Message {
 	if s.introduced[author] || author == s.peer.Device {
 		return nil

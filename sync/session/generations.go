@@ -114,7 +114,8 @@ func (s *Session) notePeerPosition(state *spaceState, theirs record.Frontier) {
 	}
 }
 
-// mayReplace reports whether an offered snapshot may replace commits on an abandoned branch.
+// mayReplace reports whether the snapshot at offer may replace this replica's commits up to mine: the peer must be trusted, and the
+// snapshot must be of a newer generation and not on an abandoned branch.
 func (s *Session) mayReplace(mine, offer record.Frontier) bool {
 	return s.cfg.Trusted && offer.Generation > mine.Generation && !s.cfg.Generations.IsAbandoned(offer)
 }

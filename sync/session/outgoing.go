@@ -58,7 +58,7 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 }
 
 // nextSpaceMessages first accepts a pending snapshot offer. Unless the session is receive-only, it then returns a space's commits, and
-// its edits with their authors' introductions, until the send window is full or the peer has everything.
+// its edits with their authors' introductions, until the send window is full or the peer has everything. It records them as sent.
 func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tails []store.Tail) ([]Message, error) {
 	if err := s.snapshotTransfer().acceptSnapshotOffer(ctx, state); err != nil {
 		return nil, err

@@ -196,10 +196,11 @@ func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
 	return s.collectOutgoing(ctx)
 }
 
-// Abort ends the session with an error, as when the peer's frame cannot be decoded.
+// Abort ends the session with an error, as when the peer's frame cannot be decoded. It returns the last messages to send, and the error.
 func (s *Session) Abort(err error) ([]Message, error) { return s.fail(err) }
 
-// Poll returns the messages that tell the peer what is new in the local replica. Call it whenever the replica has changed.
+// Poll returns the messages that tell the peer what is new in the local replica, and counts them as sent. Call it whenever the replica has
+// changed.
 func (s *Session) Poll(ctx context.Context) ([]Message, error) {
 	return s.collectOutgoing(ctx)
 }
@@ -213,8 +214,8 @@ func (s *Session) End() []Message {
 	return []Message{&Goodbye{Code: string(CodeDone), Sentence: errorMessages[CodeDone].String()}}
 }
 
-// Heartbeat returns a message without effect, which lets the peer tell an idle connection from a dead one. It returns nil unless the
-// session is live.
+// Heartbeat returns a progress message that lets the peer tell an idle connection from a dead one. The message carries this device's alert
+// and acknowledges everything received, which the session notes. It returns nil unless the session is live.
 func (s *Session) Heartbeat() []Message {
 	if s.stage != stageLive {
 		return nil
@@ -288,7 +289,8 @@ func (s *Session) dispatchTransfer(ctx context.Context, m Message) error {
 	return violation("session.Step", "a message is of an unknown type")
 }
 
-// fail ends the session and tells the peer why, unless the peer itself ended it.
+// fail ends the session and returns err with the Goodbye message that tells the peer why. There is no message if the session was already
+// over or the peer itself ended it.
 func (s *Session) fail(err error) ([]Message, error) {
 	if s.stage == stageOver {
 		return nil, err

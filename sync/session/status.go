@@ -44,7 +44,8 @@ func (s *Session) Status() Status {
 	return s.status
 }
 
-// updateStatus recomputes what Status returns.
+// updateStatus recomputes and stores the session's status: its message counts and, for each space, both frontiers, the snapshot's progress
+// and whether the peer holds everything, including the tentative edits in tails.
 func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 	status := Status{
 		Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Received: s.receivedCount,
@@ -85,7 +86,7 @@ func (st *spaceState) peerHoldsAll(tails []store.Tail) bool {
 	return true
 }
 
-// markStatusEnded marks the status as ended and keeps the rest, so Covered stays true if the peer had confirmed everything.
+// markStatusEnded marks the status as ended with err and keeps the rest, so Covered stays true if the peer had confirmed everything.
 func (s *Session) markStatusEnded(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

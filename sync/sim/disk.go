@@ -55,7 +55,7 @@ func (d *disk) countWrite() (cut bool, err error) {
 
 func (d *disk) hasLostPower() bool { return d.powerCutAt > 0 && d.writes >= d.powerCutAt }
 
-// writeAtomically performs an operation that happens either completely or not at all.
+// writeAtomically counts one simulated write and calls do. If that write fails or the power is cut, it returns an error without calling do.
 func (d *disk) writeAtomically(do func() error) error {
 	cut, err := d.countWrite()
 	switch {
@@ -90,12 +90,12 @@ func (d *disk) Remove(name string) error {
 	return d.writeAtomically(func() error { return os.Remove(name) })
 }
 
-// Rename implements store.FileSystem.
+// Rename implements store.FileSystem. It renames a real file as one atomic write of the simulated disk, so an injected fault may stop it.
 func (d *disk) Rename(from, to string) error {
 	return d.writeAtomically(func() error { return os.Rename(from, to) })
 }
 
-// SyncFolder implements store.FileSystem.
+// SyncFolder implements store.FileSystem. It syncs nothing, but counts as a write of the simulated disk, so it can fail like one.
 func (d *disk) SyncFolder(string) error { return d.writeAtomically(func() error { return nil }) }
 
 // FreeBytes returns the simulated free space, whatever the path.
@@ -160,6 +160,7 @@ func (f *file) markSynced() error {
 	return err
 }
 
+// pickFrom returns one of the values at random.
 func pickFrom(random *rand.Rand, from ...int64) int64 { return from[random.IntN(len(from))] }
 
 // truncateUnsynced simulates a power cut in the folder to, which is a copy of the folder from on this disk. It drops none, some or all

@@ -32,7 +32,8 @@ func (f faults) restart() error {
 	return f.openUndamaged(d)
 }
 
-// tryOpenUnreadable checks that a store whose journal cannot be read fails to open, with a clear error.
+// tryOpenUnreadable makes a device's disk unreadable for one attempt to open its store, and counts this fault in the tally. It returns an
+// error unless opening fails with a clear message.
 func (f faults) tryOpenUnreadable(d *device) error {
 	f.tracef("%s cannot read its disk", d.name)
 	f.tally["unreadable"]++

@@ -134,8 +134,8 @@ func (w *world) convergenceError() error {
 }
 
 // settleAndCheck lets a device finish its background work, then checks what must hold at every instant: commits only grow unless a
-// recovery abandoned them, and all devices of a generation have the same ones. It also cuts the device's links that a revocation
-// forbids.
+// recovery abandoned them, and all devices of a generation have the same ones. It records the device's frontiers and chain hashes for
+// later checks, and cuts its links that a revocation forbids.
 func (w *world) settleAndCheck(d *device) error {
 	if err := d.store.Settle(w.ctx); err != nil {
 		return err

@@ -16,7 +16,8 @@ type checker struct{ *world }
 // checker returns the world's invariant checks.
 func (w *world) checker() checker { return checker{w} }
 
-// checkAll returns every invariant violation that remains after healing.
+// checkAll returns every invariant violation that remains after healing. It also updates the ledger for edits that were quarantined, not
+// synced or lost, and counts the outcomes in the run's tally.
 func (ch checker) checkAll() error {
 	var all []error
 	for _, d := range ch.devices {
@@ -86,7 +87,8 @@ func (ch checker) checkDevice(d *device) error {
 	})
 }
 
-// collectOutcomes adds a space's outcomes to the map, and checks that commit numbers have no gaps and that no edit was decided twice.
+// collectOutcomes archives a node's commits of a space and adds their outcomes to the map. It checks that commit numbers have no gaps and
+// that no edit was decided twice.
 func (ch checker) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
 	if err := ch.archiveCommits(n, space); err != nil {
 		return err

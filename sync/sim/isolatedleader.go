@@ -84,8 +84,9 @@ func (w *world) leadInIsolation(founder *device) error {
 	return w.raft().catchUp(founder)
 }
 
-// isolatedTail returns the chain hash at each commit of a space that founder made while it was a leader cut off from the other nodes.
-// founder is the node on which the cluster is being recovered. The result is nil if no such isolation was simulated.
+// isolatedTail returns the chain hash at each commit of a space that founder made while it was a leader cut off from the other nodes,
+// and adds their number to the run's tally. founder is the node on which the cluster is being recovered. The result is nil if no such
+// isolation was simulated.
 func (w *world) isolatedTail(founder *device, space record.Space) ([]record.Hash, error) {
 	at := w.recovery.beforeIsolation[space]
 	if at.Space == "" {

@@ -69,7 +69,8 @@ func (f faults) commitManyEdits(n *device) error {
 	return f.raft().catchUp(n)
 }
 
-// corruptOldestTable flips bytes near the start of the database's oldest table, where the commit log's rows are.
+// corruptOldestTable flips bytes near the start of the database's oldest table, where the commit log's rows are. It returns a description
+// of the damage.
 func corruptOldestTable(d *device) (string, error) {
 	files, err := databaseFiles(d.dir)
 	if err != nil {

@@ -48,7 +48,7 @@ func newModel() *model {
 	}
 }
 
-// checkModel compares a space's records with the model.
+// checkModel replays a space's final history into the reference model, and fails if the records on device n differ from it.
 func (ch checker) checkModel(n *device, space record.Space) error {
 	m := newModel()
 	history := ch.finalHistory(space)
@@ -181,7 +181,7 @@ func compareValues(got []record.Held, want []assignment, text bool) error {
 	return nil
 }
 
-// containsAddedLines reports whether a text has every line that an edit added.
+// containsAddedLines reports whether the held text h stems from the edit of c, directly or by a merge, and has every line that c added.
 func containsAddedLines(h record.Held, c assignment) bool {
 	if h.Edit != c.edit && !slices.Contains(h.Merged, c.edit) {
 		return false

@@ -70,7 +70,7 @@ func (w *world) allSpaces() []record.Space {
 	return defaultSpaces
 }
 
-// proposeMoveFollowUps lets a leading node propose the edits that follow from ticket moves.
+// proposeMoveFollowUps lets the leading node n save the edits that follow from ticket moves, and reports whether it saved any.
 func (w *world) proposeMoveFollowUps(n *device) (wrote bool, err error) {
 	if !w.moving {
 		return false, nil

@@ -135,7 +135,7 @@ func (n network) cutRandomLink() error {
 	return nil
 }
 
-// partition splits the devices into two random sides, or removes the partition.
+// partition splits the devices into two random sides and cuts the links between them, or with equal chance removes the partition.
 func (n network) partition() error {
 	clear(n.partitionSide)
 	if n.chance(50) {

@@ -40,7 +40,8 @@ type raft struct{ *world }
 // raft returns the world's model of Raft.
 func (w *world) raft() raft { return raft{w} }
 
-// leadOnRandomNode lets a node decide its pending edits. Usually it first catches up with the log, as a real leader's barrier ensures.
+// leadOnRandomNode lets a random node propose the follow-up edits of site moves and decide its pending edits. Usually it first catches up
+// with the log, as a real leader's barrier ensures.
 func (r raft) leadOnRandomNode() error {
 	n := pick(r.world, r.nodes())
 	if r.chance(80) {
@@ -117,7 +118,8 @@ func (r raft) proposeEntries(n *device) error {
 	return nil
 }
 
-// proposeEntry appends the leader's next entry, of at most maxEdits edits, to the log. It returns false if there is nothing to decide.
+// proposeEntry appends the leader's next entry, of at most maxEdits edits, to the log, and advances the planned state a past it. It
+// returns false if there is nothing to decide.
 func (r raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
 	evaluator := decider{n.kinds(), n.upgraded, r.mover, n.store}
 	planner := node.Planner{Decider: evaluator}

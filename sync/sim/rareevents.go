@@ -48,7 +48,7 @@ func (w *world) enableContention() error {
 	return nil
 }
 
-// runDueEvents runs the rare events that are scheduled for a step.
+// runDueEvents makes step the current one, and runs and tallies the rare events that are scheduled for it.
 func (w *world) runDueEvents(step int) error {
 	w.currentStep = step
 	for _, r := range w.due[step] {

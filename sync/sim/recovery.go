@@ -236,7 +236,7 @@ func (w *world) archiveBase(founder *device, b *generation.Base, number uint64) 
 	return err
 }
 
-// joinNewNode adds a node to the Raft cluster, with a full snapshot from a member.
+// joinNewNode adds a node to the Raft cluster, with a full snapshot of the member from. It does nothing if that member's disk is full.
 func (w *world) joinNewNode(from *device) (err error) {
 	if from.disk.limitedSpace > 0 {
 		return nil
@@ -272,7 +272,8 @@ func (w *world) knownRecoveries(d *device) (*generation.History, error) {
 	return history, err
 }
 
-// sessionGenerations returns the device's knowledge of recoveries for a session, or nil before any recovery.
+// sessionGenerations returns the device's knowledge of recoveries for a session, loading and caching it on first use. It returns nil before
+// any recovery.
 func (w *world) sessionGenerations(d *device) (session.Generations, error) {
 	if !w.recovery.hasHappened() {
 		return nil, nil
@@ -405,7 +406,8 @@ func (w *world) saveFormerNumbers(d *device) error {
 	return nil
 }
 
-// saveAllFormerNumbers calls saveFormerNumbers on every device, and reports whether any saved an edit.
+// saveAllFormerNumbers has every device save edits that add the former numbers of records that a recovery renumbered, and reports whether
+// any device saved one.
 func (w *world) saveAllFormerNumbers() (bool, error) {
 	before := w.tally["former number"]
 	for _, d := range w.devices {

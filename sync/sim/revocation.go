@@ -67,8 +67,8 @@ func (w *world) revokeDesktop() error {
 	return nil
 }
 
-// readmitToUnblock readmits the revoked device when healing stalls, because others may be waiting for an edit that only it holds. Real
-// users could also give up the waiting edits.
+// readmitToUnblock readmits the revoked device when healing stalls, because others may be waiting for an edit that only it holds. It first
+// restarts the leader if the readmission would queue behind the waiting edits.
 func (w *world) readmitToUnblock(leader *device) error {
 	d := w.revocation.device
 	if d == nil || d.gone {
@@ -172,8 +172,8 @@ func (w *world) recordPlannedAt(n *device, entry *record.Entry) {
 	}
 }
 
-// markUnsyncedEdits runs before the other checks. It finds the edits that stay on the revoked device, and the records that therefore
-// never came to exist.
+// markUnsyncedEdits runs before the other checks. It marks and tallies the edits that stay on the revoked device, and removes the records
+// that therefore never came to exist from the ledger.
 func (ch checker) markUnsyncedEdits(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	d := ch.revocation.device
 	if d == nil {
@@ -242,7 +242,8 @@ func (ch checker) revocationsByCommit() ([]string, error) {
 	return all, nil
 }
 
-// checkParkedIfRevoked checks that an edit is parked for revocation exactly if it was decided while its device was revoked.
+// checkParkedIfRevoked checks that an edit is parked for revocation exactly if it was decided while its device was revoked, and counts such
+// edits in the tally. revocations gives the kind of revocation in force at each commit of the organisation's space, or "" for none.
 func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocations []string) error {
 	why := parkedForRevocation(o)
 	if o.Edit.Device != ch.revocation.device.ID() {
@@ -276,7 +277,8 @@ func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocati
 }
 
 // checkRevokedEdit checks that an edit is parked exactly as the revocation demands, and that such an edit is listed for review and left
-// no comment. An edit of a record that was never created must be parked too. done is true if no other check applies to it.
+// no comment. An edit of a record that was never created must be parked too, and is counted in the tally. done is true if no other check
+// applies to the edit.
 func (ch checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
 	if ch.revocation.device == nil || o == nil {
 		return false, nil

@@ -70,7 +70,7 @@ func (f faults) rollBack(d *device, folder string, since int) error {
 }
 
 // markQuarantinedByPeers exempts from the checks the edits that a rolled-back device forgot and whose IDs it reused, provided that
-// another device has them in quarantine.
+// another device has them in quarantine. It marks them in ch.revocation.unsynced and counts them in the tally.
 func (ch checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outcome) error {
 	if ch.rolledBack == nil {
 		return nil

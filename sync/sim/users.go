@@ -53,7 +53,7 @@ type users struct{ *world }
 // users returns the world's simulated users.
 func (w *world) users() users { return users{w} }
 
-// editOnRandomDevice lets a user create or modify a record.
+// editOnRandomDevice lets a simulated user create or modify a record on a randomly chosen device.
 func (u users) editOnRandomDevice() error { return u.editOn(pick(u.world, u.devices)) }
 
 // editOn saves a random edit on a device.

@@ -16,8 +16,8 @@ func (w *world) requestWipe() error {
 	return nil
 }
 
-// wipeIfRequested wipes the revoked device after a node has refused it, and replaces it with a new desktop. Edits that only it held are
-// lost. The wipe is skipped if others would wait for those, because users would readmit the device first.
+// wipeIfRequested wipes the revoked device if one of a and b is that device and the other a node that has refused it. A new desktop
+// replaces it, and edits that only it held are lost. The wipe is skipped if others would wait for those, because users would readmit it.
 func (w *world) wipeIfRequested(a, b *device) error {
 	d, by := a, b
 	if b == w.revocation.device {

@@ -40,8 +40,8 @@ type withheldBlobs struct{ session.Blobs }
 // Has always returns false, so that the session serves no attachment.
 func (withheldBlobs) Has(record.Hash) bool { return false }
 
-// recordInactive remembers across restarts what a node said about this device's person. A desktop's word does not count, because it may
-// have been offline since before a reactivation.
+// recordInactive stores a node's report of whether this device's person is inactive, and wakes the supervisor if that changed. A desktop's
+// report is ignored, because it may have been offline since before a reactivation.
 func (s *Syncer) recordInactive(ctx context.Context, peer enrol.Identity, inactive bool) {
 	if peer.Role != enrol.Node || s.inactive.Swap(inactive) == inactive {
 		return
@@ -56,7 +56,7 @@ func (s *Syncer) recordInactive(ctx context.Context, peer enrol.Identity, inacti
 	s.wakeSupervisor()
 }
 
-// loadInactive restores the flag that recordInactive stored. A read error is logged and counts as active.
+// loadInactive restores from the store whether this device's person is inactive. A read error is logged and counts as active.
 func (s *Syncer) loadInactive() {
 	value, err := s.cfg.Store.Meta(inactiveName)
 	if err != nil {

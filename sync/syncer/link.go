@@ -148,8 +148,8 @@ func (s *Syncer) dialReplacement(ctx context.Context, address string, firstErr e
 	return conn, nil
 }
 
-// recordFailure marks a peer as tried and remembers err for the status display. It ignores nil, a cancellation, a duplicate session,
-// and any failure while another session with the peer runs.
+// recordFailure marks a peer as tried and wakes the supervisor. It also remembers err for the status display, unless that is nil, a
+// cancellation or a duplicate session, or another session with the peer runs.
 func (s *Syncer) recordFailure(device record.DeviceID, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -116,8 +116,8 @@ func deviceIDs(peers []*peer, count int) []record.DeviceID {
 	return all
 }
 
-// dialTargets applies choosePeers to the current state, omitting revoked peers and those that have dialled this device themselves. It
-// also records the Raft leader's address. The caller holds mu.
+// dialTargets returns the peers that this device should dial, as picked by choosePeers, without revoked peers and those that have dialled
+// this device themselves. It also records the Raft leader's address. The caller holds mu.
 func (s *Syncer) dialTargets() []record.DeviceID {
 	v := topology{
 		self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{},

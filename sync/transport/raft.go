@@ -24,7 +24,7 @@ func RaftAddress(device record.DeviceID, address string) raft.ServerAddress {
 	return raft.ServerAddress(device.String() + "@" + address)
 }
 
-// ParseRaftAddress reads what RaftAddress wrote.
+// ParseRaftAddress splits a Raft address of the form "device@host:port" into the device's id and its network address.
 func ParseRaftAddress(text raft.ServerAddress) (device record.DeviceID, address string, err error) {
 	name, address, found := strings.Cut(string(text), "@")
 	if !found {

@@ -64,7 +64,7 @@ type IMAP struct {
 	client *imapclient.Client
 }
 
-// StartIMAP starts Dovecot with additional settings.
+// StartIMAP starts a Dovecot server with additional settings, and returns it with a client that is signed in as "tester".
 func StartIMAP(t testing.TB, settings ...string) *IMAP {
 	s := newServer(t)
 	owner, err := user.Current()
@@ -159,7 +159,7 @@ loop.run_forever()
 // SMTP is aiosmtpd. It asks for STARTTLS and a sign-in, and refuses EHLO localhost and addresses that begin with unknown@.
 type SMTP struct{ *Server }
 
-// StartSMTP starts aiosmtpd.
+// StartSMTP starts a local SMTP server (Python's aiosmtpd) with a TLS certificate for a test.
 func StartSMTP(t testing.TB) *SMTP {
 	s := newServer(t)
 	s.writeCertificate(t)
@@ -181,7 +181,7 @@ func (s *SMTP) Take(t testing.TB) (mails []*mail.Mail) {
 	return mails
 }
 
-// TakeRaw is Take for the mails as they were transmitted.
+// TakeRaw returns the mails that the server has received, exactly as they were transmitted, and deletes them from the server.
 func (s *SMTP) TakeRaw(t testing.TB) (mails []string) {
 	files, err := filepath.Glob(s.folder + "/mail/new/*")
 	must(t, err)

@@ -24,7 +24,8 @@ func Replace(path string, data []byte, mode fs.FileMode) error {
 	})
 }
 
-// Write is Replace for content that is too large to hold in memory. If content fails, path is unchanged.
+// Write atomically and durably replaces the file at path with what content writes. Unlike Replace, it need not hold the data in memory.
+// If content fails, path is unchanged.
 func Write(path string, mode fs.FileMode, content func(io.Writer) error) error {
 	const op = "diskfile.Replace"
 	temporary, err := writeTemporary(path, content, mode)
@@ -38,7 +39,7 @@ func Write(path string, mode fs.FileMode, content func(io.Writer) error) error {
 	return writeFault(SyncFolder(filepath.Dir(path)), op, path)
 }
 
-// Create is Replace for a path that must not exist yet. If it does, even because of a race with another process, it is left untouched
+// Create writes a new file atomically and durably. If the path exists, even because of a race with another process, it is left untouched
 // and the error matches fs.ErrExist.
 func Create(path string, data []byte, mode fs.FileMode) error {
 	temporary, err := writeTemporary(path, func(to io.Writer) error {

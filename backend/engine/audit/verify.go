@@ -178,8 +178,8 @@ func (v *verifier) addDevice(d *Device) error {
 	return nil
 }
 
-// verifyCommit checks that a commit is the next of its space, matches its signed edit and continues the hash chain. The first commit
-// opens the space.
+// verifyCommit checks that a commit is the next of its space, matches its signed edit and continues the hash chain. It then advances the
+// verifier's chains past the commit and notes its author. The first commit opens the space.
 func (v *verifier) verifyCommit(c *Commit) error {
 	if v.space == nil {
 		v.space = &spaceState{name: c.Space, editChains: map[record.Incarnation]*editChain{}, removed: map[uint64]record.RedactedCommit{}}

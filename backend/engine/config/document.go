@@ -253,7 +253,8 @@ func (d *Document) CheckUniqueKeys(path string, keys []string) {
 	}
 }
 
-// CheckAllAllowed calls CheckAllowed for each entry of the list at path, and reports whether all are allowed.
+// CheckAllAllowed reports whether all entries of the list at path are allowed. For each other one it adds a problem to the document, worded
+// by unknown.
 func (d *Document) CheckAllAllowed(path string, entries, allowed []string, unknown UnknownMessage) bool {
 	all := true
 	for i, entry := range entries {

@@ -23,7 +23,8 @@ func (s *Schema) Load(tree Tree) (*Configuration, []Problem) {
 	return loaded, problems
 }
 
-// Check is like Load, but also returns the notices, whether or not there are problems.
+// Check parses and validates a tree of configuration files. It returns the configuration, or nil and the problems if there are any. Unlike
+// Load, it also returns the notices in both cases.
 func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Problem) {
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
 		schema: s, sections: map[string]any{},
@@ -169,8 +170,8 @@ func (l *Loader) loadEach(pattern string, load func(file string)) {
 }
 
 // Read decodes a file into target and returns its document, which the caller passes to Collect after its own checks. It returns nil if
-// the file is missing or is not YAML; the latter, and a missing required file, are reported for the caller. Values that do not match
-// the file's shape are left out of target.
+// the file is missing or is not YAML, and reports only the latter as a problem. Values that do not match the file's shape are left out
+// of target.
 func (l *Loader) Read(file string, target any) *Document {
 	content, exists := l.tree[file]
 	if !exists {
@@ -179,7 +180,8 @@ func (l *Loader) Read(file string, target any) *Document {
 	return l.ReadText(file, content, target)
 }
 
-// ReadText is like Read, but takes the content from the caller, such as a default from the starter configuration.
+// ReadText decodes the given YAML content, such as a starter default, into target as if it were the named file. If it is unreadable,
+// the problems are added to the loader and nil is returned; otherwise the caller passes the returned document to Collect.
 func (l *Loader) ReadText(file, content string, target any) *Document {
 	d := readDocument(file, content, 0, l.schema.shapeOf(file), target)
 	if d.unreadable {

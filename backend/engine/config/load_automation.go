@@ -110,7 +110,7 @@ func (l *Loader) loadAutomationRule(file string) {
 	l.config.Automation = append(l.config.Automation, rule)
 }
 
-// parseAction converts an action and validates it against the fields and states of a kind.
+// parseAction converts an automation action and validates it against the fields and states of a kind, adding any problems to d.
 func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automation.Action {
 	if states := l.stateKeys[kind]; then.Status != "" && len(states) > 0 {
 		d.CheckAllowed("then.status", then.Status, states, UnknownState)
@@ -137,7 +137,8 @@ func (l *Loader) kindsWithWorkflow() []string {
 	return names
 }
 
-// parseConditions converts the conditions of a rule. Each field must exist in all of the rule's kinds.
+// parseConditions converts the conditions of an automation rule and adds their problems to d. It returns nil if a field does not exist
+// in all of the rule's kinds.
 func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule, written map[string][]string) []record.Condition {
 	var conditions []record.Condition
 	for _, fieldKey := range slices.Sorted(maps.Keys(written)) {

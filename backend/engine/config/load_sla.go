@@ -30,7 +30,8 @@ type calendarFile struct {
 	} `yaml:"closures"`
 }
 
-// loadCalendar loads one calendar. An invalid one is stored as nil, so that references to it are not reported as well.
+// loadCalendar loads one calendar into the configuration and reports its problems. An invalid one is stored as nil, so that references to
+// it are not reported as well.
 func (l *Loader) loadCalendar(file string) {
 	var content calendarFile
 	d := l.Read(file, &content)

@@ -140,7 +140,8 @@ func (l *Loader) slaKeys() []string {
 	return keys
 }
 
-// parseReminders returns the reminders of an options file, or the default ones if it has no steps entry.
+// parseReminders returns the reminders of an options file, or the default ones if it has no steps entry. It skips invalid reminders and
+// adds a problem to the document for each.
 func (d *Document) parseReminders(content *slaOptionsFile) []sla.Reminder {
 	if content.Steps == nil {
 		return sla.DefaultReminders()

@@ -45,7 +45,7 @@ func (l *Loader) loadTemplate(file string) {
 	l.config.Templates = append(l.config.Templates, content)
 }
 
-// loadReply loads one canned response, and validates the status and the field values that it sets.
+// loadReply reads one canned response, adds it to the configuration and reports any invalid status or field value that it sets.
 func (l *Loader) loadReply(file string) {
 	content := Reply{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
@@ -125,8 +125,8 @@ type mappingFile struct {
 	Facts      []string          `yaml:"facts"`
 }
 
-// loadMapping loads one import mapping. It validates the time zone and date format, and the states, fields and values that it maps to,
-// against the default ticket kind.
+// loadMapping reads one import mapping, adds it to the configuration and reports its problems. It validates the time zone and date format,
+// and checks the states, fields and values that it maps to against the default ticket kind.
 func (l *Loader) loadMapping(file string) {
 	var m mappingFile
 	d := l.Read(file, &m)

@@ -188,7 +188,7 @@ func mergeBase(s *filesystem.Storage, ours, theirs Hash) (Hash, error) {
 	return Hash(best.Hash.String()), nil
 }
 
-// mergeTrees merges file by file. The conflicts are sorted by path.
+// mergeTrees does a three-way merge, file by file. It returns the files that merged cleanly, and the conflicts sorted by path.
 func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 	merged := Tree{}
 	var conflicts []FileConflict
@@ -212,7 +212,8 @@ func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 	return merged, conflicts
 }
 
-// mergeFile merges one file; keep says whether it exists afterwards.
+// mergeFile does a three-way merge of one file. keep says whether the file exists afterwards. If the versions conflict, keep is false and
+// conflict describes why.
 func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool, conflict *FileConflict) {
 	b, inBase := base[path]
 	o, inOurs := ours[path]

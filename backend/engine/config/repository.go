@@ -159,7 +159,7 @@ func (r *Repository) Head(branch string) (Hash, error) {
 	return r.head(branch)
 }
 
-// head is Head for callers that hold the lock. It reads the branch's file, or else packed-refs.
+// head returns the commit that a branch points at, from the branch's file or else from packed-refs. The caller holds the lock.
 func (r *Repository) head(branch string) (Hash, error) {
 	const op = "config.Head"
 	if !branchName.MatchString(branch) {
@@ -222,7 +222,7 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 	return r.setHead(branch, to)
 }
 
-// setHead is SetHead for callers that hold the lock.
+// setHead points a branch at an existing commit and writes the reference to disk. The caller holds the lock.
 func (r *Repository) setHead(branch string, commit Hash) error {
 	const op = "config.SetHead"
 	if !branchName.MatchString(branch) {
@@ -300,7 +300,7 @@ func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".
 // backupFile returns the path of the file beside the git repository that holds a branch's backup.
 func (r *Repository) backupFile(branch string) string { return filepath.Join(r.backupFolder(), branch) }
 
-// legacyBackupFile is where older releases stored the backup.
+// legacyBackupFile returns the path at which older releases stored the backup of a branch.
 func (r *Repository) legacyBackupFile(branch string) string {
 	return filepath.Join(r.dir, "kept-"+branch)
 }

@@ -352,7 +352,7 @@ func renderItem(value any, shape Shape, lead string, flow bool) []string {
 	return lines
 }
 
-// renderInline renders a value in flow style. depth is the number of open brackets.
+// renderInline returns a value as one line of YAML in flow style, ordering keys as in shape. depth is the number of open brackets.
 func renderInline(value any, shape Shape, depth int) string {
 	var parts []string
 	switch v := value.(type) {

@@ -44,7 +44,8 @@ func startOf(n ast.Node) Position {
 	return tokenPosition(n.GetToken())
 }
 
-// validate checks the node at a path against its shape and returns its valid parts, or nil if there are none.
+// validate checks the node at a path against its shape and returns its valid parts, or nil if there are none. It records the node's
+// position and any problems in the document.
 func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth int) any {
 	s.document.positions[path] = startOf(n)
 	if depth > maxDocumentDepth {
@@ -160,7 +161,8 @@ func mappingEntries(n ast.Node) ([]*ast.MappingValueNode, bool) {
 	return nil, false
 }
 
-// validateList checks a list and returns its items. An invalid item is replaced by a zero value, so that the others keep their indexes.
+// validateList checks a YAML list against its shape, reports its problems and returns its items. An invalid item is replaced by a zero
+// value, so that the others keep their indexes.
 func (s *shapeValidator) validateList(n ast.Node, path string, shape Shape, depth int) any {
 	sequence, ok := n.(*ast.SequenceNode)
 	if !ok {

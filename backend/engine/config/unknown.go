@@ -11,12 +11,12 @@ func UnknownCalendar(key string) i18n.Text {
 	return i18n.T("config.unknownCalendar", "There is no calendar “{{.key}}”.", "key", key)
 }
 
-// UnknownCategory is the UnknownMessage for a category.
+// UnknownCategory returns the message that there is no category with the key. It is an UnknownMessage.
 func UnknownCategory(key string) i18n.Text {
 	return i18n.T("config.unknownCategory", "There is no category “{{.key}}”.", "key", key)
 }
 
-// UnknownChoice is the UnknownMessage for a choice.
+// UnknownChoice returns the message for a key that names no choice.
 func UnknownChoice(key string) i18n.Text {
 	return i18n.T("config.unknownChoice", "There is no choice “{{.key}}”.", "key", key)
 }
@@ -36,7 +36,7 @@ func UnknownKind(key string) i18n.Text {
 	return i18n.T("config.unknownKind", "There is no record type “{{.key}}”.", "key", key)
 }
 
-// UnknownWorkflowKind is the UnknownMessage for a record type with a workflow.
+// UnknownWorkflowKind returns the message for a key that names no record type with a workflow.
 func UnknownWorkflowKind(key string) i18n.Text {
 	return i18n.T("config.unknownWorkflowKind", "There is no record type “{{.key}}” with a workflow.", "key", key)
 }

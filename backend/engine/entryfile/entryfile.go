@@ -127,8 +127,8 @@ func (i *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
 	return ids
 }
 
-// assign adds a file to an entry. The first assignment decides whether the file is public, and an internal file is never added to a
-// reply.
+// assign adds a file to an entry, which is an internal note if note is set and otherwise a reply. The first assignment decides whether
+// the file is public, and an internal file is never added to a reply.
 func (i *Index) assign(entry record.ID, f attachment.File, note bool) {
 	if _, decided := i.public[f.ID]; !decided {
 		i.public[f.ID] = !note

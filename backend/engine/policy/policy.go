@@ -77,7 +77,8 @@ func CheckActions(path string, may []string, further ...Action) []finding.Findin
 	return findings
 }
 
-// New returns the policy for the roles. The error lists everything that Check finds, except notices.
+// New returns the policy for the roles. further lists actions in addition to Actions. The error lists everything that Check finds, except
+// notices.
 func New(roles []Role, further ...Action) (*Policy, error) {
 	if err := finding.Error(Check(roles, further...), "policy.New", i18n.T("policy.invalid", "The roles are not valid.")); err != nil {
 		return nil, err

@@ -70,7 +70,7 @@ func (s *blockSealer) checksum(content []byte) uint32 {
 	return crc32.Update(crc32.Checksum(s.associatedData, castagnoli), castagnoli, content)
 }
 
-// seal returns the next block in its stored form: encrypted, or followed by its checksum.
+// seal returns the next block in its stored form, encrypted or followed by its checksum, and advances the block number.
 func (s *blockSealer) seal(content []byte) []byte {
 	defer s.advance()
 	if s.aead != nil {

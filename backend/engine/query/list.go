@@ -246,8 +246,8 @@ func (t *Table) sparsePageRows(o *sortIndex, matching *roaring.Bitmap, q Request
 	return rows
 }
 
-// facetCounts returns the counts of all facets; a filter-only facet is counted only for the wanted keys. Facets without a filter are
-// all counted over the same rows, so those with many keys share a single scan.
+// facetCounts returns, by facet name, how many rows have each key. base holds the rows before facet filters, filters each facet's filter,
+// and matching the rows that pass them all. A facet's counts ignore its own filter, and a filter-only facet counts only its wanted keys.
 func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string) map[string][]Count {
 	tallies := make([][]int, len(t.facets))
 	needsScan := make([]bool, len(t.facets))
@@ -292,7 +292,7 @@ func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.B
 	return counts
 }
 
-// countKeys returns the counts of the given keys of a facet.
+// countKeys returns, for each given key of a facet, how many of the rows in within have it.
 func (t *Table) countKeys(facet int, keys []string, within *roaring.Bitmap) []Count {
 	counts := make([]Count, 0, len(keys))
 	for _, key := range keys {
@@ -301,7 +301,7 @@ func (t *Table) countKeys(facet int, keys []string, within *roaring.Bitmap) []Co
 	return counts
 }
 
-// countByBitmaps counts each key of a facet within a set of rows by intersecting bitmaps.
+// countByBitmaps counts each key of a facet within a set of rows by intersecting bitmaps, and stores the counts in into by key code.
 func (t *Table) countByBitmaps(facet int, within *roaring.Bitmap, into []int) {
 	for code, bitmap := range t.facets[facet].bitmaps {
 		if within == t.live {

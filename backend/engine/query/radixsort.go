@@ -5,8 +5,8 @@ import "slices"
 // digitBits is the number of bits that one radix pass sorts by.
 const digitBits = 11
 
-// sortKeyedRows sorts rows that are passed in ascending order of row number. Large sets with purely numeric keys are radix sorted,
-// which takes one pass per digit, whereas a comparison sort of a million rows takes about twenty.
+// sortKeyedRows sorts rows by key, in place, and returns them. They must be passed in ascending order of row number. Large sets with
+// purely numeric keys are radix sorted, which is faster.
 func sortKeyedRows(rows []keyedRow) []keyedRow {
 	if len(rows) <= maxSparseRows || slices.ContainsFunc(rows, func(p keyedRow) bool { return p.key.Text != "" }) {
 		slices.SortFunc(rows, func(a, b keyedRow) int { return a.compare(&b) })
@@ -34,7 +34,7 @@ type radixRow struct {
 	at     uint32
 }
 
-// radixPass copies rows in the order of one digit. It is stable.
+// radixPass copies the rows from one slice into the other, stably sorted by the digit of their number that starts at bit shift.
 func radixPass(from, to []radixRow, shift int) {
 	const mask = 1<<digitBits - 1
 	var next [mask + 2]int

@@ -82,7 +82,8 @@ type cborReader struct {
 	failed bool
 }
 
-// head reads the header of the next item. Tags, indefinite lengths and reserved forms are errors.
+// head consumes the header of the next CBOR item and returns its major type and its argument n, which is a value or a length. Tags,
+// indefinite lengths and reserved forms mark the reader as failed.
 func (r *cborReader) head() (major byte, n uint64) {
 	if r.failed || len(r.rest) == 0 {
 		r.failed = true
@@ -219,7 +220,7 @@ func (r *cborReader) readIntKeyMap(depth int, read func(key uint64) bool) {
 	}
 }
 
-// value returns the raw bytes of the next item, or nil for null.
+// value consumes the next item and returns its raw bytes, or nil for null or malformed input. depth is the current nesting depth.
 func (r *cborReader) value(depth int) Value {
 	before := r.rest
 	r.skip(depth)

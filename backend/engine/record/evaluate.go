@@ -135,7 +135,8 @@ func (e *evaluation) run() (*Reason, error) {
 	return nil, e.enforceUniqueness()
 }
 
-// workingCopy returns the working copy of a record, or nil if it does not exist.
+// workingCopy returns the working copy of a record, or nil if the record does not exist. On first use it copies the committed state and
+// keeps that copy in the evaluation.
 func (e *evaluation) workingCopy(id ID) (*State, error) {
 	if s, ok := e.states[id]; ok {
 		return s, nil

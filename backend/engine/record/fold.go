@@ -129,7 +129,8 @@ func (e *editMerger) preconditionHolds(s *State, m *Mutation) bool {
 	return m.On != 0 || s.Shown(m.Field).AsText() == m.From
 }
 
-// foldComments applies only the comments of an edit that will probably be parked.
+// foldComments applies to s only the list appends, such as comments, of an edit that will probably be parked. It marks every field that
+// the edit touches as pending.
 func (e *editMerger) foldComments(s *State) {
 	for i := range e.edit.Mutations {
 		m := &e.edit.Mutations[i]

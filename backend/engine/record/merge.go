@@ -155,7 +155,8 @@ func (e *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen [
 	e.noteResolvedConflicts(before, f.Values)
 }
 
-// dropSeenValues removes the values that the edit's author saw, and any that the edit itself set earlier.
+// dropSeenValues removes the values that the edit's author saw, and any that the edit itself set earlier. It also notes in f the seen edits
+// that have not arrived yet.
 func (e *editMerger) dropSeenValues(f *Field, seen []EditID) {
 	self := e.edit.ID
 	f.awaitMissing(seen, self)

@@ -163,7 +163,7 @@ func newUnpacker(raw []byte, version byte) *unpacker {
 
 var zeros [16]byte
 
-// take returns the next n bytes, or zeros if the input is too short. n is at most 16.
+// take consumes and returns the next n bytes, at most 16. If the input is too short, it marks the unpacker as broken and returns zeros.
 func (u *unpacker) take(n int) []byte {
 	if u.broken || len(u.rest) < n {
 		u.broken = true
@@ -202,7 +202,7 @@ func (u *unpacker) int() int64 {
 	return n
 }
 
-// count reads an element count and checks that the input can hold that many elements of at least minBytes each.
+// count reads an element count. If the input cannot hold that many elements of at least minBytes each, it marks u as broken and returns 0.
 func (u *unpacker) count(minBytes int) int {
 	n := u.uint()
 	if n > uint64(len(u.rest)/minBytes) {
@@ -237,7 +237,7 @@ func (u *unpacker) stamp() clock.Stamp {
 	return clock.Stamp(u.uint())<<16 | clock.Stamp(u.uint()&0xffff)
 }
 
-// readTableEntry reads an index and returns that element of from.
+// readTableEntry reads an index and returns that element of from. An index out of range marks u as broken and gives the zero value.
 func readTableEntry[T any](u *unpacker, from []T) T {
 	var zero T
 	n := u.uint()

@@ -22,7 +22,7 @@ func (v Value) MarshalCBOR() ([]byte, error) {
 	return v, nil
 }
 
-// UnmarshalCBOR takes a copy of the encoding.
+// UnmarshalCBOR stores a copy of the encoding in v, or nil for a CBOR null.
 func (v *Value) UnmarshalCBOR(raw []byte) error {
 	*v = nil
 	if !bytes.Equal(raw, []byte{0xf6}) {
@@ -76,8 +76,8 @@ func Instant(at clock.Stamp) Value { return encodeValue(uint64(at)) }
 // Named returns a map of named values, as used for list items and links.
 func Named(fields map[string]Value) Value { return encodeValue(fields) }
 
-// stringContent is the fast path for a value that is a single string of the major type; lists read about twenty values per record. It
-// returns false if the general decoder is needed.
+// stringContent returns, without copying, the bytes of a value that is a single CBOR string of the given major type. It is a fast path
+// for lists, and returns false if the general decoder is needed.
 func (v Value) stringContent(major byte) ([]byte, bool) {
 	w := cborReader{rest: v}
 	got, size := w.head()

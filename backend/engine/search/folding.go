@@ -45,7 +45,8 @@ func fold(r rune) foldedLetter {
 	return computeFold(r)
 }
 
-// computeFold is fold without the lookup table.
+// computeFold returns a character's search form, in lower case and without accents, without using fold's lookup table. It returns the
+// zero value for an accent and for anything that is not a letter, digit or mark.
 func computeFold(r rune) foldedLetter {
 	if r = unicode.ToLower(r); specialFolds[r] != (foldedLetter{}) {
 		return specialFolds[r]

@@ -43,7 +43,7 @@ type queryWord struct {
 	allowPrefix bool
 }
 
-// mayMatch is a cheap test on the first byte that rules out most words.
+// mayMatch reports whether the word at the start of text could match w. It checks only the first byte, to rule out most words cheaply.
 func (w queryWord) mayMatch(text string) bool {
 	return text[0] >= utf8.RuneSelf || text[0] == '0' || asciiLetters[text[0]] == w.word[0][0]
 }

@@ -98,8 +98,8 @@ func Open(c Config) (*Index, error) {
 // WasReset reports whether the index was empty at Open or has been emptied since.
 func (in *Index) WasReset() bool { return in.wasReset.Load() }
 
-// Resets receives a value whenever the index was found damaged after Open and was emptied. The caller must then index every record
-// again.
+// Resets returns a channel that receives a value whenever the index was found damaged after Open and was emptied. The caller must then
+// index every record again.
 func (in *Index) Resets() <-chan struct{} { return in.resets }
 
 // Checkpoint returns the last checkpoint that reached the disk. Everything added before it was set is stored and survives a crash.

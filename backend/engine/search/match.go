@@ -37,8 +37,8 @@ type matcher struct {
 
 var matchers = sync.Pool{New: func() any { return new(matcher) }}
 
-// match adds to the top hits the documents of one index part that match every clause, are of a wanted kind and are not deleted. A document
-// scores higher if the query matches its whole title, and if it is still open, unless the query is a number.
+// match adds to the top hits the documents of one index part that match every clause, are of a wanted kind and are not deleted. typos also
+// allows misspelled words. A document scores higher if the query matches its whole title, and if it is open and the query is not a number.
 func (m *matcher) match(p part, clauses []clause, kinds []string, typos bool, to *topHits) error {
 	all := p.documents()
 	m.part, m.typos = p, typos

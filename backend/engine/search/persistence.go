@@ -225,7 +225,7 @@ func (in *Index) removeSegments(segments ...*segment) (err error) {
 // checkDelay keeps the integrity check from slowing down startup.
 const checkDelay = 10 * time.Second
 
-// checkAfterDelay runs Check once, after checkDelay.
+// checkAfterDelay waits for checkDelay and then runs Check once, which resets the index if its files are damaged. It gives up if ctx ends.
 func (in *Index) checkAfterDelay(ctx context.Context) {
 	select {
 	case <-ctx.Done():
@@ -254,7 +254,7 @@ func (in *Index) Check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// resetIfCurrent resets the index because of a damaged part, unless that part has already been replaced.
+// resetIfCurrent deletes the index's files and requests a rebuild because of a damaged segment, unless that has already been replaced.
 func (in *Index) resetIfCurrent(damaged part, reason error) {
 	in.manifestMu.Lock()
 	defer in.manifestMu.Unlock()
@@ -277,7 +277,7 @@ func (in *Index) reset(reason error) {
 	signal(in.resets)
 }
 
-// deleteFiles removes the manifest and all segments. The caller holds mu.
+// deleteFiles removes the manifest and all segments from disk and memory, and marks the index as reset. The caller holds mu.
 func (in *Index) deleteFiles() error {
 	err := os.Remove(filepath.Join(in.config.Dir, manifestFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -349,7 +349,7 @@ func (in *Index) Close() error {
 	return err
 }
 
-// isFlushedWithLock is isFlushed for a caller that does not hold mu.
+// isFlushedWithLock reports whether everything in the index has been written to disk. Unlike isFlushed, it takes mu itself.
 func (in *Index) isFlushedWithLock() bool {
 	in.mu.RLock()
 	defer in.mu.RUnlock()

@@ -72,8 +72,8 @@ func (m *matcher) candidates(word spellings, allowPrefix bool) (all []candidate)
 	return all
 }
 
-// intersectWords counts for each document how many of the words it contains, starting with the rarest, and reports whether any contains
-// them all.
+// intersectWords reports whether any document that matched the earlier clauses contains all the words. It checks the rarest word first,
+// and overwrites m.wordsFound with each document's count of words found and m.docs with postings.
 func (m *matcher) intersectWords(words [][]candidate) (bool, error) {
 	m.wordsFound = zeroed(m.wordsFound, len(m.matched))
 	rarest := slices.SortedFunc(slices.Values(words), func(a, b []candidate) int { return cmp.Compare(postingsSize(a), postingsSize(b)) })

@@ -130,7 +130,7 @@ func newSealedFile(file *os.File, sealer *sealer) (*sealedFile, error) {
 
 func (f *sealedFile) close() error { return f.file.Close() }
 
-// read appends length bytes of content, starting at offset from, to a buffer.
+// read appends length bytes of content, starting at offset from, to into and returns the result. It caches the last chunk that it read.
 func (f *sealedFile) read(into []byte, from int64, length int) ([]byte, error) {
 	if from < 0 || length < 0 || from+int64(length) > f.size {
 		return nil, errDamaged

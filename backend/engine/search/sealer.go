@@ -30,7 +30,8 @@ func newSalt() []byte {
 	return salt
 }
 
-// newSealer returns the sealer of the file with this salt. Each file has its own derived key, so chunk numbers can serve as nonces.
+// newSealer returns the sealer that encrypts the chunks of the file with this salt, or only checksums them if key is nil. Each file has
+// its own derived key, so chunk numbers can serve as nonces.
 func newSealer(key, salt []byte) (*sealer, error) {
 	if key == nil {
 		return &sealer{checksumSeed: crc32.Checksum(salt, castagnoli)}, nil
@@ -67,7 +68,8 @@ func chunkNonce(number int64, last bool) [12]byte {
 	return nonce
 }
 
-// seal appends a sealed chunk to a buffer.
+// seal appends content to the buffer to, encrypted or, without a key, followed by a checksum, and returns the buffer. The chunk's number
+// and whether it is the file's last form the nonce.
 func (s *sealer) seal(to, content []byte, number int64, last bool) []byte {
 	nonce := chunkNonce(number, last)
 	if s.cipher != nil {

@@ -105,8 +105,8 @@ func (s *Store) appendLoop() {
 	}
 }
 
-// collectRequests drains the requests that queued up during the previous write and splits them by size, so that interactive saves are
-// written before the bulk saves of an import or the system.
+// collectRequests drains the requests that queued up during the previous write and returns them, with first, split by their number of
+// edits, so that interactive saves (small) are written before the bulk saves of an import or the system (large).
 func (s *Store) collectRequests(first *appendRequest) (small, large []*appendRequest) {
 	sort := func(r *appendRequest) {
 		if len(r.drafts) < bulkSaveEdits {
@@ -303,7 +303,7 @@ func (r *appendRequest) addEdit(e *record.Edit, at int) {
 	r.save.edits, r.save.headers = append(r.save.edits, entry), append(r.save.headers, e.Header)
 }
 
-// now returns a stamp later than every commit in this store, even if the wall clock is behind.
+// now advances the store's hybrid clock and returns a stamp later than every commit in this store, even if the wall clock is behind.
 func (s *Store) now() clock.Stamp {
 	at := s.hybrid.Load().Now()
 	if floor := s.newestCommitTime(); at <= floor {

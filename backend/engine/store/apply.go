@@ -174,7 +174,8 @@ func newApplier(s *Store, r *reader, entries []record.Entry, frontier record.Fro
 	}
 }
 
-// run computes the rows of all entries. It returns false if an entry does not follow its predecessor.
+// run applies the outcomes of all entries to the pending update a.update, with the new record states, sequences and frontier. It commits
+// nothing, and returns false if an entry does not follow its predecessor.
 func (a *applier) run(ctx context.Context, decoded []decision) (bool, error) {
 	a.matchTentativeEdits(decoded)
 	err := parallel(ctx, len(decoded), func(i int) error { return decoded[i].decodeEdit() })
@@ -371,7 +372,8 @@ func (a *applier) quarantineEdits(edits []*record.Edit) error {
 	return nil
 }
 
-// loadRecord returns the working copy of a committed record, reading it on first use.
+// loadRecord returns the working copy of a committed record, reading it and adding it to the applier's records on first use. Its state is
+// nil if the record does not exist yet.
 func (a *applier) loadRecord(id record.ID) (*workingRecord, error) {
 	if w := a.states[id]; w != nil {
 		return w, nil

@@ -52,7 +52,8 @@ func hasConflict(s *record.State) bool {
 	return false
 }
 
-// writeHistory adds the outcome's history rows. It must run before the records are updated.
+// writeHistory adds the outcome's history rows to the update and lists the edit's records as changed. It must run before the records are
+// updated.
 func (a *applier) writeHistory(d *decision) error {
 	var failed error
 	before := func(id record.ID) *record.State {

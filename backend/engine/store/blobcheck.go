@@ -137,7 +137,8 @@ func (b *Blobs) Damaged() (int, error) {
 	return len(paths), err
 }
 
-// ListDamaged returns the blobs that Damaged counts. Verify does not see them, because they have been moved aside.
+// ListDamaged returns the blobs that failed their check and have not been replaced. Verify does not see them, because they have been moved
+// aside.
 func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
 	paths, err := b.damagedPaths()
 	if err != nil || len(paths) == 0 {

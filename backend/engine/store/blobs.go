@@ -218,7 +218,8 @@ func (b *Blobs) notFoundError(err error) error {
 	return folderFault(err, "store.Blobs", b.folder)
 }
 
-// Partial returns the number of bytes received so far of an unfinished download.
+// Partial returns the number of bytes received so far of an unfinished download. It first repairs and registers a partial file that an
+// earlier run left.
 func (b *Blobs) Partial(h record.Hash) int64 {
 	d := b.findDownload(h)
 	d.mu.Lock()
@@ -226,7 +227,8 @@ func (b *Blobs) Partial(h record.Hash) int64 {
 	return d.size
 }
 
-// findDownload returns the state of a download, recovering it from disk if an earlier run started it.
+// findDownload returns the state of a blob's download. One that an earlier run started is recovered from disk and registered in b; if
+// there is none, it returns an empty state without registering it.
 func (b *Blobs) findDownload(h record.Hash) *partialFile {
 	b.mu.Lock()
 	defer b.mu.Unlock()

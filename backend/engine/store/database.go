@@ -78,8 +78,8 @@ func openDatabase(cfg *Config, folder string) (*database, error) {
 	return db, nil
 }
 
-// openBadger opens Badger after checking the tables, if the options ask for that. It reports damage, including panics, as
-// fault.Corrupt.
+// openBadger deletes empty log files and opens Badger. If the options ask for table verification, it first adopts orphaned tables and
+// checks all tables. It reports damage, including panics, as fault.Corrupt.
 func openBadger(o badger.Options) (db *database, err error) {
 	defer func() {
 		if p := recover(); p != nil { // Badger panics on some kinds of damage
@@ -157,8 +157,8 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 	return o
 }
 
-// openFault classifies an error from opening Badger. Only real damage may be reported as corrupt, because that causes the folder to be
-// moved aside.
+// openFault converts an error from opening Badger into a wrong-key, folder or corrupt-database fault. Only real damage may be reported as
+// corrupt, because that causes the folder to be moved aside.
 func openFault(err error, folder string) error {
 	var number syscall.Errno
 	switch {
@@ -231,7 +231,8 @@ func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error
 // errStop ends a scan early without an error.
 var errStop = errors.New("stop")
 
-// scanFrom is scan starting at the first key that is not less than from. f may return errStop to end the scan without an error.
+// scanFrom calls f with each key that has the prefix and its value, in order, starting at the first key that is not less than from. f may
+// return errStop to end the scan without an error.
 func scanFrom(txn *badger.Txn, prefix, from []byte, f func(key, value []byte) error) error {
 	// Prefetching is off: it starts a goroutine per row, although the value is nearly always stored next to its key.
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
@@ -251,7 +252,8 @@ func scanFrom(txn *badger.Txn, prefix, from []byte, f func(key, value []byte) er
 	return nil
 }
 
-// scanKeys is scan without the values.
+// scanKeys calls f with each key that has the prefix, in order, without reading values. f may return errStop to end the scan without an
+// error.
 func scanKeys(txn *badger.Txn, prefix []byte, f func(key []byte) error) error {
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
@@ -389,8 +391,8 @@ func (db *database) prepareRedo(rows []Row) error {
 	return db.transact([]Row{{[]byte{famRedo}, binary.BigEndian.AppendUint32(nil, uint32(n))}})
 }
 
-// redo writes the rows of a large set if its marker exists, and then deletes the redo rows, including those without a marker. It is
-// idempotent.
+// redo completes a write that was too large for one transaction and was staged as redo rows. It applies them if their commit marker
+// exists, and deletes them in any case. It is idempotent.
 func (db *database) redo() error {
 	count, err := db.redoCount()
 	if err != nil {
@@ -404,7 +406,8 @@ func (db *database) redo() error {
 	return db.dropRedo()
 }
 
-// redoCount returns the number of redo rows that the marker announces, or 0 if there is no marker.
+// redoCount returns the number of stored batches (redo rows) of an unfinished write that was too large for one transaction, or 0 if no
+// marker announces such a write.
 func (db *database) redoCount() (count int, err error) {
 	err = db.View(func(txn *badger.Txn) error {
 		marker, err := get(txn, []byte{famRedo})

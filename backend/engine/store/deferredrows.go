@@ -77,8 +77,8 @@ func (s *Store) deferEditRow(e *record.Edit) {
 	})
 }
 
-// flushDeferred writes the buffered rows in as many transactions as needed. If the disk is full it keeps them and returns nil. The
-// caller holds writing.
+// flushDeferred writes the buffered rows in as many transactions as needed and empties the buffer. If the disk is full it keeps them and
+// returns nil. The caller holds writing.
 func (s *Store) flushDeferred() error {
 	if len(s.deferred.rows) == 0 {
 		return nil

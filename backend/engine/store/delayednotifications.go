@@ -60,7 +60,8 @@ func (n *delayedNotifications) remove(ids []record.ID) {
 	}
 }
 
-// publishDelayedLoop periodically publishes delayed records that are still uncommitted, and exits when none are left.
+// publishDelayedLoop periodically notifies subscribers of edited records whose notification was delayed and that are still uncommitted.
+// It exits when none are left or the store closes.
 func (s *Store) publishDelayedLoop() {
 	tick := time.NewTicker(notificationDelay)
 	defer tick.Stop()

@@ -81,8 +81,8 @@ const (
 	tableSuffix  = ".sst"
 )
 
-// needsExplicitSync reports whether Badger leaves syncing a file to the operating system. On macOS Badger syncs, but does not flush the
-// drive's cache.
+// needsExplicitSync reports whether Badger leaves syncing a file to the operating system; active marks the log file that Badger is still
+// writing. On macOS Badger syncs, but does not flush the drive's cache.
 func needsExplicitSync(name string, active bool) bool {
 	switch filepath.Ext(name) {
 	case logSuffix:

@@ -65,7 +65,7 @@ func (Disk) ReadDir(name string) ([]fs.DirEntry, error) { return os.ReadDir(name
 // MkdirAll is os.MkdirAll.
 func (Disk) MkdirAll(name string, perm fs.FileMode) error { return os.MkdirAll(name, perm) }
 
-// SyncFolder is diskfile.SyncFolder.
+// SyncFolder flushes a folder's entries to disk, so that files created or renamed in it survive a crash.
 func (Disk) SyncFolder(name string) error { return diskfile.SyncFolder(name) }
 
 // FreeBytes returns the space available to this user on the disk that holds name.

@@ -158,7 +158,8 @@ type save struct {
 // errUncertain marks a failed append whose bytes could not be rolled back.
 var errUncertain = errors.New("the journal could not be truncated")
 
-// rollBack truncates what a failed append wrote. If that fails too, the segment is abandoned and the next append starts a new one.
+// rollBack truncates what a failed append wrote and returns cause, the append's error. If truncating fails too, it closes the segment,
+// so that the next append starts a new one, and adds errUncertain to the result.
 func (j *journal) rollBack(g *segment, cause error) error {
 	j.fileBytes = g.bytes
 	err := j.file.Truncate(g.bytes)

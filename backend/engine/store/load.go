@@ -160,8 +160,8 @@ func decodeTentative(value []byte) (*record.Edit, error) {
 	return record.Open(sealed)
 }
 
-// setTentative replaces the tentative set with edits, which must be distinct but may be in any order. Edits that follow a gap in their
-// incarnation cannot be sent to anyone, so they are left out until the missing ones return.
+// setTentative replaces the tentative set with edits, which must be distinct and which it sorts in place. Edits that follow a gap in their
+// incarnation cannot be sent to anyone, so they are left out until the missing ones return; the gap is logged and reported as damage.
 func (s *Store) setTentative(edits []*record.Edit) {
 	slices.SortFunc(edits, func(a, b *record.Edit) int {
 		return cmp.Or(cmp.Compare(a.Space, b.Space), a.ID.Compare(b.ID))
@@ -323,8 +323,8 @@ func (s *Store) lastHeld(space record.Space, i record.Incarnation) (uint64, reco
 	return c.Sequence, c.Hash
 }
 
-// lastContiguous is like lastHeld but ignores tentative edits after a gap, which a damaged database can leave, so that peers send the
-// missing edits again.
+// lastContiguous returns the sequence number and hash of an incarnation's last stored edit. It ignores tentative edits after a gap, which
+// a damaged database can leave, so that peers send the missing edits again.
 func (s *Store) lastContiguous(space record.Space, i record.Incarnation) (uint64, record.Hash) {
 	c := s.committedSequence(space, i)
 	if tail := s.pending.tails[spaceIncarnation{space, i}]; len(tail) > 0 && tail[0].ID.Sequence <= c.Sequence+1 {

@@ -22,7 +22,8 @@ type missingIndex struct {
 	revision uint64 // goes up with every change
 }
 
-// Wanted returns up to maxCount sorted hashes of the blobs that stored edits reference but that are not on this device.
+// Wanted returns up to maxCount sorted hashes of the blobs that stored edits reference but that are not on this device. It first builds
+// the index of missing blobs if necessary.
 func (b *Blobs) Wanted(maxCount int) []record.Hash {
 	b.store.buildMissingIndex()
 	b.mu.Lock()
@@ -31,7 +32,8 @@ func (b *Blobs) Wanted(maxCount int) []record.Hash {
 	return all[:min(len(all), max(maxCount, 0))]
 }
 
-// Missing returns all missing blobs, in no particular order, and a revision that changes whenever the list does.
+// Missing returns the blobs that edits refer to but this device lacks, in no particular order, and a revision that changes whenever the
+// list does. It first builds the index of missing blobs if necessary.
 func (b *Blobs) Missing() ([]BlobRef, uint64) {
 	b.store.buildMissingIndex()
 	b.mu.Lock()
@@ -43,7 +45,7 @@ func (b *Blobs) Missing() ([]BlobRef, uint64) {
 	return all, b.index.revision
 }
 
-// MissingRevision returns the revision of Missing without the list.
+// MissingRevision returns the revision number of the list of missing blobs, without the list. It builds the index of them if necessary.
 func (b *Blobs) MissingRevision() uint64 {
 	b.store.buildMissingIndex()
 	b.mu.Lock()
@@ -169,7 +171,7 @@ func (b *Blobs) addMissingLocked(blob BlobRef) {
 	}
 }
 
-// addMissing adds the blobs of a new edit to the index, if it has been built.
+// addMissing adds those blobs of a new edit that this device lacks to the index of missing blobs, if that has been built.
 func (b *Blobs) addMissing(refs []BlobRef) {
 	if len(refs) == 0 {
 		return

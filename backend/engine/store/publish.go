@@ -73,7 +73,8 @@ func (s *Store) failSaves(saves []*appendRequest, published bool, err error) {
 	}
 }
 
-// retractSaves undoes publishSaves, except for edits that have been committed in the meantime.
+// retractSaves undoes publishSaves after a failed save: it removes the saves' tentative edits from memory and the database, except those
+// that have been committed in the meantime.
 func (s *Store) retractSaves(saves []*appendRequest) {
 	s.writing.Lock()
 	defer s.writing.Unlock()

@@ -27,7 +27,8 @@ func (s *Store) reader() (*reader, error) {
 	return s.readerLocked()
 }
 
-// readerLocked is reader for a caller that holds mu, and so sees memory and database at the same instant.
+// readerLocked opens a read transaction on the database, which the caller must close, or fails if the store is closed. The caller holds
+// mu, and so sees memory and database at the same instant.
 func (s *Store) readerLocked() (*reader, error) {
 	if s.closed {
 		return nil, errClosed
@@ -97,7 +98,8 @@ func (s *Store) setSpaceHint(id record.ID, space record.Space) {
 	s.spaceHints[id] = space
 }
 
-// findCommitted searches the spaces for a committed record and returns nil if there is none.
+// findCommitted searches the spaces in order for a committed record and returns nil if there is none. If the record is not in the first
+// space, it remembers its space as a hint for the next lookup.
 func (s *Store) findCommitted(r *reader, spaces []record.Space, id record.ID) (*record.State, error) {
 	for i, space := range spaces {
 		state, err := r.state(space, id)

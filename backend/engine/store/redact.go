@@ -32,7 +32,7 @@ type redactions struct {
 // redactedCommitsMax limits the commits of one redaction, because its outcome carries their chain hashes.
 const redactedCommitsMax = 2000
 
-// loadRedactions reads the rows of all redactions. The caller holds mu.
+// loadRedactions reads all permanent erasures into s.redactions, and tells the blob store which blobs they erased. The caller holds mu.
 func (s *Store) loadRedactions(txn *badger.Txn) error {
 	all := redactions{last: map[record.Space]uint64{}, blobs: map[record.Hash]bool{}}
 	err := scan(txn, []byte{famRedacted}, func(key, value []byte) error {
@@ -75,8 +75,8 @@ func (s *Store) Redactions() int {
 }
 
 // PlanRedaction fills r.Commits with the commits that contain the data to erase and, if the log is complete, the chain hashes before
-// and after each. It fails with fault.Invalid if there are too many commits for one redaction. The leader calls it on the committed
-// state.
+// and after each, caching chain checkpoints on the way. It fails with fault.Invalid if there are too many commits for one redaction. The
+// leader calls it on the committed state.
 func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record.Redaction) error {
 	const op = "store.Redactable"
 	at, err := s.reader()
@@ -180,7 +180,8 @@ func (a *applier) redact(o *record.Outcome) error {
 	return a.update.set.putEncoded(numberKey(famRedacted, space, o.Commit), &row)
 }
 
-// replaceWithStub removes the content of one commit in the log and adds the ids of its edits to affectedEdits.
+// replaceWithStub adds to the pending update the removal of one commit's content from the log. It adds that commit's edit, and the edits in
+// its history rows for the record id, to affectedEdits.
 func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, affectedEdits map[record.EditID]bool) error {
 	space := a.entry.Space
 	raw, err := a.reader.get("store.Apply", historyKey(space, id, c.Number))
@@ -250,7 +251,8 @@ func checkRedactionEntries(entries []record.Entry, decoded []decision) (redacts 
 	return redacts, nil
 }
 
-// applyOneByOne is ApplyRun with a separate write for each entry.
+// applyOneByOne applies committed entries to the store with a separate write for each, and saves the Raft position at with the last. It
+// stops and returns false at the first entry that fails or does not apply; the earlier ones stay applied.
 func (s *Store) applyOneByOne(ctx context.Context, entries []record.Entry, at RaftPosition) (bool, error) {
 	for i := range entries {
 		position := RaftPosition{}
@@ -360,7 +362,7 @@ func (s *Store) purgedCount() (int, error) {
 	return int(binary.BigEndian.Uint64(raw)), nil
 }
 
-// CommitsWithRedacted is like Commits but also returns redacted commits.
+// CommitsWithRedacted returns a space's commits from number from onwards, limited by maxBytes. Unlike Commits, it includes redacted ones.
 func (s *Store) CommitsWithRedacted(space record.Space, from uint64, maxBytes int) ([]Commit, error) {
 	return s.readCommits(space, from, maxBytes, true)
 }

@@ -88,7 +88,7 @@ type rowCopier struct {
 	bytes     int
 }
 
-// put queues a copy of the row, so the caller may reuse key and value.
+// put queues a copy of the row, so the caller may reuse key and value, and writes the queue to the new database when it is full.
 func (c *rowCopier) put(key, value []byte) error {
 	c.rows = append(c.rows, Row{bytes.Clone(key), append([]byte{}, value...)})
 	if c.bytes += len(key) + len(value) + 32; c.bytes < txnBytesMax/2 && len(c.rows) < txnRowsMax {
@@ -202,7 +202,7 @@ func (i *SpaceImport) checkExtendsLocalHistory() error {
 	})
 }
 
-// copyOwnCommits preserves this device's commits from the space's log, which is about to be replaced.
+// copyOwnCommits writes a copy of this device's commits in a space's log through w, so that they survive the replacement of that log.
 func (s *Store) copyOwnCommits(w *rowCopier, space record.Space) error {
 	own := append(spaceKey(famEdit, space), s.device[:]...)
 	return s.db.view("store.ImportSpace", func(txn *badger.Txn) error {

@@ -187,7 +187,7 @@ func (d *digestCheck) verify() error {
 	return nil
 }
 
-// copyLocalRows copies the rows of localFamilies to the new database. The caller holds writing.
+// copyLocalRows copies the rows that a restore carries over (localFamilies) to the new database. The caller holds the writing lock.
 func (s *Store) copyLocalRows(fresh *database) error {
 	w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
 	err := s.db.view("store.Restore", func(txn *badger.Txn) error {

@@ -56,8 +56,9 @@ func (s *Store) noteMissingOwnEdit(set *writeSet, at clock.Stamp) {
 	}
 }
 
-// detectRollback calls noteMissingOwnEdit for this device's edits that are in an imported state, read through r, but not in this
-// replica. It skips a space without local commits, which the device is joining or rejoining. The caller holds writing and commits set.
+// detectRollback records in set that this device was rolled back if an imported state, read through r, has edits of its own that this
+// replica lacks. It skips a space without local commits, which the device is joining or rejoining. The caller holds writing and
+// commits set.
 func (s *Store) detectRollback(r *reader, set *writeSet, space record.Space) error {
 	if s.Frontier(space).Commit == 0 {
 		return nil

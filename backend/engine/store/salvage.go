@@ -28,7 +28,8 @@ type salvage struct {
 	db    *database
 }
 
-// openSalvage opens a damaged folder for reading. It returns nil if the folder cannot be opened at all.
+// openSalvage prepares the files of a damaged database folder (see prepareForSalvage) and opens it so that its rows can be read. It logs a
+// warning and returns nil if the folder cannot be opened at all.
 func (s *Store) openSalvage(folder string) *salvage {
 	o := databaseOptions(&s.cfg, folder).WithNumCompactors(0).WithChecksumVerificationMode(options.OnBlockRead)
 	var db *database
@@ -80,7 +81,8 @@ func (s *salvage) scan(prefix []byte, f func(key, value []byte) error) (err erro
 	return scan(txn, prefix, f)
 }
 
-// replayCommits applies the unbroken start of each space's log to the new database.
+// replayCommits applies the unbroken start of each space's damaged log to the new database, and records in the store's health the last
+// commit that each space had before the damage. Errors are only logged.
 func (s *salvage) replayCommits(ctx context.Context) {
 	w := logReplayer{store: s.store, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{}}
 	err := s.scan([]byte{famFrontier}, func(_, value []byte) error {
@@ -201,7 +203,8 @@ func beginSalvage(dir, aside string) error {
 	return diskfile.ReplaceWithBackup(filepath.Join(dir, salvageName), []byte(aside+"\n"), fileMode)
 }
 
-// interruptedSalvage returns the name recorded by a beginSalvage that was not followed by endSalvage, or "".
+// interruptedSalvage returns the name of the damaged database whose salvage began but never finished, or "". It reads a marker file in
+// dir, and repairs that file from its backup copy if necessary.
 func interruptedSalvage(dir string) (string, error) {
 	path := filepath.Join(dir, salvageName)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {

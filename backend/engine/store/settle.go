@@ -25,7 +25,7 @@ func (s *Store) Settle(ctx context.Context) error {
 	return nil
 }
 
-// runPendingWork runs the appender's background work until none is left; reissuing edits may trigger more.
+// runPendingWork reissues lost edits and trims the journal, each if it was signalled, until no signal is pending.
 func (s *Store) runPendingWork() {
 	for {
 		select {

@@ -325,7 +325,8 @@ func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	return s.dropSpace(ctx, space)
 }
 
-// AbandonImports calls AbandonImport for every space. It is for a device to which no peer can send the rest.
+// AbandonImports discards the interrupted first import of every space; see AbandonImport. It is for a device to which no peer can send
+// the rest.
 func (s *Store) AbandonImports(ctx context.Context) error {
 	s.mu.RLock()
 	importing := slices.Sorted(maps.Keys(s.imports))

@@ -115,7 +115,7 @@ func (s *Subscription) takeBacklog() (ChangeSet, bool) {
 	return set, found
 }
 
-// run sends the backlog at the subscriber's pace.
+// run sends the backlog of change sets at the subscriber's pace until the subscription ends, and then closes its channel.
 func (s *Subscription) run() {
 	defer close(s.out)
 	for {

@@ -50,7 +50,7 @@ func (b *Blobs) dropOldUploads() error {
 	return nil
 }
 
-// findUpload returns the state of an upload, without registering one that has no file yet. If an earlier run started it, the last chunk
+// findUpload returns the state of an upload, and registers it in b.uploads if it has a file. If an earlier run started it, the last chunk
 // may be torn and there is no hash to check, so that chunk is truncated and must be sent again.
 func (b *Blobs) findUpload(id record.ID) *partialFile {
 	b.mu.Lock()
@@ -69,7 +69,8 @@ func (b *Blobs) findUpload(id record.ID) *partialFile {
 	return d
 }
 
-// UploadedBytes returns the number of bytes received so far for the upload id.
+// UploadedBytes returns the number of bytes received so far for the upload id. If an earlier run began the upload, the first call
+// registers it and truncates its last chunk, which may be torn.
 func (b *Blobs) UploadedBytes(id record.ID) int64 {
 	d := b.findUpload(id)
 	d.mu.Lock()
@@ -189,7 +190,7 @@ func closeIfOpen(f *os.File) error {
 	return f.Close()
 }
 
-// hashUpload returns an upload's hash, reading the file only if there is no running hash.
+// hashUpload returns an upload's hash. If d has no running hash, it reads the file at path and keeps the resulting hash state in d.
 func (b *Blobs) hashUpload(ctx context.Context, d *partialFile, path string, size int64) (record.Hash, error) {
 	if d.sum == nil {
 		d.sum = sha256.New()
@@ -228,6 +229,7 @@ func (b *Blobs) removeUpload(id record.ID) error {
 	return nil
 }
 
+// errBlobTooLarge returns the fault.Invalid error for a file that exceeds limit.BlobBytesMax.
 func errBlobTooLarge(op string) error {
 	return fault.New(
 		fault.Invalid, op,

@@ -61,7 +61,7 @@ type verifiedTables struct {
 	current  map[uint64]fileChecksum
 }
 
-// readVerifiedTables loads the list saved by the previous start. An unreadable list counts as empty.
+// readVerifiedTables loads the checksums of the database table files that the previous start verified. An unreadable list counts as empty.
 func readVerifiedTables(folder string) *verifiedTables {
 	p := &verifiedTables{folder: folder, current: map[uint64]fileChecksum{}}
 	raw, err := os.ReadFile(filepath.Join(folder, verifiedTablesName))
@@ -102,7 +102,7 @@ func (t *verifiedTables) carryOver(id uint64) bool {
 	return known
 }
 
-// save writes the list for the next start, if it changed.
+// save writes the checksums of the verified database table files for the next start, if they changed.
 func (t *verifiedTables) save() error {
 	if maps.Equal(t.previous, t.current) {
 		return nil

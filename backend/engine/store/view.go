@@ -48,7 +48,8 @@ func (s *Store) CommittedIn(space record.Space, id record.ID) (*record.State, er
 // viewsMax limits the cached views of records with tentative edits. The cache is cleared when it is full.
 const viewsMax = 10_000
 
-// View returns a record with the tentative edits folded in; nil, nil for an unknown record. The state is shared: never change it.
+// View returns a record with the tentative edits folded in, and caches that result; nil, nil for an unknown record. The state is shared:
+// never change it.
 func (s *Store) View(id record.ID) (*record.State, error) {
 	s.mu.RLock()
 	if cached := s.views[id]; cached != nil && !s.closed {
@@ -206,7 +207,7 @@ func (s *viewScan) firstError() error {
 	return s.err
 }
 
-// readRows sends the record rows of all spaces to the decoders in batches.
+// readRows sends the record rows of all spaces to the decoders in batches, and then closes the channel. A read error fails the scan.
 func (s *viewScan) readRows() {
 	defer close(s.rows)
 	var batch []Row

@@ -50,8 +50,8 @@ func New(d Definition) (*Machine, error) {
 	return m, nil
 }
 
-// For returns the workflow for one record, without the transitions whose conditions it does not meet. value returns the record's value
-// for a field.
+// For returns the workflow for one record, without the transitions whose conditions it does not meet, and caches that variant in m.
+// value returns the record's value for a field.
 func (m *Machine) For(value func(field string) string) *Machine {
 	if len(m.conditional) == 0 {
 		return m

@@ -205,7 +205,7 @@ func (r Row) set(field, value string) {
 	}
 }
 
-// setUnlessPlaceholder is set, but ignores manufacturers' placeholders such as "To Be Filled By O.E.M.".
+// setUnlessPlaceholder sets a field of the row, unless the value is a manufacturer's placeholder such as "To Be Filled By O.E.M.".
 func (r Row) setUnlessPlaceholder(field, value string) {
 	if !vocabulary.IsPlaceholder(field, value) {
 		r.set(field, value)

@@ -32,7 +32,8 @@ func parseMoment(text string, zone, dateZone *time.Location) (m moment, valid bo
 	return moment{local: local, zone: zone}, err == nil
 }
 
-// momentOf reads one value of a property, in the zone that its TZID parameter names.
+// momentOf parses one date or time of a property, in the zone that its TZID parameter names or else the file's default zone, and reports
+// whether it is valid. It caches the zone in f, and notes an unknown one in f.unknownZone.
 func (f *file) momentOf(property *ics.IANAProperty, value string) (m moment, valid bool) {
 	zone := f.defaultZone
 	if id := property.ICalParameters[string(ics.ParameterTzid)]; len(id) > 0 {

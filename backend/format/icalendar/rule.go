@@ -56,9 +56,9 @@ func parseRule(text string, first moment) (rule, error) {
 	return r, nil
 }
 
-// expandRule lists the starts that an RRULE generates up to a day past horizon. It returns errRule for an invalid or impossible rule, and
-// errTooMany once the whole file has generated more than occurrencesMax. It works on local times written as UTC, because the library gets
-// the hours around a clock change wrong.
+// expandRule lists the starts that an RRULE generates up to a day past horizon, and counts them in f.generated. It returns errRule for an
+// invalid or impossible rule, and errTooMany once that count exceeds occurrencesMax. It works on local times written as UTC, because the
+// library gets the hours around a clock change wrong.
 func (f *file) expandRule(text string, first moment, horizon time.Time) (starts []moment, err error) {
 	defer func() {
 		if recover() != nil { // the library reads beyond its tables for the 53rd Sunday of a month, and in the year 0

@@ -129,8 +129,8 @@ func (f *file) occurrences(s series, horizon time.Time) ([]occurrence, error) {
 	return all, nil
 }
 
-// scheduled returns, by slot, the occurrences that the master's DTSTART, RRULE and RDATE properties generate, following rules up to
-// horizon. It returns nil for a series without a master, and fault.Invalid if a rule is unsupported or the file has too many occurrences.
+// scheduled returns, by original local start, the occurrences that the master's DTSTART, RRULE and RDATE generate up to horizon, or nil
+// without a master. Repetitions count towards the file's limit; exceeding it, or an unsupported rule, is fault.Invalid.
 func (f *file) scheduled(s series, horizon time.Time) (map[time.Time]occurrence, error) {
 	master := s.master
 	if master == nil {

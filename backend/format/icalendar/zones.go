@@ -109,7 +109,8 @@ func utcOffset(text string) (seconds int, valid bool) {
 	return 0, false
 }
 
-// zoneOf encodes transitions as TZif version 2 (RFC 8536), the only form in which package time accepts a zone with several offsets.
+// zoneOf builds a time zone from transitions, which it sorts in place, or returns nil if there are none or they are unusable. It goes
+// through TZif version 2 (RFC 8536), the only form in which package time accepts a zone with several offsets.
 func zoneOf(name string, transitions []transition) *time.Location {
 	if len(transitions) == 0 {
 		return nil

@@ -46,7 +46,7 @@ func textOf(part *enmime.Part, placeholders map[string]string) string {
 	return plain
 }
 
-// contentOf returns the decoded text of a part. Scripts send UTF-8 without saying so, which the parser has then read as Windows-1252.
+// contentOf returns the text of a part as UTF-8. It repairs undeclared UTF-8, which the parser has misread as Windows-1252.
 func contentOf(part *enmime.Part) string {
 	if !strings.EqualFold(part.Charset, "utf-8") {
 		if sent, err := charmap.Windows1252.NewEncoder().Bytes(part.Content); err == nil && utf8.Valid(sent) {

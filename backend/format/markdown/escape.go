@@ -42,7 +42,8 @@ func Link(label, address string) string {
 	return "[" + escapeInline(label, true) + "](" + destination.Replace(address) + ")"
 }
 
-// escapeAroundAddresses leaves web addresses intact, because a backslash would cut the link short. Where needed it makes them autolinks.
+// escapeAroundAddresses escapes the inline Markdown characters of a line, but leaves web addresses intact, because a backslash would cut
+// the link short. Where needed it makes them autolinks.
 func escapeAroundAddresses(line string) string {
 	var out strings.Builder
 	done := 0

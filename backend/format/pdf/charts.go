@@ -8,7 +8,7 @@ import (
 // Tile is a metric shown in large type, with a label above it and a note below.
 type Tile struct{ Label, Value, Below string }
 
-// Tiles writes tiles three to a row.
+// Tiles draws shaded tiles, three to a row, each with a label, a large value and a line of text below it.
 func (d *Document) Tiles(tiles []Tile) {
 	const across, height, inset = 3, 21.0, 3.0
 	width := (d.availableWidth() - (across-1)*blockGap) / across

@@ -57,8 +57,8 @@ type segment struct {
 	family string // "" means the run's own font
 }
 
-// splitByFont splits a text into segments by the font that each needs. A character that no font has becomes a box and is reported at
-// the end of the document.
+// splitByFont splits a text into segments, in visual order, by the font that each needs. A character that no font has becomes a box and is
+// recorded for a note at the end of the document.
 func (d *Document) splitByFont(text string, style face) []segment {
 	text = printable(text)
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxLatin1 }) {

@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-// openText opens a text file: delimited text such as CSV, or JSON.
+// openText opens a text file as a table: delimited text such as CSV, or JSON. If the encoding or separator is unclear, it returns a table
+// with Question set and no rows.
 func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if size > FileBytesMax {
 		return nil, tooLargeError(FileBytesMax)
@@ -37,7 +38,8 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	return t, t.readHeadings(rows)
 }
 
-// findEncoding validates the given encoding, or detects it by reading the whole file. If it is ambiguous, it sets t.Question instead.
+// findEncoding validates t.Encoding or, if that is empty, detects it from the whole file and sets it. If the encoding is ambiguous, it sets
+// t.Question instead.
 func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {

@@ -50,7 +50,8 @@ type byteStats struct {
 	run        int // length of the current run of non-ASCII bytes
 }
 
-// scanBytes reads the whole file, because a single character at its end may reveal the encoding.
+// scanBytes collects the byte statistics from which a file's encoding is detected. It reads the whole file, because a single character at
+// its end may reveal the encoding.
 func scanBytes(from io.Reader) (*byteStats, error) {
 	stats := &byteStats{utf8: true}
 	buffer := make([]byte, 64<<10)
@@ -120,8 +121,8 @@ var western = func() (is [256]bool) {
 // nonASCIIRunMin is a number of consecutive non-ASCII letters that no Western European word has.
 const nonASCIIRunMin = 4
 
-// checkWestern marks the file as doubtful if a byte, or the run of non-ASCII bytes that it extends, is unlikely in Western European
-// text.
+// checkWestern tracks the current run of non-ASCII bytes, and marks the file as doubtful if the byte b or that run is unlikely in Western
+// European text.
 func (s *byteStats) checkWestern(b byte) {
 	if b < utf8.RuneSelf {
 		s.run = 0

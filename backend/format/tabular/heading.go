@@ -44,7 +44,7 @@ func trimmedWidth(cells []string) int {
 	return n
 }
 
-// readHeadings finds the heading row and prepares to read the rows below it.
+// readHeadings finds the heading row, stores the headings and any text above them in t, and prepares to read the rows below it.
 func (t *Table) readHeadings(from rowReader) error {
 	var head []Row
 	for len(head) < headRows {

@@ -139,7 +139,8 @@ func (c *lineCounter) Read(into []byte) (int, error) {
 	return n, err
 }
 
-// lineAt returns the line of a byte offset. Offsets must not decrease between calls.
+// lineAt advances the counter to a byte offset, discarding the line breaks before it, and returns its line. Offsets must not decrease
+// between calls.
 func (c *lineCounter) lineAt(offset int64) int {
 	for len(c.breaks) > 0 && c.breaks[0] < offset {
 		c.breaks = c.breaks[1:]
@@ -201,7 +202,8 @@ func (o *objectReader) syntaxError(err error) error {
 	)
 }
 
-// readObject returns the members of the next object in their written order, or io.EOF at the end of the list.
+// readObject consumes the next object and returns its members in their written order and the line on which it starts, or io.EOF at the end
+// of the list.
 func (o *objectReader) readObject() (members []member, line int, err error) {
 	if !o.decoder.More() {
 		return nil, 0, io.EOF

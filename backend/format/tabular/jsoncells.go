@@ -71,7 +71,7 @@ func listCells(name string, list []any) (cells []objectCell) {
 	return cells
 }
 
-// commentCell formats a comment as Jira's CSV export does: time, author and text.
+// commentCell formats a comment as Jira's CSV export does: "time;author;text". An internal comment gets internalHeading instead of heading.
 func commentCell(heading string, comment []member, text string) objectCell {
 	if textOf(comment, internalNames) == "true" || textOf(comment, publicNames) == "false" {
 		heading = internalHeading

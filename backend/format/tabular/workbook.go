@@ -17,7 +17,8 @@ import (
 // temporary folder.
 const unpackedBytesMax = 256 << 20
 
-// openWorkbook opens the named sheet of a workbook, or the one that chooseSheet picks.
+// openWorkbook opens the named sheet of a workbook as a table, or else the one that chooseSheet picks. If the user has to choose, it
+// returns a table with Question set and no rows.
 func openWorkbook(from io.Reader, size int64, options Options) (*Table, error) {
 	if size > WorkbookBytesMax {
 		return nil, tooLargeError(WorkbookBytesMax)

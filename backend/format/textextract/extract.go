@@ -79,7 +79,8 @@ func (e *extraction) addFile(ctx context.Context, name string, content []byte, d
 	}
 }
 
-// addArchive adds the text of every file in a ZIP archive, which includes office documents.
+// addArchive adds the text of every file in a ZIP archive, which includes office documents, and marks the result as partial if one cannot
+// be read. depth is the archive's nesting level.
 func (e *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth int) {
 	for _, file := range packed.File {
 		content, err := readZipEntry(file, e.bytesLeft)

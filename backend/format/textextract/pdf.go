@@ -182,7 +182,8 @@ func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) e
 	return nil
 }
 
-// readFiles extracts the embedded files one by one, so that bytesMax is respected.
+// readFiles appends the PDF's embedded files to c.files, and marks c as partial if one is empty. It fails with io.ErrShortBuffer once
+// the files and the content already read exceed bytesMax.
 func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DOCUMENT, bytesMax int) error {
 	all, err := reader.FPDFDoc_GetAttachmentCount(&requests.FPDFDoc_GetAttachmentCount{Document: document})
 	if err != nil {

@@ -36,7 +36,8 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 	return h
 }
 
-// NewFormRequest creates Ben's request with the form of WithApprovers. It awaits approval at once.
+// NewFormRequest creates a service and Ben's request for it with the form of WithApprovers, and returns the request's id. The request
+// awaits approval at once.
 func (h *Harness) NewFormRequest() record.ID {
 	h.T.Helper()
 	service, err := h.Create(h.T.Context(), Admin, desk.Creation{
@@ -72,7 +73,8 @@ func (h *Harness) ExpectApproval(id record.ID, status string, deciders int) {
 	}
 }
 
-// NewRequest creates Ben's request without a form and submits it for approval. price is its description.
+// NewRequest creates a service and Ben's request for it without a form, submits the request for approval and returns its id. price is its
+// description.
 func (h *Harness) NewRequest(price string) record.ID {
 	h.T.Helper()
 	service, err := h.Create(

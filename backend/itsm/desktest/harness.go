@@ -104,7 +104,7 @@ func (h *Harness) View(id record.ID) (*record.State, error) {
 	return h.States[id], nil
 }
 
-// Append seals the drafts as edits of the current device and decides each at once.
+// Append seals the drafts as edits of the current device, decides each at once and stores the results in Outcomes and States.
 func (h *Harness) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	ids := make([]record.EditID, 0, len(drafts))
 	for _, draft := range drafts {
@@ -146,7 +146,7 @@ func (h *Harness) Seal(draft record.Draft) *record.Edit {
 	return edit
 }
 
-// DeviceKey returns the public key of the device with a name.
+// DeviceKey returns the public key of the device with a name. On first use it derives the key pair from the name and stores it in h.
 func (h *Harness) DeviceKey(device string) ed25519.PublicKey {
 	if h.keys[device] == nil {
 		seed := bytes.Repeat([]byte(fmt.Sprintf("%-4s", device)), 8)
@@ -201,7 +201,8 @@ var starterConfiguration = sync.OnceValues(func() (*config.Configuration, error)
 	return loaded, nil
 })
 
-// New founds the site LYO with Ana, its administrator, on the device "a", and admits Ben, a technician, on "b".
+// New returns a test harness with an in-memory desk. It founds the site LYO with Ana, its administrator, on the device "a", and admits
+// Ben, a technician, on "b".
 func New(t *testing.T) *Harness {
 	t.Helper()
 	loaded, err := starterConfiguration()

@@ -26,7 +26,7 @@ func (l Light) IsEffective() bool { return l == Green || l == Amber }
 // not mean passed.
 func WorstFirst() []Light { return []Light{Red, Unrated, Amber, Green} }
 
-// Worst returns the worst of some lights, or Unrated if there are none.
+// Worst returns the worst of the given traffic-light ratings of control effectiveness, or Unrated if there are none.
 func Worst(lights []Light) Light {
 	for _, light := range WorstFirst() {
 		if slices.Contains(lights, light) {
@@ -58,8 +58,8 @@ func VerdictOf(fails, hasData bool) Verdict {
 	return Passes
 }
 
-// LightWithUnknown is like LightOf when unknown of all records have no data. These count as failures for green and amber. Above the 10%
-// tolerance, the result is red if more than 10% of the records with data fail, and otherwise Unrated.
+// LightWithUnknown rates all records, of which some are failing and some are unknown (have no data). Counting both as failures, it returns
+// green for none and amber for up to 10%. Beyond that it is red if more than 10% of the records with data fail, and otherwise Unrated.
 func LightWithUnknown(failing, unknown, all int) Light {
 	switch light := LightOf(failing+unknown, all); {
 	case light != Red:

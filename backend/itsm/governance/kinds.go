@@ -46,7 +46,7 @@ const likeTickets = "ticket"
 
 var approverRoles = []string{"service-owner", "service-manager", "administrator"}
 
-// ownedKind adds the traits of a kind that has an owner, and numbering if it has a prefix.
+// ownedKind returns kind with a title, an owner, comments, links and the traits in more, and with numbering if it has a prefix.
 func ownedKind(kind record.Kind, more ...record.Trait) record.Kind {
 	traits := []record.Trait{trait.Titled, trait.Owned, trait.HasComments, trait.Linked}
 	if kind.Prefix != "" {

@@ -130,8 +130,8 @@ var delayReasonField = record.Definition{
 // clockSkew is how far in the future an entered time may be, because it may come from another clock.
 const clockSkew = 5 * time.Minute
 
-// BreachTransitionRefusal explains why a data breach cannot enter a state, or returns "". A report after 72 hours must give the reason
-// for the delay (GDPR, article 33 (1)).
+// BreachTransitionRefusal explains why a data breach cannot be marked as reported, or returns an empty text. The time of notification must
+// not be in the future, and one after 72 hours needs a reason for the delay (GDPR, article 33 (1)). value returns a field of the breach.
 func BreachTransitionRefusal(to string, value func(field string) record.Value, now time.Time) i18n.Text {
 	if to != reported {
 		return i18n.Text{}
@@ -149,8 +149,8 @@ func BreachTransitionRefusal(to string, value func(field string) record.Value, n
 	return i18n.Text{}
 }
 
-// BreachTransitionFields returns the fields that a transition requires beyond those of the workflow, and those that it offers because
-// the entered report time may make them necessary.
+// BreachTransitionFields returns the extra fields for a data breach's transition to the reported state. The reason for the delay is
+// required if the report is already late, and otherwise offered, because the entered report time may make it necessary.
 func BreachTransitionFields(to string, breach *record.State) (required, offered []record.Definition) {
 	switch {
 	case to != reported:

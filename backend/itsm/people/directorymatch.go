@@ -145,8 +145,8 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	return describeConflict(competitors, all)
 }
 
-// describeConflict names accounts as "Eva Kern (ekern, eva@example.org)", joined by a sign that reads the same in every language. The
-// people are named where no second account explains the conflict.
+// describeConflict lists up to five conflicting directory accounts in the form "Eva Kern (ekern, eva@example.org)", joined by "↔". If
+// there is only one account, it also lists the people with whom it conflicts.
 func describeConflict(accounts []*Entry, people []*record.State) string {
 	const namedAccountsMax = 5
 	label := func(name string, details ...string) string {

@@ -166,7 +166,7 @@ func (g *historyGenerator) computer(n int) sampleRecord {
 }
 
 // workingTimeAt maps share, from 0 to below 1, to a time within the working hours of the sample history, which runs from pastDays ago to
-// yesterday. It spreads generated records evenly over weekdays.
+// yesterday. It spreads generated records evenly over weekdays, and caches the list of those on first use.
 func (g *historyGenerator) workingTimeAt(share float64) time.Time {
 	if g.workdays == nil {
 		year, month, today := g.now.Date()

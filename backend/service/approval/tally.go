@@ -67,8 +67,8 @@ type Result struct {
 	Late    []Vote // cast after the round was decided; kept but not counted
 }
 
-// Tally counts the votes of a round in the order in which they were cast, regardless of when they arrived. It ignores votes of
-// unrelated rounds, of people without a seat, and on one's own request.
+// Tally returns the outcome of a round. It counts the votes in the order in which they were cast, and lists those after the decision as
+// late. It ignores votes of unrelated rounds, of people without a seat, and on one's own request.
 func Tally(round *Round, votes []Vote) Result {
 	votes = slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool {
 		return !round.CountsVotesOf(v.Round) || round.IsOwnRequest(v.By) || round.IsOwnRequest(v.Seat) || !round.HasSeat(v.Seat)

@@ -103,7 +103,8 @@ func (r *Rule) isTriggered(on Event, m *Moment) bool {
 	return false
 }
 
-// fieldMatches reports whether a field has one of the wanted values, ignoring case. Free text matches on a substring.
+// fieldMatches reports whether a field has one of the wanted values, ignoring case. Free text matches on a substring, an empty field
+// matches EmptyValue, and refers decides whether a reference matches a wanted name.
 func fieldMatches(definition record.Definition, values []record.Value, wanted []string, refers func(record.ID, string) bool) bool {
 	if len(values) == 0 {
 		return slices.Contains(wanted, EmptyValue)

@@ -45,7 +45,8 @@ func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	return run
 }
 
-// Completion returns the entry that completes a run. failure says why it was not carried out, or is empty on success.
+// Completion returns the entry that completes a run on the record with the id on. failure says why the run was not carried out, or is
+// empty on success.
 func (r *Run) Completion(on record.ID, failure i18n.Text) Run {
 	end := Run{
 		ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Completes: r.ID,
@@ -70,7 +71,7 @@ func (r *Run) Mutation(on record.ID) record.Mutation {
 	return record.Mutation{Op: record.OpAppend, Record: on, Field: Field, Item: r.ID, Value: record.Named(named)}
 }
 
-// DecodeRun decodes a log entry.
+// DecodeRun decodes an entry of a record's log of automation rule runs.
 func DecodeRun(id record.ID, value record.Value) Run {
 	named := value.AsNamed()
 	return Run{

@@ -184,7 +184,8 @@ func (f *Form) formatMoney(amount int64) string {
 	return fmt.Sprintf("%d.%02d %s", amount/100, amount%100, f.Currency)
 }
 
-// ParseMoney parses an amount such as 900 or 12.50 into hundredths.
+// ParseMoney parses an amount such as 900 or 12.50 into hundredths, and an empty text into 0. It returns false for an invalid, negative or
+// too large amount.
 func ParseMoney(text string) (int64, bool) {
 	whole, part, _ := strings.Cut(strings.TrimSpace(text), ".")
 	if whole == "" && part == "" {

@@ -79,7 +79,8 @@ func (v *validator) checkCondition(path string, when map[string][]string) {
 	}
 }
 
-// checkTask checks a task against the keys of the earlier ones. Allowing only earlier prerequisites rules out cycles.
+// checkTask records a task's problems: a duplicate key, a prerequisite that is not among the earlier tasks' keys (before), or an invalid
+// condition. Allowing only earlier prerequisites rules out cycles.
 func (v *validator) checkTask(path string, t *Task, before []string) {
 	if slices.Contains(before, t.Key) {
 		v.add(path+".key", i18n.T("form.duplicateTask", "There are two tasks with the key “{{.key}}”.", "key", t.Key))

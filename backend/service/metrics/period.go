@@ -31,7 +31,7 @@ func Periods() []record.Choice {
 	}
 }
 
-// NamedPeriod returns the named period as of now, in the time zone of now. It fails with fault.Invalid.
+// NamedPeriod returns the period for a key such as "7d" or "last_month", as of now and in its time zone. An unknown key is fault.Invalid.
 func NamedPeriod(key string, now time.Time) (Period, error) {
 	tomorrow, month, week := startOfInterval(now, "day").AddDate(0, 0, 1), startOfInterval(now, "month"), startOfInterval(now, "week")
 	days := func(n int) Period { return Period{tomorrow.AddDate(0, 0, -n), tomorrow} }

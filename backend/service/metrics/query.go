@@ -122,8 +122,8 @@ func (s *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
 	return true
 }
 
-// assignToRows calls take for the total and the rows in which a point counts. An open ticket counts in every time bucket at whose end
-// it was open.
+// assignToRows calls take with the key of each row in which a point counts, and with "" for the total. An open ticket counts in every time
+// bucket at whose end it was open.
 func (s *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *Point)) {
 	if p.Event != Open || p.Value >= s.to {
 		if take("", f, p); s.By != nil {

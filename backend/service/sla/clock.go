@@ -107,7 +107,8 @@ func Evaluate(events []Event, now time.Time) ([]Clock, error) {
 	return s.clocks()
 }
 
-// Deadlines is like Evaluate but omits Elapsed and Remaining, which are the most expensive to compute.
+// Deadlines computes a ticket's SLA clocks from its events as of now. Unlike Evaluate, it omits Elapsed and Remaining, which are the most
+// expensive to compute.
 func Deadlines(events []Event, now time.Time) ([]Clock, error) {
 	s := newTimeline(events, now)
 	s.deadlinesOnly = true
@@ -138,7 +139,7 @@ func Next(clocks []Clock) (Clock, bool) {
 	return slices.MinFunc(running, func(a, b Clock) int { return a.Deadline.Due.Compare(b.Deadline.Due) }), true
 }
 
-// NextDue returns the due time of the clock that Next would pick, or zero if none is running. It computes nothing else, because lists
+// NextDue returns the earliest due time of the running SLA clocks, or zero if none is running. It computes nothing else, because lists
 // call it for every ticket.
 func NextDue(events []Event, now time.Time) (time.Time, error) {
 	s := newTimeline(events, now)

@@ -3,7 +3,8 @@ package sla
 import "time"
 
 // workingDays computes the deadline of a target in working days. It is that many working days after the first open instant from the
-// start, at the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover.
+// start, at the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover. The
+// time used and the days skipped are added to c.explanation.
 func (c *dueCalculator) workingDays(target Target) (Deadline, error) {
 	start, err := c.calendar.NextOpen(c.explanation.Start)
 	if err != nil {
@@ -50,7 +51,8 @@ func (c *Calendar) workingDayOf(open time.Time) Date {
 	return date
 }
 
-// workingDayAfter returns the n-th date after day on which a window starts.
+// workingDayAfter returns the n-th date after day on which business hours start. It calls skipped for each holiday or other special day
+// on the way, and fails if there is no such date within horizonYears.
 func (c *Calendar) workingDayAfter(day Date, n int, skipped func(Skipped)) (Date, error) {
 	if c == nil {
 		return day.Add(n), nil

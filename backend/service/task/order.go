@@ -15,7 +15,7 @@ type Position struct {
 	At   int64
 }
 
-// PositionOf returns the position of a task.
+// PositionOf returns a task's id and sort position in its list, which defaults to its creation time in microseconds.
 func PositionOf(state *record.State) Position {
 	at := state.Shown(FieldPosition).AsInteger()
 	if at == 0 {

@@ -59,7 +59,7 @@ func run(args []string) error {
 	return nil
 }
 
-// extract verifies the image and unpacks it into extractedFolder, which must not exist yet.
+// extract verifies the image, unpacks it into extractedFolder, which must not exist yet, and prints that folder's name.
 func extract(img *image) error {
 	if _, err := os.Lstat(extractedFolder); err == nil {
 		return fmt.Errorf("%s is here already; delete it, or go to another folder", extractedFolder)

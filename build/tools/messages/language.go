@@ -74,7 +74,8 @@ func readEntries[Value any](repository fs.FS, pattern string, problems *report) 
 	return all, nil
 }
 
-// checkMessages compares the language's server messages with those in the source.
+// checkMessages compares the language's server messages with those in the source. It adds to problems each one that is missing or unused,
+// or has an invalid template or the wrong plural forms or placeholders.
 func (l *language) checkMessages(source map[string]message, problems *report) {
 	place := l.folder + "/server"
 	for id, m := range source {

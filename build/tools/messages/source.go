@@ -124,7 +124,8 @@ func i18nFunction(file *ast.File, callee ast.Expr) string {
 	return ""
 }
 
-// readCall checks a call of T or N and returns its message. ok is false if the id or the English text is not a literal.
+// readCall returns the message of a call of T or N, and adds malformed ids, templates and arguments to problems. ok is false if the id or
+// the English text is not a literal.
 func readCall(call *ast.CallExpr, isPlural bool, place string, problems *report) (id string, english wording, ok bool) {
 	forms, firstArgument := map[string]int{"": 1}, 2
 	if isPlural {
@@ -156,7 +157,8 @@ func readCall(call *ast.CallExpr, isPlural bool, place string, problems *report)
 	return id, english, true
 }
 
-// argumentNames returns the sorted names from a list of alternating names and values.
+// argumentNames returns the sorted names from a list of alternating names and values. ok is false if a name is not a literal or has no
+// value.
 func argumentNames(arguments []ast.Expr) (names []string, ok bool) {
 	for pair := range slices.Chunk(arguments, 2) {
 		name, isLiteral := literal(pair[0])

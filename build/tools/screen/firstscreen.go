@@ -63,7 +63,8 @@ const (
 	paintTimeout     = 10 * time.Second
 )
 
-// awaitPaint takes screenshots until the window is not blank, because rendered content reaches the screen a few frames later.
+// awaitPaint saves screenshots to savePath until the window is not blank, because rendered content reaches the screen a few frames later.
+// It returns the colour statistics of the last one, and fails after paintTimeout.
 func awaitPaint(ctx context.Context, d *display, savePath string) (p paintStats, err error) {
 	for end := time.Now().Add(paintTimeout); ; {
 		img, err := takeScreenshot(ctx, d, savePath)

@@ -82,7 +82,8 @@ func runSmokeTest(ctx context.Context, p options) (err error) {
 	return checkFirstScreen(ctx, p, filepath.Join(dir, "ready.json"), display, program)
 }
 
-// checkFirstScreen waits for the first screen, and checks its text and that it is painted.
+// checkFirstScreen waits for the first screen, checks that it contains the expected texts and is painted, and prints what it measured.
+// It saves a screenshot if p.shot is set.
 func checkFirstScreen(ctx context.Context, p options, readyFile string, display *display, program *program) error {
 	started := time.Now()
 	ready, err := awaitReady(ctx, readyFile, program.exited, p.wait)

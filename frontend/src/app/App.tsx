@@ -29,7 +29,7 @@ import { newRouter } from './routes';
 import { Toasts } from './Toasts';
 import { useResponseLanguage } from './useResponseLanguage';
 
-/** The root component. */
+/** The root component, which creates the query client and provides it to the themed application. */
 export function App() {
   const [client] = useState(newQueryClient);
   return (

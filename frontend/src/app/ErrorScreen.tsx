@@ -3,7 +3,7 @@ import { type ErrorComponentProps, useNavigate, useRouter } from '@tanstack/reac
 import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
 
-/** Shown when a screen throws while rendering. Data and drafts are unaffected. */
+/** Shows the error that a screen threw while rendering, with a button that reloads the route. Data and drafts are unaffected. */
 export function ErrorScreen({ error, reset }: ErrorComponentProps) {
   const t = useText();
   const router = useRouter();

@@ -11,7 +11,7 @@ import { NavItem } from './NavItem';
 
 const storageKey = 'sidebar-others';
 
-/** Groups the kinds without their own sidebar entry under one collapsible heading, to keep the sidebar short. */
+/** Links to the kinds without their own sidebar entry under one collapsible heading, and remembers in local storage whether it is open. */
 export function OtherKindsNav({ collapsed }: { collapsed: boolean }) {
   const t = useText();
   const kinds = useAllKinds().filter((kind) => kind.generic || kind.inOtherKinds === true);

@@ -86,7 +86,7 @@ const sameAddress = (a: RouteTarget, b: RouteTarget): boolean =>
 /** Shortcuts that only navigate away, which the palette does not list. */
 const navigationKeys = ['Escape', 'j', 'k'];
 
-/** Returns the actions of the record that is open behind the palette. */
+/** Returns the actions of the record that is open behind the palette, limited to those with a word that starts with `typed`. */
 function usePageActions(typed: string): Item[] {
   const t = useText();
   const recordShortcuts = useStore(activeShortcuts)

@@ -74,7 +74,7 @@ export function fitsKeepalive(body: unknown): boolean {
 
 type QueryValue = string | number | boolean | readonly string[] | undefined;
 
-/** Repeats a parameter for each item of a list, and leaves out undefined and ''. A parameter may default to true, so false is sent. */
+/** Builds a URL query string. It repeats a parameter for each item of a list and leaves out undefined and '', but sends false. */
 function serializeQuery(query: object): string {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries<QueryValue>({ ...query })) {
@@ -188,7 +188,7 @@ export const get: Requester<'get'> = (route, options?: UntypedOptions) => call('
 export const post: Requester<'post'> = (route, options?: UntypedOptions) => call('post', route, options);
 export const put: Requester<'put'> = (route, options?: UntypedOptions) => call('put', route, options);
 
-/** Like `post`, for an operation that responds with the text of a file. */
+/** Sends a POST request to an API route that responds with the text of a file, and returns that text. */
 export function postForText<R extends Route<'post'>>(route: R, options: Options<R, 'post'>): Promise<string>;
 export async function postForText(route: string, options: UntypedOptions): Promise<string> {
   return (await call<string | undefined>('post', route, options, 'text')) ?? '';

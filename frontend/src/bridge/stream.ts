@@ -47,7 +47,7 @@ function listen(open: () => EventSource, handlers: StreamHandlers, refused: () =
   };
 }
 
-/** Opens a stream for this tab alone. Returns a function that closes it. */
+/** Opens an event stream for this tab alone, and reopens it after a delay if the browser gives up. Returns a function that closes it. */
 export function openOwnStream(open: () => EventSource, handlers: StreamHandlers): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let stop: () => void = () => {};
@@ -70,9 +70,9 @@ export function browserTabs(): Tabs | null {
 }
 
 /**
- * Shares one stream among all tabs, because a browser opens only six connections to a host. The tab that holds the lock
- * owns the stream and broadcasts its events. When that tab closes, the next one takes the lock and opens a new stream,
- * which tells every tab that it may have missed events.
+ * Passes the events of one stream, shared among all tabs, to `handlers`, and returns a function that unsubscribes. A browser opens only six
+ * connections to a host, so the tab that holds the lock owns the stream and broadcasts its events. When that tab closes, the next one takes
+ * the lock and opens a new stream, which tells every tab that it may have missed events.
  */
 export function openSharedStream(open: () => EventSource, handlers: StreamHandlers, tabs: Tabs): () => void {
   const channel = tabs.channel();

@@ -24,7 +24,7 @@ function wholeLines(text: string, start: number, end: number): [number, number] 
   return [from, next < 0 ? text.length : next];
 }
 
-/** Inserts two spaces at the cursor, or before every line that the selection touches. */
+/** Returns the edit that inserts two spaces at the cursor, or before every non-empty line that the selection touches. */
 export function indent(text: string, start: number, end: number): TextEdit {
   if (start === end) return { from: start, to: end, text: step, select: [start + step.length, start + step.length] };
   const [from, to] = wholeLines(text, start, end);

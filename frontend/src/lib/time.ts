@@ -17,7 +17,7 @@ export const numericDate = { day: '2-digit', month: '2-digit', year: 'numeric' }
 
 const hourStyles = new Map<string, 'numeric' | '2-digit'>();
 
-/** Returns the options for a time of day on the locale's clock: 09:05 or 9:05 AM. */
+/** Returns the options for a time of day on the locale's clock: 09:05 or 9:05 AM. The hour style is cached for each locale. */
 export function timeOfDay(language: string): Intl.DateTimeFormatOptions {
   const locale = formatLocale(language);
   const hour =

@@ -86,7 +86,7 @@ export interface MergeResult {
   conflicts: number;
 }
 
-/** Performs a word-level three-way merge. */
+/** Performs a word-level three-way merge. It returns the text, with both sides of each conflict kept, and the number of conflicts. */
 export function mergeWords(base: string, ours: string, theirs: string): MergeResult {
   const [b, o, t] = [tokenise(base), tokenise(ours), tokenise(theirs)];
   const [inOurs, inTheirs] = [alignWords(b, o), alignWords(b, t)];

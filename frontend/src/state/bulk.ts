@@ -9,7 +9,7 @@ export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit
   return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit }));
 }
 
-/** Puts a bulk edit on the undo stack and refetches everything. */
+/** Waits for a bulk edit's request, puts its edits on the undo stack, refetches all queries and returns its result. */
 export function trackBulkEdit(
   client: QueryClient,
   action: string,

@@ -11,7 +11,7 @@ function tick(): void {
   for (const listener of listeners) listener();
 }
 
-/** Adds a listener to the shared timer, which runs only while it has listeners. */
+/** Adds a listener to the shared timer, which runs only while it has listeners, and returns a function that removes it. */
 function subscribe(listener: () => void): () => void {
   if (timer === null) {
     now = Date.now();

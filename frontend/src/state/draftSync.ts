@@ -123,7 +123,7 @@ export function flushDraftsOnExit(): () => void {
   };
 }
 
-/** Loads the saved drafts, without overwriting those edited here in the meantime. */
+/** Replaces the drafts in memory with the saved ones, except those edited here in the meantime, and then migrates legacy drafts. */
 export async function fetchDrafts(signal?: AbortSignal): Promise<void> {
   const [since, busy] = [sequence, new Set(unsent)];
   const { drafts } = await api.drafts(signal);

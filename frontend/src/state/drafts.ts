@@ -40,8 +40,8 @@ export function useDraftText(key: string, initial: string): DraftText {
 }
 
 /**
- * A form value that is kept as a draft. Setting it back to `initial` deletes the draft. A draft that `accept` rejects
- * is ignored.
+ * A form value that is kept as a draft. Setting it back to `initial`, or calling `drop`, deletes the draft. `restored` says whether the
+ * value came from an earlier draft. A draft that `accept` rejects is ignored.
  */
 export function useDraft<T>(
   key: string,

@@ -66,7 +66,10 @@ export function fixedNeighbours(ids: readonly string[]): Neighbours {
 
 const isTicket = (path: string): boolean => /^\/tickets\/(?!new$)/.test(path);
 
-/** Remembers the address being left and, when a ticket is opened, the screen to return to. It must be called on every navigation. */
+/**
+ * Remembers the address being left and, when a ticket is opened, the screen to return to. It forgets the remembered previous and next
+ * tickets if one of them is opened from outside their list. It must be called on every navigation.
+ */
 export function trackNavigation(left: { pathname: string; href: string } | undefined, to: string): void {
   if (left !== undefined) lastSeen.set(left.pathname, left.href);
   if (
@@ -109,8 +112,8 @@ export function extendNeighbours(
 type ListSource = Pick<Neighbours, 'request' | 'kinds'>;
 
 /**
- * Returns the previous and next record and the position in the list. A record that was not opened from a list uses
- * `defaultList`.
+ * Returns the ids of the previous and next record and the position in the list, fetching and remembering more of the list when needed. A
+ * record that was not opened from a list uses `defaultList`.
  */
 export function useNeighbours(
   id: string,

@@ -43,7 +43,7 @@ function isOpenedList(value: unknown): value is { id: string }[] {
   );
 }
 
-/** Sends the list in the browser's storage to the program, oldest first, then deletes it even if a request failed. */
+/** Sends the recently opened records from the browser's storage to the program, oldest first, then deletes that list even on failure. */
 async function migrateLegacyList(): Promise<void> {
   for (const record of (readStoredJson(legacyKey, isOpenedList) ?? []).reverse())
     await api.markOpened(record.id).catch(() => undefined);

@@ -34,8 +34,8 @@ export function typeAhead(field: OpenedField): void {
 }
 
 /**
- * Like `typeAhead`, while the interface starts up. If another input, such as the passphrase, gets the focus first, the
- * buffer is discarded.
+ * Buffers what is typed while the interface starts up, until `field` can receive it (see `typeAhead`). If another input, such as the
+ * passphrase, gets the focus first, the buffer is discarded.
  */
 export function typeAheadAtStartup(field: OpenedField): void {
   typeAhead(field);

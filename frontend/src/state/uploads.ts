@@ -64,7 +64,7 @@ export async function attachFile(
   return uploadAndAttach(client, upload);
 }
 
-/** Resumes a failed upload. */
+/** Resumes a failed upload, attaches the file to its record and returns whether that succeeded. */
 export function retryUpload(client: QueryClient, item: string): Promise<boolean> {
   const upload = uploads.get().find((candidate) => candidate.item === item);
   if (upload === undefined) return Promise.resolve(false);

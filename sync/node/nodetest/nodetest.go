@@ -117,7 +117,7 @@ func (Decider) Decide(
 	return record.Evaluate(committed, rules{}, Kinds(), e, received)
 }
 
-// MayGiveUp lets any edit end another edit's wait for a missing record.
+// MayGiveUp always returns true, so that in tests any edit may end another edit's wait for a missing record.
 func (Decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
 type rules struct{}

@@ -106,7 +106,7 @@ func nanoseconds(t time.Time) int64 {
 	return t.UnixNano()
 }
 
-// timeOf is the inverse of nanoseconds.
+// timeOf converts Unix nanoseconds to a UTC time, and 0 to the zero time.
 func timeOf(nanoseconds int64) time.Time {
 	if nanoseconds == 0 {
 		return time.Time{}

@@ -109,7 +109,8 @@ type walker struct {
 	seen  []bool
 }
 
-// checkPage checks the tree below a page, whose keys must lie from low (included) to high (excluded; nil for unbounded).
+// checkPage checks the tree below a page, whose keys must lie from low (included) to high (excluded; nil for unbounded). It marks the
+// pages as seen and returns errDamaged for an inconsistency.
 func (w *walker) checkPage(id uint64, low, high []byte, depth int) error {
 	v, err := w.read(id)
 	if err != nil {

@@ -77,7 +77,7 @@ func (l *loop) start() {
 	go l.write()
 }
 
-// stop ends both goroutines and waits for them. The writer's queue is closed by then.
+// stop closes the connection, ends the reader and writer goroutines and waits for them. The writer's queue is closed by then.
 func (l *loop) stop() {
 	close(l.done)
 	_ = l.conn.Close() // the session is over either way

@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Frontier returns how far a space is committed.
+// Frontier returns how far a space is committed. An unknown space is created empty.
 func (r *Replica) Frontier(name record.Space) record.Frontier {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.space(name).frontier
 }
 
-// Tails returns a space's incarnations with uncommitted edits, sorted.
+// Tails returns a space's incarnations with uncommitted edits, sorted. An unknown space is created empty.
 func (r *Replica) Tails(name record.Space) []store.Tail {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -67,7 +67,8 @@ func (r *Replica) EditsFrom(name record.Space, incarnation record.Incarnation, f
 	return rest[:end:end], nil
 }
 
-// Commits returns a space's commits from number from on, as many as fit into bytesMax but at least one if there is any.
+// Commits returns a space's commits from number from on, as many as fit into bytesMax but at least one if there is any. An unknown space
+// is created empty.
 func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store.Commit, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

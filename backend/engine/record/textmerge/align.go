@@ -42,7 +42,8 @@ func align(old, new []int) []hunk {
 	return a.hunks()
 }
 
-// run aligns the whole texts: equal ends first, then lines that occur once on each side, then an exact search.
+// run records which lines of the old and new texts match: equal ends first, then lines that occur once on each side, then an exact search.
+// It stops early once its budget of steps is used up.
 func (a *aligner) run() {
 	waiting := []span{{0, len(a.old), 0, len(a.new)}}
 	for len(waiting) > 0 {
@@ -65,7 +66,7 @@ func (a *aligner) run() {
 	}
 }
 
-// trimCommonEnds matches the equal lines at both ends of s and returns the rest.
+// trimCommonEnds records the equal lines at both ends of s as matches in a.partner, and returns the span between them.
 func (a *aligner) trimCommonEnds(s span) span {
 	for s.oldFrom < s.oldTo && s.newFrom < s.newTo && a.old[s.oldFrom] == a.new[s.newFrom] {
 		a.partner[s.oldFrom] = s.newFrom

@@ -110,7 +110,7 @@ type changedBlock struct {
 	byTheirs     bool
 }
 
-// nextBlock combines the first overlapping or adjacent hunks of both sides into a block. It returns false if none is left.
+// nextBlock consumes the first overlapping or adjacent hunks of both sides and returns them as one block, or false if none is left.
 func (m *merger) nextBlock() (changedBlock, bool) {
 	first, found := firstChangedLine(m.ours.hunks, m.theirs.hunks)
 	if !found {

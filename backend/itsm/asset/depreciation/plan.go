@@ -102,7 +102,8 @@ func (p Plan) EntryFor(year FiscalYear) (Entry, bool) {
 	return entry, true
 }
 
-// Schedule returns the entries from the year of purchase to the year of disposal or, without a disposal, of full depreciation.
+// Schedule returns one entry for each fiscal year, which begins in startMonth, from the year of purchase to the year of disposal or,
+// without a disposal, of full depreciation.
 func (p Plan) Schedule(startMonth int) []Entry {
 	if !p.IsValid() {
 		return nil

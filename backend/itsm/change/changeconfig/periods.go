@@ -141,7 +141,8 @@ func parseRecurrence(d *config.Document, when automation.Recurrence, hours strin
 	return change.Recurring{Starts: plan.Between, Until: until}
 }
 
-// resolveZone returns the named time zone. The default is the zone of the office calendar, or UTC if there is none.
+// resolveZone returns the named time zone. The default is the zone of the office calendar, or UTC if there is none. For an invalid name
+// it adds a problem to d and returns UTC.
 func resolveZone(l *config.Loader, d *config.Document, name string) *time.Location {
 	if name == "" {
 		if office := l.Configuration().Calendars["office"]; office != nil {

@@ -127,7 +127,7 @@ func windowsInForce(d *desk.Desk) []change.Window {
 	return WindowsOf(d, d.Tables(), changeRules(d))
 }
 
-// guardBlackout adapts refuseBlackout to a desk guard.
+// guardBlackout is the desk guard that refuses an edit which moves a planned change into a blackout, or approves one that lies in one.
 func guardBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, c.Mutations)
 }
@@ -141,8 +141,8 @@ func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, planning)
 }
 
-// unscheduleWhenDue adapts unschedule to a desk timer. The next due time is always zero, because nobody knows in advance when a
-// blackout will be published.
+// unscheduleWhenDue is the desk timer that returns the edit which unschedules a change that falls into a blackout, and whether it is due.
+// The next due time is always zero, because nobody knows in advance when a blackout will be published.
 func unscheduleWhenDue(d *desk.Desk, _ record.Reader, state *record.State, now time.Time) (record.Draft, bool, clock.Stamp) {
 	draft, due := unschedule(d, state, now)
 	return draft, due, 0

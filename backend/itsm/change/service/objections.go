@@ -27,7 +27,8 @@ func changeObjection(d *desk.Desk, state *record.State, to string, value desk.Fi
 	return nil, i18n.Text{}
 }
 
-// scheduleObjection refuses a time within a blackout, and asks for a reason if the change has any other schedule conflict.
+// scheduleObjection checks a change's planned time. why refuses it if it ends before it starts or is in a blackout that cannot be
+// overridden. For any other schedule conflict, required names the field in which the user must give a reason.
 func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string, why i18n.Text) {
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
@@ -48,7 +49,8 @@ func changeRules(d *desk.Desk) *change.Rules { return changeconfig.Rules(d.Ruleb
 // preparationTime is how long before its planned start a change may begin without a reason.
 const preparationTime = time.Hour
 
-// startObjection refuses to start a change within a blackout, and asks for a reason if it starts outside the approved time.
+// startObjection checks whether a change may start now. It returns the reason field as required outside the approved time, and why the
+// start is refused within a blackout. For that check it overwrites planned's start and end with the coming minute.
 func startObjection(d *desk.Desk, planned *change.Planned) (required []string, why i18n.Text) {
 	now := d.Now()
 	if !planned.Emergency && (now.Before(planned.Start.Add(-preparationTime)) || now.After(planned.End)) {

@@ -46,7 +46,7 @@ func RTOField() record.Definition {
 	return record.Definition{Name: FieldRTO, Label: "RTO (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger}
 }
 
-// Kinds returns the record kinds of this package.
+// Kinds returns the record kind of a business impact analysis.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	fields := []record.Definition{

@@ -12,7 +12,7 @@ const (
 	majorIncidentsFile = "continuity/major-incidents.yaml"
 )
 
-// Section describes the file with the rules for major incidents.
+// Section returns the configuration section that describes and loads the file with the rules for major incidents.
 func Section() config.Section {
 	return config.Section{
 		Name: sectionName,
@@ -48,7 +48,7 @@ func rulesShape() config.Shape {
 	)
 }
 
-// loadRules loads the rules. Whatever the file leaves out keeps its default.
+// loadRules loads the rules for major incidents and reports the file's problems to l. Whatever the file leaves out keeps its default.
 func loadRules(l *config.Loader) *major.Rules {
 	rules := major.DefaultRules()
 	d := l.Read(majorIncidentsFile, &rules)

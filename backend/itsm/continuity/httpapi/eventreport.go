@@ -27,7 +27,7 @@ var eventLabels = map[string]i18n.Text{
 	string(plan.Waiting): i18n.T("continuity.notCompleted", "Not completed"),
 }
 
-// eventPDF returns eventReport as the PDF export of a continuity event, instead of the generic list of a record's fields.
+// eventPDF responds with a continuity event's report as its PDF export, instead of the generic list of a record's fields.
 func eventPDF(ctx context.Context, r *api.ReadContext, in *api.PDFInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, LocaleParams: in.LocaleParams}, localizer)
 }

@@ -79,7 +79,8 @@ func getMajorCandidate(ctx context.Context, r *api.ReadContext, in *api.ByID) (M
 	return view, nil
 }
 
-// majorReasons returns the rules by which an incident qualifies as a major incident.
+// majorReasons returns the reasons why an incident qualifies as a major incident, judged by its priority, its service's continuity class
+// and its number of child tickets.
 func majorReasons(r *api.ReadContext, row *query.Row) []string {
 	table, class := r.Tables.For(ticket.Incident), ""
 	if id, err := api.ParseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.Cache.Get(id) != nil {

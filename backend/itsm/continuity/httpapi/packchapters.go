@@ -118,8 +118,8 @@ func (p *packBuilder) isForSelectedRole(step RecoveryStep) bool {
 	return step.Role != nil && step.Role.Role.ID == p.order.Role
 }
 
-// addPlans adds a chapter for each plan and returns the paths of the runbooks that their steps refer to. Drafts are included and
-// marked, since in an emergency a draft is better than nothing.
+// addPlans adds a chapter for each plan with steps for the selected site and role, and returns the paths of the runbooks that their steps
+// refer to. Drafts are included and marked, since in an emergency a draft is better than nothing.
 func (p *packBuilder) addPlans() (runbooks []string) {
 	for _, state := range plansInUse(p.ReadContext) {
 		schedule, _ := plannedSchedule(p.ReadContext, state)

@@ -34,7 +34,8 @@ func (s routes) registerPaperNumbers(router huma.API) {
 	)
 }
 
-// getPaperNumberIssuer elects the desktop that issues paper ticket numbers, among this device and the connected desktops of its site.
+// getPaperNumberIssuer returns which desktop issues paper ticket numbers, among this device and the connected desktops of its site,
+// with its user and whether it is this device. The choice is computed and not saved.
 func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (PaperNumberIssuer, error) {
 	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}

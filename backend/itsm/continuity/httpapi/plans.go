@@ -193,7 +193,7 @@ func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, num
 	return step
 }
 
-// withRenderedInstructions returns the schedule with each step's instructions rendered as HTML.
+// withRenderedInstructions renders each step's instructions into its HTML field, in place, and returns the schedule.
 func withRenderedInstructions(r *api.ReadContext, schedule RecoverySchedule) RecoverySchedule {
 	for i := range schedule.Steps {
 		if step := &schedule.Steps[i]; step.Text != "" {

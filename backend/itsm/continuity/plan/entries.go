@@ -124,7 +124,7 @@ func decodeObjective(value record.Value) (service record.ID, objective bia.Objec
 	}
 }
 
-// entryValue encodes a map without its empty values.
+// entryValue deletes the empty values from named and encodes the rest as one value.
 func entryValue(named map[string]record.Value) record.Value {
 	maps.DeleteFunc(named, func(_ string, value record.Value) bool { return len(value) == 0 })
 	return record.Named(named)

@@ -178,8 +178,8 @@ func prerequisites(step *record.State) []record.ID {
 	return append(step.Refs(FieldAfter), step.Shown(FieldDecision).AsRef())
 }
 
-// sortedSteps returns a plan's own steps in topological order, otherwise in order of creation. It includes archived steps that others
-// wait for.
+// sortedSteps returns a plan's own steps in topological order, otherwise in order of creation, and records a finding for each cycle. It
+// includes archived steps that others wait for.
 func (e *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
 	placed := map[record.ID]bool{}
 	var visit func(state *record.State, path []*record.State)

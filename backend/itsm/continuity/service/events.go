@@ -27,9 +27,9 @@ func RecoveryObjectives(s *desk.RecordCache) map[record.ID]bia.Objective {
 
 type objectivesKey struct{}
 
-// StartEvent activates a recovery plan for an outage that began at start. occasion is plan.Exercise or plan.Real; if such an event is
-// already running, it returns that. Any plan with at least one step can be activated, because an outage is no time to correct it. It
-// fails with fault.Invalid or fault.Forbidden.
+// StartEvent activates a recovery plan for an outage that began at start, by creating a continuity event with a snapshot of its steps.
+// occasion is plan.Exercise or plan.Real; if such an event is already running, it returns that. Any plan with at least one step can be
+// activated, because an outage is no time to correct it. It fails with fault.Invalid or fault.Forbidden.
 func StartEvent(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, planRecord *record.State, occasion string, start time.Time,
 ) (*record.State, error) {

@@ -21,7 +21,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// ProposeMajor proposes an incident as a major incident, or returns the existing proposal.
+// ProposeMajor creates and returns the record that proposes an incident as a major incident, or returns the existing one.
 func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident *record.State) (*record.State, error) {
 	if known := d.Records().Referring(major.Kind, major.FieldIncident, incident.ID); len(known) > 0 {
 		return known[0], nil
@@ -118,7 +118,7 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return tickets, nil
 }
 
-// requesterReplies returns a reply with the text for each active ticket of a major incident.
+// requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident.
 func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
 	tickets, err := MajorTickets(d, state)
 	if err != nil {
@@ -141,9 +141,9 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 	return drafts, nil
 }
 
-// statusPageDrafts returns the edits that publish an update on the outages of a major incident; once the incident is over, ongoing outages
-// also get its end time. If there is no outage to update, as on the first update or after a recurrence, it creates one. That fails with
-// fault.Invalid if the update has no heading and the ticket names no service.
+// statusPageDrafts returns the edits that publish an update on the outages of the major incident state, whose ticket is incident. Once it
+// is over, ongoing outages also get its end time. If there is no outage to update, as on the first update or after a recurrence, the edit
+// creates one. That fails with fault.Invalid if the update has no heading and the ticket names no service.
 func statusPageDrafts(
 	d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate,
 ) (drafts []record.Draft, err error) {

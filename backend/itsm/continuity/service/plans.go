@@ -103,7 +103,8 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	return d.Store().View(id)
 }
 
-// planObjection refuses to put a plan into force while it has a blocking finding.
+// planObjection returns why a plan cannot be put into force, which is a blocking finding. why is zero if there is none or if the target
+// state to is another one. required is always nil.
 func planObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
 	if to != plan.InForce {
 		return nil, i18n.Text{}

@@ -170,7 +170,8 @@ func licencePool(v *api.Services, state *record.State) ([]*record.State, error) 
 	return pool, nil
 }
 
-// licenceUses returns the uses of a program: named users first, then devices by name.
+// licenceUses returns the uses of a program with the seats that each takes under the licence metric (per device, core or person). Named
+// users of the licences in pool come first, then devices by name.
 func licenceUses(v *api.Services, program, metric string, pool []*record.State) ([]LicenceUse, error) {
 	installed, err := installations(v, program)
 	if err != nil {

@@ -177,7 +177,7 @@ type CoreRule struct {
 	PerServer    int // the minimum number of cores counted per server
 }
 
-// Seats returns the number of seats that a server needs.
+// Seats returns the licence seats that a server needs: its cores, raised to the minimums per processor and per server, in whole packs.
 func (c CoreRule) Seats(processors, coresOfEach int) int {
 	cores := max(processors*max(coresOfEach, c.PerProcessor), c.PerServer)
 	pack := max(c.Pack, 1)

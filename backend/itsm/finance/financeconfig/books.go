@@ -20,7 +20,7 @@ const (
 	maxDepreciationMonths = 1200 // more than a hundred years is a typing error
 )
 
-// Section describes the file with the accounting settings.
+// Section returns the configuration section that describes and loads the file with the accounting settings.
 func Section() config.Section {
 	return config.Section{
 		Name: sectionName,

@@ -16,9 +16,9 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// dateBillingInputs gives an effective date to the prices and shares that an edit changes, unless the edit sets one, and keeps the previous
-// values in the billing history where necessary. It does nothing for an edit that writes the billing history itself. The leader runs it, so
-// it also covers imports and devices of older releases.
+// dateBillingInputs returns the mutations that give an effective date to the prices and shares that an edit changes, unless the edit sets
+// one, and that keep the previous values in the billing history where necessary. It returns none for an edit that writes that history
+// itself. The leader runs it, so it also covers imports and devices of older releases.
 func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, edited := c.Desk, c.Reader, c.Edit, c.State, c.Edited
 	inputs := finance.InputsOf(state.Kind)

@@ -20,7 +20,7 @@ const (
 //go:embed frameworks
 var builtIn embed.FS
 
-// Section describes the files with the organisation's own frameworks.
+// Section returns the configuration section that describes and loads the files with the organisation's own compliance frameworks.
 func Section() config.Section {
 	return config.Section{
 		Name: sectionName,

@@ -51,7 +51,8 @@ func erasePersonalData(ctx context.Context, r *api.ReadContext, in *erasureInput
 	return eraseAll(ctx, r, in.Body.Places, in.Body.Why)
 }
 
-// eraseAll erases the targets in order and stops at the first error. A file is deleted from disk together with its last attachment.
+// eraseAll permanently erases the targets in order, stops at the first error, and returns how many it erased. A file is deleted from disk
+// together with its last attachment.
 func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, reason string) (done ErasureResult, err error) {
 	targets = slices.Compact(targets)
 	shared, err := sharedFiles(ctx, r, targets)

@@ -31,7 +31,8 @@ type ControlResult struct {
 
 const maxFailingShown = 20
 
-// listQuery converts a list expression, which is a kind followed by filters, to a query. Dates use the localizer's time zone.
+// listQuery converts a list expression, which is a kind followed by filters, and the filters in more to that kind's table and a query
+// for its first maxFailingShown matches. Dates use the localizer's time zone.
 func listQuery(
 	ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer, more ...string,
 ) (*query.Table, query.Request, error) {
@@ -189,7 +190,8 @@ func hasCompletedAudit(r *api.ReadContext) bool {
 	return len(r.Tables.For(governance.KindAudit).Matching(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
 }
 
-// emptyListResult evaluates a list that must be empty. If no record of its kind exists at all, an empty list is no evidence.
+// emptyListResult runs a control's list query, which must match nothing. The result is red if it fails or has matches, whose first page
+// it includes, and otherwise green. It is unrated if no record of that kind exists at all, because an empty list is then no evidence.
 func emptyListResult(ctx context.Context, r *api.ReadContext, list string, localizer api.Localizer) ControlResult {
 	first, count, err := queryFirstPage(ctx, r, list, localizer)
 	if err != nil {

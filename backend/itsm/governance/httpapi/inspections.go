@@ -24,7 +24,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// tallyByInspection evaluates an indicator that no list filter can decide, record by record.
+// tallyByInspection evaluates an indicator that no list filter can decide, record by record. It returns the number of records to which the
+// indicator applies, and those that fail or have no data.
 func tallyByInspection(
 	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
 ) (found indicatorTally, err error) {

@@ -130,7 +130,8 @@ func findPersonByName(r *api.ReadContext, names []string) string {
 	return ids[0].String()
 }
 
-// markSharedFiles marks the matched files that are also attached elsewhere, such as a logo or a form.
+// markSharedFiles marks the matched files that are also attached elsewhere, such as a logo or a form. To find them, it subtracts the
+// matches from the counts in s.attached.
 func (s *personalDataSearch) markSharedFiles() {
 	for _, match := range s.found.Places {
 		if match.file != nil {
@@ -144,7 +145,7 @@ func (s *personalDataSearch) markSharedFiles() {
 	}
 }
 
-// searchHistories finds the person in overwritten values, which histories still show.
+// searchHistories fills s.former with the history rows whose overwritten value names the person, since histories still show those values.
 func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 	s.former = map[record.ID][]record.Change{}
 	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
@@ -206,7 +207,7 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 // searchedFile says whether a file names the person, and whether all of it could be read.
 type searchedFile struct{ named, complete bool }
 
-// searchFile searches a file once, however often it is attached.
+// searchFile reports whether an attachment mentions the person and whether all of it could be read. It caches the result by content.
 func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.File) searchedFile {
 	searched, known := s.searched[file.Blob]
 	if !known {
@@ -255,7 +256,8 @@ func (s *personalDataSearch) matchType(
 	return how, file
 }
 
-// getPersonalData runs the search and returns the first maxMatchesShown matches, erasable ones first.
+// getPersonalData searches the records for a person's data and returns the first maxMatchesShown matches, erasable ones first, with
+// their total and whether the user may erase them.
 func getPersonalData(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (PersonalData, error) {
 	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {

@@ -58,7 +58,7 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 	return i18n.Text{}
 }
 
-// guardAttestation refuses a mutation as forbidden if attestationRefusal objects to it.
+// guardAttestation refuses a mutation that overwrites or archives what another person has attested, such as a control test or a finding.
 func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
 	why := attestationRefusal(c.Records, c.Records.Get(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
 	return desk.Forbidden(why), nil

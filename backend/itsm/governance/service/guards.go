@@ -135,19 +135,19 @@ func supportsRetention(d *desk.Desk, list string) bool {
 	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
 }
 
-// guardValues refuses a mutation as invalid if validateMutation objects to it.
+// guardValues is the desk guard that refuses an invalid field value in a governance record, with the reason from validateMutation.
 func guardValues(c *desk.GuardContext) (*record.Reason, error) {
 	why := validateMutation(c.Records, c.Author, c.Mutation, c.Edited)
 	return desk.Invalid(why), c.Records.Err()
 }
 
-// recordObjection adapts transitionObjection to desk.KindRules.Objection, for audits and access grants.
+// recordObjection returns why an audit or access grant cannot enter the state to, as transitionObjection decides. It never requires fields.
 func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
 	return nil, transitionObjection(d, state, to)
 }
 
-// riskObjection returns why a risk cannot enter a state: acceptance needs a treatment alternative and a review date that has not
-// passed, and treatment needs a chosen alternative. It never requires fields.
+// riskObjection returns why a risk cannot enter a state: after the checks of transitionObjection, acceptance needs a treatment alternative
+// and a review date that has not passed, and treatment needs a chosen alternative. It never requires fields.
 func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if why := transitionObjection(d, state, to); !why.IsZero() || d.Tables() == nil {
 		return nil, why

@@ -64,7 +64,7 @@ const (
 	ReadWrite = "write"
 )
 
-// Kinds returns the record kinds of this package.
+// Kinds returns the record kinds of connections (mailbox, directory, webhook, portal and API token) and of their bookkeeping.
 func Kinds() []record.Kind {
 	by := func(ways ...string) []record.Condition { return []record.Condition{{Field: FieldSignIn, Values: ways}} }
 	server := []record.Definition{

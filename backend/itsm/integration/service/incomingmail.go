@@ -260,8 +260,8 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	return []record.Draft{draft, remark.ApplyTo(note, m.ID)}
 }
 
-// automaticMailDrafts returns the edits that add an out-of-office reply or a bounce as a note, without changing the status. A bounce
-// mentions the assignee, and marks an address that does not exist on its person.
+// automaticMailDrafts returns the edits that add an out-of-office reply or a bounce as a note, without changing the status. A bounce note
+// mentions the assignee. If the address does not exist, it also queues in r the edit that marks this on the person.
 func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
 	for _, bounce := range r.Bounces {
@@ -289,7 +289,7 @@ func BounceNote(mailbox *record.State, bounce mail.Bounce) string {
 	)))
 }
 
-// AssigneeNote returns the system edit that adds a note to a record and mentions its assignee.
+// AssigneeNote returns the system edit that adds a note, with the id item, to a record and mentions its assignee.
 func AssigneeNote(about *record.State, item record.ID, text string) record.Draft {
 	return record.Draft{
 		Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee)),

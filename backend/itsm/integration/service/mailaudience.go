@@ -61,7 +61,8 @@ func (r *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID 
 	return []record.ID{about.ID}
 }
 
-// afterMoves follows a ticket to the site to which it was moved, but not into a merge target.
+// afterMoves returns the ticket at the site to which state was moved, or else state itself. It does not follow merges. A read error is
+// stored in r.err.
 func (r *mailRouter) afterMoves(state *record.State) *record.State {
 	if state == nil || sitemove.MovedTo(state) == "" {
 		return state

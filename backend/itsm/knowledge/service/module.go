@@ -21,7 +21,7 @@ func Module() desk.Module {
 	}
 }
 
-// articlePermission requires a separate permission for publishing an article.
+// articlePermission returns the permission to publish articles if the mutation publishes one, and otherwise "".
 func articlePermission(m *record.Mutation) string {
 	if m.Field == knowledge.FieldStatus && m.Value.AsText() == knowledge.Published {
 		return policy.ArticlePublish

@@ -54,8 +54,8 @@ func (s routes) registerAlerts(router huma.API) {
 	)
 }
 
-// createSourceToken replaces an alert source's token with a random one, stores only its hash, and clears an expiry date that has
-// passed.
+// createSourceToken replaces an alert source's token with a random one and returns it with the intake path. It stores only the token's
+// hash, and clears an expiry date that has passed.
 func createSourceToken(ctx context.Context, r *api.ReadContext, in *api.ByID) (SourceToken, error) {
 	source, err := r.Find(ctx, alert.KindSource, in.ID)
 	if err != nil {

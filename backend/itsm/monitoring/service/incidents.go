@@ -67,8 +67,8 @@ func (c *correlationPass) groupFor(state *record.State, mayCreate bool) *alertGr
 	return &alertGroup{}
 }
 
-// openIncidents returns the ids of the open incidents that alerts created, and counts the recent ones by site. It includes the zero id,
-// because an empty filter would match everything.
+// openIncidents returns the ids of the open incidents that alerts created, and the zero id, because an empty filter would match everything.
+// The first call caches them, and adds the recent ones to each site's count and remembers its storm incident.
 func (c *correlationPass) openIncidents() []string {
 	if c.open != nil {
 		return c.open
@@ -119,7 +119,8 @@ func (c *correlationPass) proposeGroup(g *alertGroup) error {
 	return nil
 }
 
-// incidentCreation describes the incident for a group, based on its most severe alert.
+// incidentCreation returns the request to create the incident for a group of alerts, based on the most severe one and linked to their
+// assets. An alert storm gets a generic title and the highest urgency instead. It saves nothing.
 func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	first := g.alerts[0]
 	fields, tags := impactAndUrgency(c.desk, first), []record.Value{record.Text(alertTag)}

@@ -65,7 +65,8 @@ func (n *Notice) Category() string {
 	return n.Occasion
 }
 
-// Template returns the name of the text for the notice's mail.
+// Template returns the name of the mail template for the notice: its occasion, or answerInNote if somebody who is not an agent answered
+// in an internal thread.
 func (n *Notice) Template() string {
 	if n.isExternalAnswerInNote() {
 		return answerInNote

@@ -169,7 +169,8 @@ func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time
 	return s.withVersion(current.nextVersion(wanted, now), active, now)
 }
 
-// nextVersion returns the version that takes over at the next handover, starting with the member after the current one.
+// nextVersion returns the rota version that applies the wanted settings from the next handover, starting with the member after the
+// current one.
 func (v *Version) nextVersion(wanted Settings, now time.Time) Version {
 	turn := v.turnOn(v.dayOf(now))
 	next := Version{Settings: wanted, Day: v.Day + (turn+1)*v.Days, Continues: true}
@@ -196,7 +197,8 @@ func (v *Version) nextVersion(wanted Settings, now time.Time) Version {
 // maxComparedDays limits how far ahead two schedules are compared.
 const maxComparedDays = 2 * 366
 
-// withVersion appends a version and records whose shifts it alters within two full rotations.
+// withVersion returns a copy of the schedule with v appended as created now. The new version's Affected lists the active people whose
+// shifts it alters within two full rotations.
 func (s Schedule) withVersion(v Version, active func(record.ID) bool, now time.Time) Schedule {
 	v.Created, v.Affected = now, nil
 	updated := append(slices.Clip(s), v)

@@ -23,8 +23,8 @@ func RotaOf(s *desk.RecordCache, state *record.State, now time.Time) rota.Rota {
 	return rota.FromRecord(state, s.Referring(rota.KindCover, rota.FieldRota, state.ID), s.Get, now)
 }
 
-// PagingEdits returns the system edits that page the next person on call for unassigned high-priority incidents. Incidents that are
-// older than the rota page nobody.
+// PagingEdits returns, without saving them, the system edits that page the next person on call for unassigned high-priority incidents.
+// Incidents that are older than the rota page nobody.
 func PagingEdits(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
 	records, handled := d.CommittedRecords(), map[record.ID]bool{}
 	rotas := records.Find(rota.Kind, nil)

@@ -333,7 +333,7 @@ func affectedIncident(v *api.Services, incident *record.State) api.AffectedIncid
 	return api.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: requester}
 }
 
-// describeTransition adds what a transition that fixes a problem does to its open incidents.
+// describeTransition sets view.FixEffect to what a transition that fixes a problem would do to its open incidents.
 func describeTransition(v *api.Services, step *desk.OfferedTransition, view *api.Transition) {
 	view.FixEffect = fixEffectView(v, step.Incidents)
 }

@@ -89,7 +89,7 @@ func (b *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 }
 
 // weight returns a customer's weight when the cost of one service in one month (of) is split among customers. Depending on allocation,
-// that is its number of tickets, its head count, or 1 for equal shares.
+// that is its number of tickets, its head count, or 1 for equal shares. The counts are computed on first use and cached.
 func (c *costAllocator) weight(allocation string, of billKey, customer string) int64 {
 	switch allocation {
 	case finance.ByTickets:
@@ -157,7 +157,8 @@ func (c *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time
 	return customerOf, heads
 }
 
-// textAsOf returns a field's value at a time, or at the record's creation if that was later.
+// textAsOf returns a field's value at a time, or at the record's creation if that was later. An error in reading the history is stored in
+// c.historyErr.
 func (c *costAllocator) textAsOf(state *record.State, field string, asOf time.Time) string {
 	if origin := state.Origin(field); origin.Edit == state.Created.Edit || !origin.When().Time().After(asOf) {
 		return state.Text(field)

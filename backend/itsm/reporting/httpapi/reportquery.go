@@ -209,7 +209,8 @@ func (b *reportBuilder) customerKeys() map[string]string {
 	return customersByPerson(b.ReadContext)
 }
 
-// customersByPerson returns each person's customer. It loads people only if a customer is defined by department or domain.
+// customersByPerson returns each person's customer, and caches the result in r. It loads people only if a customer is defined by
+// department or domain.
 func customersByPerson(r *api.ReadContext) map[string]string {
 	return api.Memo(r, func() customerByPerson {
 		customers := r.Cache.Find(customer.Customer, nil)

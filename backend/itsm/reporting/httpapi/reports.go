@@ -153,7 +153,8 @@ type reportBuilder struct {
 	historyErr    error // the first error from reading a history
 }
 
-// ComputeReport computes a metric. Screens, scripts, PDFs and targets all use it, so their results agree.
+// ComputeReport brings the metric cache up to date and computes the report of the named metric. Screens, scripts, PDFs and targets all
+// use it, so their results agree.
 func ComputeReport(
 	ctx context.Context, r *api.ReadContext, name string, params ReportParams, drillDown DrillDown, localizer api.Localizer,
 ) (Report, error) {

@@ -136,7 +136,8 @@ func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all
 	return effects, nil
 }
 
-// compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft.
+// compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft configuration. Unless all
+// is true, it checks only about the newest maxPastTickets.
 func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (past PastSLACompliance, err error) {
 	table, now := v.Tables.For(ticket.Incident), v.Now()
 	wanted := query.Request{

@@ -319,7 +319,8 @@ func (s routes) listVisits(ctx context.Context, in *api.ByID) (*api.Body[JobVisi
 	return api.Respond(jobVisits(v, state))
 }
 
-// loadAllVisits returns the visits of a record, of the tickets merged into it, and of all their tasks.
+// loadAllVisits returns the visits of a record, of the tickets merged into it, and of all their tasks, in order of their start. The map
+// says which of the visits have tentative edits.
 func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[record.ID]bool, error) {
 	reports, pending, err := loadVisits(v, state.ID)
 	if err != nil {

@@ -56,7 +56,8 @@ func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, 
 	return &draft, nil
 }
 
-// isFulfilmentObsolete reports whether an edit would do something that is already done, or is no longer wanted.
+// isFulfilmentObsolete reports whether a proposed edit for fulfilling a request contains a mutation that Fulfil would no longer produce,
+// because it is already done or no longer wanted.
 func isFulfilmentObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit) (bool, error) {
 	if e.Mutations[0].Op == record.OpCreate {
 		for i := range e.Mutations {

@@ -37,7 +37,7 @@ func fulfilmentJob() desk.Job {
 	}
 }
 
-// breachJob records and retracts the SLA breaches of a ticket that has just changed.
+// breachJob returns the job that records and retracts the SLA breaches of a ticket that has just changed.
 func breachJob() desk.Job {
 	return desk.Job{
 		MayHaveWork:     MayNeedBreachEntries,

@@ -60,7 +60,8 @@ func MergeTargets(s *desk.RecordCache, merged *record.State) (targets []MergeTar
 	return targets
 }
 
-// MergedTickets returns the tickets that were merged into one, including those merged before it moved here from another site.
+// MergedTickets returns the tickets that were merged into target, including those merged before it moved here from another site. A read
+// error is recorded in s.
 func MergedTickets(s *desk.RecordCache, target *record.State) (merged []*record.State) {
 	for hops := 0; target != nil && hops < maxHops; hops++ {
 		more, err := MergedFrom(s.Desk(), target)
@@ -92,7 +93,8 @@ func IsParticipant(state *record.State, person record.ID) bool {
 // maxHops limits the merges and moves that are followed.
 const maxHops = 100
 
-// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil.
+// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil. The records are loaded
+// into s, which also keeps any read error.
 func CurrentTicket(s *desk.RecordCache, state *record.State) *record.State {
 	for hops := 0; state != nil && hops < maxHops; hops++ {
 		next := s.Get(s.Desk().MergedInto(state))

@@ -19,7 +19,7 @@ func Clocks(d *desk.Desk, state *record.State, now time.Time) []sla.Clock {
 	return clocksFrom(d, d.Views(), state, now)
 }
 
-// clocksFrom is like Clocks, but reads referenced records from r.
+// clocksFrom returns a ticket's SLA clocks at now, reading referenced records from r. It returns nil if they cannot be computed.
 func clocksFrom(d *desk.Desk, r record.Reader, state *record.State, now time.Time) []sla.Clock {
 	events := slaEvents(d, r, state)
 	if events == nil {

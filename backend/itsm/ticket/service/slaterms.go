@@ -70,8 +70,8 @@ func wasAnsweredInPerson(state *record.State) bool {
 		slices.Contains(inPersonChannels, state.Shown(ticket.FieldChannel).AsText())
 }
 
-// historicTargets returns a function that looks up the SLA targets in force at an instant. An imported ticket is never under an older
-// version than that of its import.
+// historicTargets returns a function that looks up the SLA targets and their policy in force at an instant, or nil if the rulebook has
+// no history. An imported ticket is never under an older version than that of its import.
 func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (*sla.TargetSet, string) {
 	rules := d.Rulebook()
 	if rules.At == nil {

@@ -7,7 +7,7 @@ import { toast, toastError } from '@/state/toasts';
 const formats = ['xlsx', 'csv'] as const;
 type Format = (typeof formats)[number];
 
-/** Exports a report table as XLSX or CSV. */
+/** A menu that saves a report table as an XLSX or CSV file named after `title`. `address` returns the download URL for a format. */
 export function ExportReport({ title, address }: { title: string; address: (format: Format) => string }) {
   const t = useText();
   const save = (format: Format) => {

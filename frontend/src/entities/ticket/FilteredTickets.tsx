@@ -23,7 +23,10 @@ interface FilteredTicketsProps {
   linked?: readonly Row[];
 }
 
-/** Lists the most recently edited tickets that match a filter, with a link to the full list. */
+/**
+ * Lists the most recently edited tickets that match a filter, followed by the `linked` ones, with a link to the full list if there are
+ * more. Opening a ticket remembers the list for moving to the previous and next one.
+ */
 export function FilteredTickets({ title, emptyText, view, filter, actions, linked = [] }: FilteredTicketsProps) {
   const t = useText();
   const request = { view, sort: '-changedAt', ...filter };

@@ -6,7 +6,7 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { SuggestedCauses } from '@/records/page/Causes';
 
-/** Shows the review deadline of a change and the incidents that it caused or may have caused. */
+/** Shows a change's review deadline and how many incidents it caused, and offers to link the incidents that it may have caused. */
 export function ChangeOutcome({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();

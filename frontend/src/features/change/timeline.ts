@@ -22,7 +22,10 @@ interface TimeRange {
   end: string;
 }
 
-/** Packs changes into as few lanes as possible without overlap. The changes must be sorted by start time. */
+/**
+ * Returns a bar for each change, with its title's placement and its position as fractions of the span from `from` to `to`. The bars are
+ * packed into as few lanes as possible without overlap. The changes must be sorted by start time.
+ */
 export function layOutBars<T extends TimeRange>(changes: readonly T[], from: Date, to: Date): Bar<T>[] {
   const length = to.getTime() - from.getTime();
   const laneEnds: number[] = [];

@@ -15,7 +15,10 @@ interface CommitInputProps {
   visible?: boolean;
 }
 
-/** A text input that commits on blur or Enter, so that the file is not rewritten on every keystroke. */
+/**
+ * A text input that calls `commit` with the changed text on blur or Enter, so that the file is not rewritten on every keystroke. If
+ * `commit` returns false, the text stays and `error` is shown. `visible` shows the label.
+ */
 export function CommitInput({
   label,
   value,

@@ -12,7 +12,10 @@ import classes from './config.module.css';
 
 type Mode = 'inline' | 'beside';
 
-/** Shows the diff between two versions, or between a version and the draft if `to` is empty. */
+/**
+ * Shows the diff between two configuration versions, or between a version and the draft if `to` is empty. The user can switch between
+ * inline and side by side, and the choice is remembered.
+ */
 export function DiffView({ from, to }: { from: string; to: string }) {
   const t = useText();
   const query = useQuery(queries.configDiff(from, to));

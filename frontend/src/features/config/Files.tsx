@@ -98,7 +98,7 @@ interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
   setNewFileFolder: (folder: string | null) => void;
 }
 
-/** Lists the configuration files by folder and the file types that are not used yet, with controls to create a file. */
+/** Lists the configuration files by folder and the file types that are not used yet, with controls to open or create a file. */
 function FileTree({ state, file, open, unsaved, newFileFolder, setNewFileFolder }: FileTreeProps) {
   const t = useText();
   const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;

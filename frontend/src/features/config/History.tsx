@@ -19,7 +19,7 @@ interface VersionRange {
   to: string;
 }
 
-/** Lists the latest 100 configuration versions, newest first, and lets the user compare or revert them. */
+/** Lists the latest 100 configuration versions, newest first, to compare or revert them. It calls `openChanges` after a revert. */
 export function History({ state, openChanges }: { state: ConfigStatus; openChanges: () => void }) {
   const t = useText();
   const query = useQuery(queries.configLog());

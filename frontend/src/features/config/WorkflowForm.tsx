@@ -127,7 +127,10 @@ interface StateEditorProps {
   change: UpdateValue;
 }
 
-/** Edits one state: its label, phase, required fields, automatic closing and transitions. The initial state cannot be removed. */
+/**
+ * Edits one state: its label, phase, required fields, automatic closing and transitions. It can also make the state the initial one, or
+ * remove it unless it is the initial one.
+ */
 function StateEditor({ state, value, detail, change }: StateEditorProps) {
   const t = useText();
   const key = getString(state, 'key');
@@ -209,7 +212,7 @@ interface RequiredFieldsSelectProps {
   commit: (fields: string[]) => void;
 }
 
-/** Selects required fields by their labels. */
+/** A multi-select in which the user picks, by label, the fields that a workflow requires. It passes their names to `commit`. */
 function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSelectProps) {
   const t = useText();
   const fields = (detail?.fields ?? []).filter(

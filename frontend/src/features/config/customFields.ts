@@ -33,7 +33,7 @@ export function withType(field: Mapping, type: CustomFieldType): Mapping {
   return { ...withValue(settings, 'type', type) };
 }
 
-/** Returns a new text field with the given label. Its key starts with a letter, as the configuration requires. */
+/** Returns a new text field with the given label. Its key is derived from the label, starts with a letter and is not among `taken`. */
 export function newCustomField(label: string, taken: readonly string[]): Mapping {
   const keySource = /^\p{L}/u.test(label) ? label : `field ${label}`;
   return { key: uniqueKey(keySource.slice(0, 36), taken), label, type: 'text' };

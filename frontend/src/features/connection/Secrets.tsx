@@ -27,7 +27,10 @@ function useSecret({ record }: SectionProps) {
   };
 }
 
-/** Lets the user enter a secret issued by the other system. It is never saved as a draft, so it does not reach the disk unencrypted. */
+/**
+ * A form that sends a connection's secret, issued by the other system, to the server to be stored. The typed text is never saved as a
+ * draft, so it does not reach the disk unencrypted. Renders nothing without permission, or for a portal without OIDC.
+ */
 export function SecretInput(props: SectionProps) {
   const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
@@ -73,7 +76,10 @@ export function SecretInput(props: SectionProps) {
   );
 }
 
-/** Generates a secret and shows it once. */
+/**
+ * A section with a button that has the server generate a connection's secret, which is then shown once. Replacing an existing secret needs
+ * confirmation. Renders nothing without permission.
+ */
 export function GeneratedSecret(props: SectionProps) {
   const messages = useText().connections;
   const { setting, has, may } = useSecret(props);

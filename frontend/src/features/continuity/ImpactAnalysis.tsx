@@ -12,7 +12,7 @@ import { Section } from '@/ui/page';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ImpactGrid } from './ImpactGrid';
 
-/** Shows a business impact analysis: the impact of an outage over time, the dependencies, and contradicting RTOs and RPOs. */
+/** Shows a business impact analysis: an editable grid of an outage's impact over time, the dependencies, and conflicting RTOs and RPOs. */
 export function ImpactAnalysis({ record, edits }: SectionProps) {
   const t = useText();
   const { needs = [], contradictions = [] } = useQuery(continuityQueries.analysis(record.id)).data ?? {};

@@ -20,7 +20,10 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Contradictions } from './ImpactAnalysis';
 import { RunbookImport } from './RunbookImport';
 
-/** The continuity overview: active events, the plans, major incident candidates and gaps in preparedness. */
+/**
+ * The continuity overview: active events, the plans, major incident candidates and gaps in preparedness. It offers to create a plan or
+ * import a runbook.
+ */
 export function OverviewScreen() {
   const t = useText();
   const { contradictions = [], unproven = [], staleContacts = 0 } = useQuery(continuityQueries.readiness()).data ?? {};

@@ -60,7 +60,7 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
   );
 }
 
-/** Lists all controls with their effectiveness. */
+/** Lists all controls with their effectiveness, with buttons to create a control and to open the record list. */
 export function ControlsScreen() {
   const t = useText();
   const language = useLanguage();

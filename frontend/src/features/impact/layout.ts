@@ -92,7 +92,7 @@ export function layOutGraph(boxes: readonly Box[], lines: readonly Line[], sizes
 
 const labelHeight = 12;
 
-/** Moves labels down so that they do not overlap where lines cross. */
+/** Moves labels down, in place, so that they do not overlap where lines cross. Returns the same array. */
 function separateLabels(labels: GraphLayout['labels']): GraphLayout['labels'] {
   const freeFrom = new Map<number, number>();
   for (const label of [...labels].sort((a, b) => a.y - b.y)) {
@@ -120,7 +120,10 @@ function assignColumns(boxes: readonly Box[], lines: readonly Line[]): ReadonlyM
   return found;
 }
 
-/** Returns the vertices of a line: both boxes and a dummy vertex in each column between them. */
+/**
+ * Returns the vertices of a line: both boxes and, in each column between them, a dummy vertex that it creates with `addVertex`. If the line
+ * runs forward, it also links consecutive vertices through their `before` and `after` lists.
+ */
 function routeLine(
   { from, to }: Line,
   vertices: ReadonlyMap<string, Vertex>,

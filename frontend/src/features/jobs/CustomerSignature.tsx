@@ -23,7 +23,7 @@ interface SignDialogProps {
   close: () => void;
 }
 
-/** Shows the work done for the customer to read and sign. */
+/** A dialog that shows the work done on the visits for the customer to read and sign, and saves the signature. */
 export function SignDialog({ visits, opened, close }: SignDialogProps) {
   const t = useText();
   return (

@@ -19,7 +19,7 @@ import { Empty, Loaded } from '@/ui/states';
 import { ResponseTimeChart } from './ResponseTimeChart';
 import { MonitoringNav } from './MonitoringNav';
 
-/** Lists all checks with their latest results, failing ones first. */
+/** Lists all monitoring checks with their latest results, failing ones first, and offers to create one. */
 export function ChecksScreen() {
   const t = useText();
   const kind = useKind('check');

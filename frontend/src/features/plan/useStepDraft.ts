@@ -20,7 +20,10 @@ const emptyDraft: Draft = { id: '', values: {}, names: {}, before: {} };
 const isDraft = (value: unknown): value is Draft =>
   typeof value === 'object' && value !== null && 'before' in value && 'values' in value;
 
-/** Holds the unsaved values of a new or existing plan step and saves them. */
+/**
+ * Holds the unsaved values of a plan step as a stored draft, and returns them with `set`, `drop` and `save`. `save` edits `step` through
+ * the API or, if it is undefined, creates a step in `plan` that starts from `initial`.
+ */
 export function useStepDraft(plan: string, step: RecordView | undefined, initial: Values) {
   const [draft, setDraft, drop] = useDraft(`${step?.id ?? plan}/step`, emptyDraft, isDraft);
   const field = (name: string): FieldView | undefined => step && fieldNamed(step, name);

@@ -7,7 +7,7 @@ import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 
-/** Offers to generate release notes from a release's changes and fixes, as long as it has no notes. */
+/** A button that generates release notes from a release's changes and fixes and saves them. It is hidden once the release has notes. */
 export function GenerateReleaseNotes({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -1,7 +1,10 @@
 import type { MetricView } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 
-/** Drops the options that a metric does not support, which the backend would reject. Dashboards share one period among all their tiles. */
+/**
+ * Returns the query with the options reset that the backend would reject: a period next to a date range, and a statistic or period that
+ * the metric does not support. Dashboards share one period among all their tiles.
+ */
 export function withSupportedOptions<Q extends ReportQuery>(
   query: Q,
   metric?: Pick<MetricView, 'timed' | 'periodic'>,

@@ -17,7 +17,10 @@ interface DiscrepancyRowProps {
   remove: () => void;
 }
 
-/** One difference between the stock-take and the asset records, with the buttons that resolve it. */
+/**
+ * One difference between the stock-take and the asset records. Its main button calls `fix`; a second one calls `remove` to mark a missing
+ * asset as lost or to discard a misread code. A `chosen` row scrolls into view.
+ */
 export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProps) {
   const t = useText();
   const row = useRef<HTMLLIElement>(null);

@@ -14,7 +14,7 @@ import { Supplies } from './Supplies';
 
 const maxShown = 8;
 
-/** The stock overview: supplies, loans and stock-takes. */
+/** Shows the stock overview of supplies, loans and stock-takes, with a button that starts a stock-take. */
 export function StockScreen() {
   const t = useText();
   return (

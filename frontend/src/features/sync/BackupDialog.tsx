@@ -21,7 +21,7 @@ interface BackupDialogProps {
   createKey: () => void;
 }
 
-/** Writes a verified backup to a path that the user chooses. A recovery key must exist first. */
+/** Writes a verified backup to a path that the user chooses, starting from `file`. Without a recovery key, it offers to create one. */
 export function BackupDialog({ opened, file, keyMissing, close, createKey }: BackupDialogProps) {
   const t = useText();
   return (

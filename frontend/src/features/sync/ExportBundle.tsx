@@ -85,7 +85,10 @@ function ExportSteps({ ownDeviceId, close }: { ownDeviceId: string; close: () =>
   );
 }
 
-/** Asks for a bundle's recipient, which committed edits to include, whether to include attachments, and the size of its parts. */
+/**
+ * Asks for a bundle's recipient, which committed edits to include, whether to include attachments, and the size of its parts. Submitting
+ * passes these to `start`.
+ */
 function ExportForm({
   ownDeviceId,
   start,

@@ -97,7 +97,7 @@ function ImportSteps({ close }: { close: () => void }) {
   );
 }
 
-/** Shows the upload's progress, then an indeterminate bar while the bundle is read. */
+/** Shows the upload's progress, then an indeterminate bar while the bundle is read. Its Cancel button calls `close`. */
 function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => void }) {
   const t = useText();
   const sent = busy.total === 0 || busy.sent >= busy.total;

@@ -89,7 +89,10 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
   );
 }
 
-/** Shows the sync status and the "work offline" switch, with a button to the conflicts unless that tab is already open. */
+/**
+ * Shows the sync status and the "work offline" switch, which pauses or resumes sync. If there are conflicts and `openConflicts` is given,
+ * a button opens them.
+ */
 function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflicts: (() => void) | undefined }) {
   const t = useText();
   const client = useQueryClient();

@@ -178,7 +178,7 @@ function isEmpty(field: FieldView): boolean {
   );
 }
 
-/** The requester: a person record, or a free-text name until a person is created for it. */
+/** Shows and edits a ticket's requester, a person record or a free-text name. A user who may edit people can create the person here. */
 function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field: FieldView; edits: RecordEdits }) {
   const t = useText();
   const mayAdd = useMay('person.edit');
@@ -208,7 +208,10 @@ function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field
   );
 }
 
-/** One editable field of the ticket's sidebar. The watchers also get a Watch button, and the assignee a button to take the ticket. */
+/**
+ * One editable field of the ticket's sidebar. The watchers also get a Watch button, and the assignee a button to take the ticket. A change
+ * of `assignSignal` opens the assignee's editor.
+ */
 function TicketProperty({
   ticket,
   field,

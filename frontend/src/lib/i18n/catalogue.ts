@@ -76,7 +76,7 @@ function buildCatalogue(language: Language): Catalogue {
 
 const catalogues = new Map<Language, Catalogue>();
 
-/** Returns the message catalogue of a language. */
+/** Returns the message catalogue of a language, building and caching it on first use. */
 export function textsIn(language: Language): Catalogue {
   const catalogue = catalogues.get(language) ?? buildCatalogue(language);
   catalogues.set(language, catalogue);

@@ -42,7 +42,10 @@ export function matchLanguage(preferred: readonly string[]): Language {
 
 const validity = new Map<string, boolean>();
 
-/** Reports whether Intl accepts a locale tag. Some systems report tags such as "en-US@posix", for which every formatter would throw. */
+/**
+ * Reports whether Intl accepts a locale tag, and caches the answer. Some systems report tags such as "en-US@posix", for which every
+ * formatter would throw.
+ */
 function isValidLocale(tag: string): boolean {
   if (!validity.has(tag)) {
     try {

@@ -12,7 +12,7 @@ interface PendingFilesProps {
   onChange: (files: NamedFile[]) => void;
 }
 
-/** Collects files in the form of a new record. The caller attaches them once the record exists. */
+/** Lists the files of a new record's form, which the user can pick, drop or remove. The caller attaches them once the record exists. */
 export function PendingFiles({ files, onChange }: PendingFilesProps) {
   const t = useText();
   const language = useLanguage();

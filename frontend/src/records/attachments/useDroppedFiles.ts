@@ -26,7 +26,7 @@ function withFileName(file: File, screenshot: string): NamedFile {
 
 /**
  * Passes files that are pasted or dropped anywhere in the window to `onFiles`; a drop that contains a folder calls `onFolder` instead.
- * Returns whether files are being dragged over the window.
+ * `screenshot` is used to name a pasted image. Returns whether files are being dragged over the window.
  */
 export function useDroppedFiles(
   screenshot: string,

@@ -41,7 +41,7 @@ interface ComposerProps {
   renderSuggestions?: (text: string, add: (more: string) => void) => ReactNode;
 }
 
-/** Scrolls the suggestions into view while the user is typing, because they often appear below the window's edge. */
+/** Scrolls the suggestions into view whenever they resize while the text box has focus. Returns a function that stops this. */
 function keepInView(offers: HTMLDivElement): () => void {
   const growth = new ResizeObserver(() => {
     if (offers.parentElement?.querySelector('textarea') === document.activeElement)

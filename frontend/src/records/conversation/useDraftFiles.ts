@@ -75,8 +75,8 @@ function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
 }
 
 /**
- * Manages the files of a draft reply or note. Files attached to the record while it is being written join the draft, and an image pasted or
- * dropped into the text is embedded at the caret.
+ * Returns the files of a draft reply or note, whether they are ready to send, and functions to upload, include and remove files. Files
+ * attached to the record while the draft is being written join it, and an image pasted or dropped into the text is embedded at the caret.
  */
 export function useDraftFiles<D extends Draft>({ id, reply, textareaRef, draft, setDraft }: Options<D>): DraftFiles {
   const client = useQueryClient();

@@ -36,6 +36,7 @@ const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provision
 
 /**
  * Searches for records of the target kinds that match the typed text. With several kinds and no text, it returns the recently opened ones.
+ * `settled` is false while the options still belong to an earlier text.
  */
 function useOptions(target: Target, typed: string): OptionResults {
   const t = useText();

@@ -48,7 +48,10 @@ function additionalRequiredFields(kind: KindDetail, field: FieldMeta | undefined
   return field?.rule === 'state' && typeof value === 'string' ? fieldsRequiredForState(kind, value) : [];
 }
 
-/** Edits one field or the state of many records, previewing how many will be updated and why others will not. */
+/**
+ * A form that edits one field or the state of many records. It requests a dry run to preview how many will be updated and why others will
+ * not, and passes the mutations to `submit` instead of saving them itself.
+ */
 export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();

@@ -40,7 +40,7 @@ function findDefaultView(views: readonly SavedView[]): SavedView | undefined {
   );
 }
 
-/** Removes sort and grouping fields that the kind no longer has from a query, and returns their names. */
+/** Returns a copy of a query without the sort and grouping fields that the kind no longer has, together with their names. */
 export function dropUnknownFields(
   query: RecordQuery,
   kind: KindDetail | undefined,

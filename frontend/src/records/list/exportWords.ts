@@ -1,7 +1,10 @@
 import type { KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
 
-/** Returns the labels that an exported table should show instead of the server's, as "server label=displayed label". */
+/**
+ * Returns the labels that an exported table should show instead of the server's, as "server label=displayed label". `name` is the
+ * displayed label of the kind itself.
+ */
 export function exportWords(t: Catalogue, kind?: KindDetail, name = ''): string[] {
   const words = new Map<string, string>([
     ['true', t.common.yes],

@@ -11,7 +11,7 @@ function isVisibility(value: unknown): value is Visibility {
   return typeof value === 'object' && value !== null && Object.values(value).every((one) => typeof one === 'boolean');
 }
 
-/** Which columns a person has shown or hidden in a list, kept on this device. */
+/** Returns which columns the user has shown or hidden in a list, and a function that shows or hides one and saves that on this device. */
 export function useColumnChoice(list: string): [Visibility, (column: string, visible: boolean) => void] {
   const [visibility, setVisibility] = useState<Visibility>(() => readStoredJson(`columns:${list}`, isVisibility) ?? {});
   return [

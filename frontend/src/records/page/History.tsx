@@ -93,7 +93,10 @@ function joinFieldValues(rows: readonly HistoryEntry[]): HistoryEntry[] {
   });
 }
 
-/** Shows one edit: its author, its action, and the old and new value of each field. */
+/**
+ * Shows one edit: its author, its action, and the old and new value of each field. With `withRecord`, it shortens the list of fields and
+ * links to the edited records.
+ */
 export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryEntry[]; withRecord?: boolean }) {
   const t = useText();
   const [first] = rows;

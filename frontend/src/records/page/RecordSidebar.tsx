@@ -31,7 +31,7 @@ interface RecordSidebarProps {
   setStatusOpen: (open: boolean) => void;
 }
 
-/** The sidebar of a record page: state and transitions, priority, people and other fields. */
+/** The sidebar of a record page, in which users change the status and edit the priority, people and other fields. `more` is collapsed. */
 export function RecordSidebar({
   record,
   kind,

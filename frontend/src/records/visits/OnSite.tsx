@@ -10,7 +10,10 @@ import { Section } from '@/ui/page';
 import { formatMinutes, nextStep } from './steps';
 import { useVisitStep } from './useVisit';
 
-/** Summarises a record's on-site visits, with a shortcut for the next step of the user's visit. Renders nothing until there is a visit. */
+/**
+ * Summarises a record's on-site visits and links to its job page. It renders nothing until there is a visit, but the key v always saves the
+ * next step of the user's visit.
+ */
 export function OnSite({ record }: { record: RecordView }) {
   const t = useText();
   const { data } = useQuery(queries.visits(record.id));
