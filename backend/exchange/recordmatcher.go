@@ -218,7 +218,8 @@ func (m recordMatcher) isDistinctPerson(cells []string) bool {
 	return hasIdentifier
 }
 
-// nameMatches returns the existing records with the row's name, and the heading and cell that hold the name.
+// nameMatches returns the existing records with the row's name, and the heading and cell that hold the name. People are matched by email
+// address or login before their name.
 func (m recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
 	fields := nameFields[m.kind.Name]
 	if fields == nil && isKnownByName(m.kind) {

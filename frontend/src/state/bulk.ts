@@ -4,7 +4,7 @@ import type { RecordEditRef, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkEdit, BulkTarget } from '@/bridge/types';
 import { trackEdit, pushUndo } from './undo';
 
-/** Applies one edit to many records atomically, skipping those to which it does not apply. */
+/** Applies one edit to many records atomically, skipping those to which it does not apply, and makes it one step for undo. */
 export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<BulkEditResult> {
   return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit }));
 }
