@@ -58,8 +58,9 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		for query, want := range map[string]int{
 			"kind=incident&view=all": 6, "kind=incident&filter=status:resolved": 2, "kind=incident&filter=status:closed": 1,
 			"kind=incident&filter=assignee:me":             1,
-			"kind=request&filter=status:awaiting_approval": 1, "kind=service&filter=stage:live": 8,
-			"kind=article&filter=status:published": 1, "kind=person": 8, "kind=asset": 20,
+			"kind=request&filter=status:awaiting_approval": 0, "kind=service&filter=stage:live": 8,
+			"kind=request&filter=status:in_fulfilment": 1,
+			"kind=article&filter=status:published":     1, "kind=person": 8, "kind=asset": 20,
 			"kind=asset&filter=status:in_use&filter=user:-": 14,
 		} {
 			if got := list(query).Total; got != want {

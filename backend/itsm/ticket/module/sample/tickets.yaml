@@ -155,7 +155,7 @@
     urgency: "2"
     channel: self_service
     category: access
-  then: [{ago: 1d 11:00, by: "@tomas", fields: {status: awaiting_approval}}]
+  then: [{ago: 1d 11:00, by: "@tomas", fields: {status: in_fulfilment}}]
 - key: new-laptop
   kind: request
   ago: 2h
