@@ -3,8 +3,10 @@ package portal
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/i18n"
+	catalogapi "holdfast/backend/itsm/catalog/httpapi"
 )
 
 // pageMessages are the messages that pages.html refers to by id.
@@ -68,7 +70,7 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.contact", "Tell us what you need"),
 	i18n.T("portal.optional", "(optional)"),
 	i18n.T("portal.select", "Select…"),
-	i18n.T("portal.price", "Price:"),
+	i18n.T("portal.price", "Total cost:"),
 	i18n.T("portal.submitRequest", "Submit request"),
 	i18n.T("portal.noArticles", "No articles found."),
 }
@@ -85,9 +87,26 @@ func (v *visit) T(id string) (string, error) {
 // Localize returns a text in the visitor's language.
 func (v *visit) Localize(text i18n.Text) string { return v.Locale.Text(text) }
 
+// FormatCost returns a price in the visitor's language and number format.
+func (v *visit) FormatCost(cost *catalogapi.FormCost) string {
+	amount := func(hundredths int64) string {
+		return strings.TrimSpace(v.Locale.Decimal(float64(hundredths)/100, 2) + "\u00a0" + cost.Currency)
+	}
+	once, monthly := amount(cost.Once), amount(cost.Monthly)
+	switch {
+	case cost.Monthly == 0:
+		return v.Localize(i18n.T("portal.priceOnce", "{{.once}} one-off", "once", once))
+	case cost.Once == 0:
+		return v.Localize(i18n.T("portal.priceMonthly", "{{.monthly}} per month", "monthly", monthly))
+	}
+	return v.Localize(
+		i18n.T("portal.priceOnceAndMonthly", "{{.once}} one-off plus {{.monthly}} per month", "once", once, "monthly", monthly),
+	)
+}
+
 // UnitPrice returns the price of one unit of a quantity, in the visitor's language.
-func (v *visit) UnitPrice(price string) string {
-	return v.Localize(i18n.T("portal.unitPrice", "{{.price}} each", "price", price))
+func (v *visit) UnitPrice(cost *catalogapi.FormCost) string {
+	return v.Localize(i18n.T("portal.unitPrice", "per unit: {{.price}}", "price", v.FormatCost(cost)))
 }
 
 // OtherLanguages returns the languages that the visitor can switch to.

@@ -2,6 +2,7 @@ package form
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -87,6 +88,16 @@ func (f *Form) Fill(answers map[string]string) Submission {
 	return submission
 }
 
+// HasUnansweredPrice reports whether a question with a price has no valid answer and is not ruled out by the answers given so far.
+func (s *Submission) HasUnansweredPrice() bool {
+	return slices.ContainsFunc(s.form.Questions, func(q Question) bool {
+		priced := q.Price != Price{} || slices.ContainsFunc(q.Options, func(o Option) bool { return o.Price != Price{} })
+		answered := maps.Clone(q.When)
+		maps.DeleteFunc(answered, func(key string, _ []string) bool { return s.Answers[key] == "" })
+		return priced && s.Answers[q.Key] == "" && conditionsMet(answered, s.Answers)
+	})
+}
+
 // expand replaces each {key} in a text with the displayed answer to that question, and {caller} with the requester's name. It collapses
 // all white space, including line breaks, into single spaces.
 func (s *Submission) expand(line string) string {
@@ -167,7 +178,8 @@ func (f *Form) priceSuffix(price Price) string {
 	return ""
 }
 
-// FormatPrice formats a price as "Once 900.00 EUR, monthly 25.00 EUR". It returns "" if the price is zero.
+// FormatPrice formats a price as "Once 900.00 EUR, monthly 25.00 EUR". It returns "" if the price is zero. The format must not change:
+// it is part of a request's description, which leaders of every release compare to choose the approvers.
 func (f *Form) FormatPrice(price Price) string {
 	var parts []string
 	if price.Once != 0 {

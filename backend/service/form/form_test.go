@@ -40,6 +40,26 @@ func TestAnswersReadAsTheyWereGiven(t *testing.T) {
 	}
 }
 
+func TestPriceIsOpenWhileAPricedQuestionIsUnanswered(t *testing.T) {
+	f := laptops()
+	f.Questions = f.Questions[:4]
+	f.Questions[3].When = map[string][]string{"model": {"light"}}
+	for _, c := range []struct {
+		answers map[string]string
+		want    bool
+	}{
+		{nil, true},
+		{map[string]string{"model": "own"}, false},
+		{map[string]string{"model": "light"}, true},
+		{map[string]string{"model": "light", "screens": "0"}, false},
+	} {
+		filled := f.Fill(c.answers)
+		if got := filled.HasUnansweredPrice(); got != c.want {
+			t.Errorf("%v: got %t, want %t", c.answers, got, c.want)
+		}
+	}
+}
+
 func TestErrorsAreReportedPerQuestion(t *testing.T) {
 	for _, c := range []struct {
 		key, answer string

@@ -35,6 +35,7 @@ async function ask(a: Desktop, service: string, model: string): Promise<string> 
     .getByRole('link', { name: 'Request a laptop' })
     .click();
   await page.getByRole('radio', { name: 'First laptop' }).check();
+  await expect(page.getByText('Free of charge')).toHaveCount(0);
   await expect(page.getByLabel('Asset tag or name of the old laptop')).toHaveCount(0);
   await page.getByRole('radio', { name: model }).check();
   await page.getByLabel('Additional monitors').fill('2');
@@ -47,7 +48,7 @@ journey(
     const { a, b } = await world.office();
     const service = await computers(a, b);
     await ask(a, service, 'Standard laptop');
-    await expect(a.page.getByText('once 1260.00 EUR')).toBeVisible();
+    await expect(a.page.getByText('Total cost: 1,260.00 EUR one-off')).toBeVisible();
     await a.page.getByLabel('Additional monitors').fill('99');
     await expect(a.page.getByText(/^Enter a number from 0 to \d\.$/)).toBeVisible();
     await a.page.getByLabel('Additional monitors').fill('2');
@@ -58,7 +59,7 @@ journey(
 
     const card = a.page.getByRole('region', { name: 'Approval' });
     await expect(card).toContainText('Blaise Pascal has not responded yet', soon);
-    await expect(a.page.getByText('Additional monitors: 2 (once 360.00 EUR)')).toBeVisible();
+    await expect(a.page.getByText('Additional monitors: 2 (one-off cost 360.00 EUR)')).toBeVisible();
     await expect(card.getByRole('button', { name: 'Approve' })).toHaveCount(0);
 
     const waiting = b.page.getByRole('list', { name: 'Awaiting your approval' });

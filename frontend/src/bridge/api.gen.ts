@@ -6028,9 +6028,23 @@ export interface components {
             zone?: string;
         };
         FormChoice: {
+            cost?: components["schemas"]["FormCost"];
             key: string;
             label: string;
             price?: string;
+        };
+        FormCost: {
+            currency: string;
+            /**
+             * Format: int64
+             * @description the monthly amount, in hundredths
+             */
+            monthly: number;
+            /**
+             * Format: int64
+             * @description the one-off amount, in hundredths
+             */
+            once: number;
         };
         FormField: {
             choices?: components["schemas"]["Choice"][];
@@ -6045,6 +6059,7 @@ export interface components {
         };
         FormQuestion: {
             choices?: components["schemas"]["FormChoice"][];
+            cost?: components["schemas"]["FormCost"];
             hint?: string;
             key: string;
             label: string;
@@ -6068,6 +6083,9 @@ export interface components {
             approvers: string[];
             /** @description the questions that are shown for these answers */
             asked: string[];
+            cost?: components["schemas"]["FormCost"];
+            /** @description a question with a price is still unanswered */
+            costPending?: boolean;
             /** @description the total price; empty if there is none */
             price: string;
             /** @description by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long */
@@ -9307,6 +9325,7 @@ export type FilePolicyInputBody = components['schemas']['FilePolicyInputBody'];
 export type FileStats = components['schemas']['FileStats'];
 export type FirstSiteInputBody = components['schemas']['FirstSiteInputBody'];
 export type FormChoice = components['schemas']['FormChoice'];
+export type FormCost = components['schemas']['FormCost'];
 export type FormField = components['schemas']['FormField'];
 export type FormQuestion = components['schemas']['FormQuestion'];
 export type FormState = components['schemas']['FormState'];

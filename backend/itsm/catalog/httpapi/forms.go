@@ -38,6 +38,7 @@ type FormQuestion struct {
 	Type     string       `json:"type" enum:"text,long,choice,number,date,flag"`
 	Required bool         `json:"required"`
 	Price    string       `json:"price,omitempty"`
+	Cost     *FormCost    `json:"cost,omitempty"`
 	Min      int64        `json:"min,omitempty" doc:"for a number: the minimum"`
 	Max      int64        `json:"max,omitempty" doc:"for a number: the maximum; absent if there is none"`
 	Choices  []FormChoice `json:"choices,omitempty"`
@@ -45,9 +46,25 @@ type FormQuestion struct {
 
 // FormChoice is one answer that can be chosen.
 type FormChoice struct {
-	Key   string `json:"key"`
-	Label string `json:"label"`
-	Price string `json:"price,omitempty"`
+	Key   string    `json:"key"`
+	Label string    `json:"label"`
+	Price string    `json:"price,omitempty"`
+	Cost  *FormCost `json:"cost,omitempty"`
+}
+
+// FormCost is a price as amounts, which a client formats in its reader's language.
+type FormCost struct {
+	Once     int64  `json:"once" doc:"the one-off amount, in hundredths"`
+	Monthly  int64  `json:"monthly" doc:"the monthly amount, in hundredths"`
+	Currency string `json:"currency"`
+}
+
+// costOf returns the amounts of a price, or nil if it is zero.
+func costOf(f *form.Form, price form.Price) *FormCost {
+	if price == (form.Price{}) {
+		return nil
+	}
+	return &FormCost{Once: price.Once, Monthly: price.Monthly, Currency: f.Currency}
 }
 
 // RequestForms lists the forms of a service.
@@ -60,6 +77,9 @@ type FormState struct {
 	Asked []string          `json:"asked" doc:"the questions that are shown for these answers"`
 	Wrong map[string]string `json:"wrong" valueEnum:"missing,no_choice,no_number,out_of_bounds,no_date,too_long" doc:"by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long"`
 	Price string            `json:"price" doc:"the total price; empty if there is none"`
+
+	Cost        *FormCost `json:"cost,omitempty"`
+	CostPending bool      `json:"costPending,omitempty" doc:"a question with a price is still unanswered"`
 
 	Approvers []string `json:"approvers" doc:"the approver groups for these answers"`
 }
@@ -132,9 +152,11 @@ func formView(f *form.Form) RequestForm {
 		question := FormQuestion{
 			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.FormatPrice(q.Price),
 		}
-		question.Min, question.Max = q.Min, q.Max
+		question.Min, question.Max, question.Cost = q.Min, q.Max, costOf(f, q.Price)
 		for _, option := range q.Options {
-			question.Choices = append(question.Choices, FormChoice{option.Key, option.Label, f.FormatPrice(option.Price)})
+			question.Choices = append(question.Choices, FormChoice{
+				Key: option.Key, Label: option.Label, Price: f.FormatPrice(option.Price), Cost: costOf(f, option.Price),
+			})
 		}
 		view.Questions = append(view.Questions, question)
 	}
@@ -188,6 +210,7 @@ func CheckForm(v *api.Services, key string, answers map[string]string) (FormStat
 	}
 	filled := f.Fill(answers)
 	state := FormState{Asked: append([]string{}, filled.Asked...), Wrong: map[string]string{}, Price: f.FormatPrice(filled.Price)}
+	state.Cost, state.CostPending = costOf(f, filled.Price), filled.HasUnansweredPrice()
 	state.Approvers = approverLabels(filled.ApproversSoFar())
 	for key, wrong := range filled.Errors {
 		state.Wrong[key] = string(wrong)

@@ -3,12 +3,13 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FormQuestion, RequestForm } from '@/bridge/api.gen';
+import type { FormCost, FormQuestion, RequestForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
+import { formatAmount } from '@/lib/money';
 import { useDraft } from '@/state/drafts';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { useMeta, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
@@ -60,6 +61,20 @@ export function RequestScreen({ service, form }: { service: string; form: string
   );
 }
 
+/** Returns a function that formats a price in the reader's language and number format. */
+function useCostFormat(): (cost: FormCost) => string {
+  const t = useText();
+  const language = useLanguage();
+  return (cost) => {
+    // A form's currency is free text, which formatAmount would drop unless it is a currency code.
+    const amount = (hundredths: number) => `${formatAmount(hundredths, language)}\u00a0${cost.currency}`.trim();
+    const once = amount(cost.once);
+    const monthly = amount(cost.monthly);
+    if (cost.monthly === 0) return t.requests.priceOnce({ once });
+    return cost.once === 0 ? t.requests.priceMonthly({ monthly }) : t.requests.priceOnceAndMonthly({ once, monthly });
+  };
+}
+
 interface Draft {
   id: string;
   answers: Record<string, string>;
@@ -89,6 +104,8 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
   const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
+  const formatCost = useCostFormat();
+  const noCost = check === undefined || check.costPending === true ? t.requests.costPending : t.requests.free;
   const requester = draft.caller ?? me;
   const approvers = check?.approvers ?? form.approvers;
   const back = () => void navigate({ to: '/catalogue/$id', params: { id: service } });
@@ -177,7 +194,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         })}
         <div className={classes.cost} role="status">
           <span>
-            {t.requests.cost}: <strong>{check?.price === '' ? t.requests.free : check?.price}</strong>
+            {t.requests.cost}: <strong>{check?.cost === undefined ? noCost : formatCost(check.cost)}</strong>
           </span>
           {approvers.length > 0 && (
             <span className="muted">
@@ -209,14 +226,14 @@ interface QuestionProps {
 /** Narrows only the input, because the label of a short answer may be wider than it. */
 const narrowInput = { input: { width: 180 } };
 
-const labelWithPrice = (label: string, price: string | undefined) =>
-  price === undefined || price === '' ? label : `${label} (${price})`;
-
 /** Renders the input for one question of a request form, according to its type, with any price in the label. */
 function Question({ question, answer, onAnswer, error }: QuestionProps) {
   const t = useText();
+  const formatCost = useCostFormat();
+  const labelWithPrice = (label: string, cost: FormCost | undefined) =>
+    cost === undefined ? label : `${label} (${formatCost(cost)})`;
   const common = {
-    label: labelWithPrice(t.term(question.label), question.price),
+    label: labelWithPrice(t.term(question.label), question.cost),
     description: question.hint,
     withAsterisk: question.required,
     error,
@@ -230,7 +247,7 @@ function Question({ question, answer, onAnswer, error }: QuestionProps) {
         <Radio.Group {...common} value={answer} onChange={onAnswer}>
           <Stack gap={6} mt={6}>
             {(question.choices ?? []).map((choice) => (
-              <Radio key={choice.key} value={choice.key} label={labelWithPrice(t.term(choice.label), choice.price)} />
+              <Radio key={choice.key} value={choice.key} label={labelWithPrice(t.term(choice.label), choice.cost)} />
             ))}
           </Stack>
         </Radio.Group>

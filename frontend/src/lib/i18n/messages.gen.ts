@@ -2934,6 +2934,10 @@ export interface Messages {
     ask: string;
     requestedFor: string;
     cost: string;
+    costPending: string;
+    priceOnce: (values: { once: string }) => string;
+    priceMonthly: (values: { monthly: string }) => string;
+    priceOnceAndMonthly: (values: { monthly: string; once: string }) => string;
     free: string;
     send: string;
     approvers: (values: { approvers: string }) => string;

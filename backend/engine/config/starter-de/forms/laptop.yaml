@@ -5,7 +5,7 @@ category: hardware
 subcategory: Laptop oder PC
 title: "{model}"
 currency: EUR
-price_words: {once: einmalig, monthly: monatlich}
+price_words: {once: einmalige Kosten, monthly: monatliche Kosten}
 questions:
   - key: reason
     label: Grund der Anfrage

@@ -5,7 +5,7 @@ category: hardware
 subcategory: Telefon
 title: Telefon für {caller}
 currency: EUR
-price_words: {once: einmalig, monthly: monatlich}
+price_words: {once: einmalige Kosten, monthly: monatliche Kosten}
 questions:
   - key: what
     label: Was benötigen Sie?

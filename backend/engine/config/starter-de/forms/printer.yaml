@@ -5,7 +5,7 @@ category: hardware
 subcategory: Drucker oder Scanner
 title: Drucker für {place}
 currency: EUR
-price_words: {once: einmalig, monthly: monatlich}
+price_words: {once: einmalige Kosten, monthly: monatliche Kosten}
 questions:
   - key: place
     label: Aufstellort

@@ -5,7 +5,7 @@ category: hardware
 subcategory: Laptop or desktop
 title: "{model}"
 currency: EUR
-price_words: {once: once, monthly: monthly}
+price_words: {once: one-off cost, monthly: monthly cost}
 questions:
   - key: reason
     label: Reason for the request

@@ -5,7 +5,7 @@ category: hardware
 subcategory: Phone
 title: Phone for {caller}
 currency: EUR
-price_words: {once: once, monthly: monthly}
+price_words: {once: one-off cost, monthly: monthly cost}
 questions:
   - key: what
     label: What do you need?

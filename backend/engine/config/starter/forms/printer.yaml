@@ -5,7 +5,7 @@ category: hardware
 subcategory: Printer or scanner
 title: Printer for {place}
 currency: EUR
-price_words: {once: once, monthly: monthly}
+price_words: {once: one-off cost, monthly: monthly cost}
 questions:
   - key: place
     label: Installation location
