@@ -78,7 +78,7 @@ func (in Input) HistoryEntry(state *record.State, v Version) record.Value {
 	return record.Named(named)
 }
 
-// PastVersions returns the versions in a record's billing history, in the order in which they were replaced.
+// PastVersions returns this input's earlier versions from a record's billing history, in the order in which they were replaced.
 func (in Input) PastVersions(state *record.State) (versions []Version) {
 	for _, item := range state.Fields[trait.FieldBillingHistory].Items {
 		if v := (Version{Values: item.Value.AsNamed()}); v.Text(itemInput) == in.Date {
