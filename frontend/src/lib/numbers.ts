@@ -53,10 +53,20 @@ export const formatExchangeRate = (stored: string, language: string): string =>
   stored.replace(/[.,]/, decimalSeparatorOf(language));
 
 /** Text fields that hold a decimal number as it was typed, possibly with a unit. */
-export const decimalFields: ReadonlySet<string> = new Set(['target', 'risk_rate']);
+export const decimalFields: ReadonlySet<string> = new Set(['target', 'baseline', 'measured_result', 'risk_rate']);
+
+/** Spaces the percent signs in a text as the locale does: 80.0% in English and 80,0 % in German. */
+export function formatPercentages(text: string, language: string): string {
+  if (!text.includes('%')) return text;
+  const spaced = /\s%/.test((1).toLocaleString(formatLocale(language), { style: 'percent' }));
+  return text.replace(/(\d)\s?%/g, spaced ? '$1 %' : '$1%');
+}
 
 /** Writes a typed value such as "99.5 %" with the language's decimal separator, unless the separator could be one of thousands. */
 export const formatTypedDecimal = (typed: string, language: string): string =>
-  /^(0[.,]\d+\D*|\d+[.,](\d{1,2}\D*|\d+\s*%))$/.test(typed)
-    ? typed.replace(/[.,]/, decimalSeparatorOf(language))
-    : typed;
+  formatPercentages(
+    /^(0[.,]\d+\D*|\d+[.,](\d{1,2}\D*|\d+\s*%))$/.test(typed)
+      ? typed.replace(/[.,]/, decimalSeparatorOf(language))
+      : typed,
+    language,
+  );

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { reportQueries } from '@/bridge/reports';
 import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { formatIsoDay } from '@/lib/time';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
@@ -34,7 +35,10 @@ export function BillingHistory({ record, edits }: SectionProps) {
               columns={[{ label }, { label: t.reports.value }]}
               rows={versions.map(({ from, text }) => ({
                 key: from,
-                cells: [from === '' ? messages.beginning : formatIsoDay(from, language), text],
+                cells: [
+                  from === '' ? messages.beginning : formatIsoDay(from, language),
+                  formatPercentages(text, language),
+                ],
               }))}
             />
             <p className="muted">{messages.hint({ field: label })}</p>

@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { Proposal } from '@/bridge/api.gen';
 import { reportQueries } from '@/bridge/reports';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
@@ -38,7 +39,7 @@ export function SuggestedRecords({
           <li key={proposal.id}>
             <div className={shared.wide}>
               {proposal.title}
-              <div className="muted">{proposal.reason}</div>
+              <div className="muted">{formatPercentages(proposal.reason, language)}</div>
             </div>
             <Button
               size="compact-sm"

@@ -5,6 +5,7 @@ import { governanceQueries } from '@/bridge/governance';
 import { formatDate } from '@/lib/time';
 import { dayOf } from '@/lib/days';
 import { useNow } from '@/state/clock';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
@@ -48,7 +49,9 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
             <div className={shared.wide}>
               <NumberedRecordLink record={control.record} />
               <div className="muted">
-                {[...describe(control), ...control.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
+                {[...describe(control), ...control.proofs.map(({ text }) => formatPercentages(text, language))]
+                  .filter(Boolean)
+                  .join(' · ')}
               </div>
             </div>
             <ControlStatusLight status={control.light} />
@@ -142,7 +145,7 @@ export function ControlEvidence({ record }: SectionProps) {
             <li key={proof.label}>
               <div className={shared.wide}>
                 {proof.label}
-                <div className="muted">{proof.text}</div>
+                <div className="muted">{formatPercentages(proof.text, language)}</div>
                 {proof.records?.map((other) => (
                   <div key={other.id}>
                     <NumberedRecordLink record={other} />

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { RequirementCoverage } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { firstParam } from '@/lib/search';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
@@ -31,6 +32,7 @@ function KindLink({ kind }: { kind: string }) {
 /** Shows one requirement of a framework with its evidence, controls and status, and a button that adds a control for it. */
 function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string }) {
   const t = useText();
+  const language = useLanguage();
   const { number, title, indicator, proof, controls, kinds, light } = entry;
   return (
     <li>
@@ -38,7 +40,9 @@ function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string
       <div className={shared.wide}>
         {title}
         <div className={classes.serving}>
-          <span className="muted">{proof === undefined ? tier : `${proof.label}: ${proof.text}`}</span>
+          <span className="muted">
+            {proof === undefined ? tier : `${proof.label}: ${formatPercentages(proof.text, language)}`}
+          </span>
           {kinds.map((kind) => (
             <KindLink key={kind} kind={kind} />
           ))}

@@ -1,6 +1,7 @@
 import type { OutageView, ServiceStatus } from '@/bridge/api.gen';
 import { formatLocale } from '@/lib/i18n';
 import { formatDateTime, formatDurationMinutes } from '@/lib/time';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { MetricTable } from '@/entities/reports/MetricTable';
 import { RecordLink } from '@/records/links';
@@ -32,7 +33,10 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
           <ExtentBadge key="extent" extent={extent} />,
           availability === undefined
             ? '–'
-            : `${availability.toLocaleString(formatLocale(language), { minimumFractionDigits: availability === 100 ? 0 : 3 })} %`,
+            : formatPercentages(
+                `${availability.toLocaleString(formatLocale(language), { minimumFractionDigits: availability === 100 ? 0 : 3 })}%`,
+                language,
+              ),
           failures,
           ...[down, mttr].map((minutes) => (failures === 0 ? '–' : formatDurationMinutes(t, minutes))),
         ],

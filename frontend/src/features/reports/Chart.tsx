@@ -3,6 +3,7 @@ import type { CSSProperties, KeyboardEvent } from 'react';
 import type { Report } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { formatLocale } from '@/lib/i18n';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { MetricTable } from '@/entities/reports/MetricTable';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
@@ -17,6 +18,9 @@ export interface ChartProps {
   wide?: boolean;
 }
 
+/** The share of its column that a bar fills in reports.module.css. */
+const barWidth = 0.72;
+
 /** Moves the focus between bars with the arrow keys. The chart as a whole is one tab stop. */
 function moveFocus(event: KeyboardEvent<HTMLElement>) {
   const item = event.currentTarget.parentElement;
@@ -30,11 +34,13 @@ function moveFocus(event: KeyboardEvent<HTMLElement>) {
 /** Draws a report as a zero-based bar chart or a table. Each bar is labelled and links to its records. */
 export function Chart({ report, question, table = false, wide = false }: ChartProps) {
   const t = useText();
-  const locale = formatLocale(useLanguage());
+  const language = useLanguage();
+  const locale = formatLocale(language);
   const paging = useShowMore(report.rows, wide ? 20 : 6);
   const rows = (report.ordered ? report.rows : paging.shown).map((row) => ({
     ...row,
     label: row.display ?? t.term(row.label),
+    text: formatPercentages(row.text, language),
   }));
   const more =
     !report.ordered &&
@@ -83,12 +89,13 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
     return new Date(key).toLocaleDateString(locale, { ...parts, month: 'short', timeZone: 'UTC' });
   };
   const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
+  const chartCharacters = wide ? 130 : 40;
   // If not all labels fit, those of the highest and lowest values take priority. The others appear on hover.
   const ranked = [...rows.keys()]
     .filter((i) => rows[i]?.value !== null)
     .sort((a, b) => (rows[b]?.value ?? 0) - (rows[a]?.value ?? 0));
   const labelVisibility = (texts: string[]) => {
-    const minSpacing = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
+    const minSpacing = report.ordered ? Math.ceil((longest(texts) * rows.length) / chartCharacters) : 1;
     const shown: number[] = [];
     for (const i of [...ranked.slice(0, 1), ...ranked.slice(-1), ...ranked, ...rows.keys()])
       if (shown.every((other) => Math.abs(other - i) >= minSpacing)) shown.push(i);
@@ -101,6 +108,13 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
     labelVisibility(rows.map(({ key, label }) => shortLabel(key, label))),
     labelVisibility(texts),
   ];
+  const shares = rows.map(({ value }) => Math.max(value ?? 0, 0) / axisMax);
+  // A value that is wider than its column is raised above the tallest bar that it spans.
+  const lift = (i: number) => {
+    const columns = (((texts[i]?.length ?? 0) + 1) * rows.length) / chartCharacters;
+    const reach = Math.floor((columns + barWidth) / 2);
+    return Math.max(...shares.slice(Math.max(i - reach, 0), i + reach + 1)) - (shares[i] ?? 0);
+  };
   return (
     <>
       <ul
@@ -108,7 +122,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
         aria-label={report.by}
         style={{ '--text': `${String(longest(texts))}ch` } as CSSProperties}
       >
-        {rows.map(({ key, label, value, text }, i) => (
+        {rows.map(({ key, label, text }, i) => (
           <li key={key}>
             <Link
               to={explorerPath}
@@ -123,11 +137,10 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
                 {shortLabel(key, label)}
               </span>
               <span className={classes.track}>
-                <span
-                  className={classes.bar}
-                  style={{ '--share': Math.max(value ?? 0, 0) / axisMax } as CSSProperties}
-                />
-                <span className={`num ${valueClass(i)}`}>{texts[i]}</span>
+                <span className={classes.bar} style={{ '--share': shares[i] } as CSSProperties} />
+                <span className={`num ${valueClass(i)}`} style={{ '--lift': lift(i) } as CSSProperties}>
+                  {texts[i]}
+                </span>
               </span>
             </Link>
           </li>

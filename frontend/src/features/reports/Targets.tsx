@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router';
 import type { Gauge } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportApi, reportQueries } from '@/bridge/reports';
-import { formatTypedDecimal } from '@/lib/numbers';
+import { formatPercentages, formatTypedDecimal } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
@@ -59,7 +59,7 @@ function TargetList({ targets }: { targets: readonly Gauge[] }) {
           </span>
           {gauge.report !== undefined && (
             <Link to={explorerPath} search={toReportQuery(gauge)}>
-              {gauge.report.text}
+              {formatPercentages(gauge.report.text, language)}
             </Link>
           )}
           <TargetStatus target={gauge} />

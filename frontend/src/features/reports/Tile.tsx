@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { reportQueries } from '@/bridge/reports';
 import { labelFromKey } from '@/lib/i18n';
 import { useFieldLabelByName } from '@/records/kinds';
+import { formatPercentages } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
 import { Chart, type ChartProps } from './Chart';
@@ -14,7 +15,9 @@ import { explorerPath } from './ReportsNav';
 /** Shows a computed report: its total, the trend against the previous period, and its chart. */
 export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
   const t = useText();
+  const language = useLanguage();
   const { report, question } = chart;
+  const totalText = formatPercentages(report.text, language);
   const { label, by, total, before, better } = report;
   const trend = total === null || before?.value == null ? undefined : Math.sign(total - before.value);
   const verdict = [t.reports.worse, '', t.reports.better][(trend ?? 0) * better + 1];
@@ -28,14 +31,16 @@ export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
           to={explorerPath}
           search={{ ...question, row: '' }}
           className={`num ${classes.total ?? ''}`}
-          aria-label={`${label}: ${report.text}`}
+          aria-label={`${label}: ${totalText}`}
         >
-          {report.text}
+          {totalText}
         </Link>
         {trend !== undefined && before !== undefined && (
           <span className={classes.small} title={before.label}>
             {['▼', '=', '▲'][trend + 1]}{' '}
-            {[verdict, t.reports.before({ value: before.text })].filter(Boolean).join(', ')}
+            {[verdict, t.reports.before({ value: formatPercentages(before.text, language) })]
+              .filter(Boolean)
+              .join(', ')}
           </span>
         )}
       </Group>

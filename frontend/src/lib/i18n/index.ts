@@ -1,4 +1,5 @@
 import type { Catalogue } from './catalogue';
+import { type Language, sourceLanguage } from './languages';
 
 export { type Catalogue, textsIn } from './catalogue';
 export { formatLocale, type Language, languages, matchLanguage, sourceLanguage } from './languages';
@@ -27,6 +28,10 @@ export function fieldLabel(t: Catalogue, label: string): string {
   const [, name, unit = ''] = /^(.+?)( \([^()]+\))$/.exec(label) ?? [];
   return whole !== label || name === undefined ? whole : `${t.term(name)}${unit}`;
 }
+
+/** Writes a label for the middle of a sentence. English drops the initial capital, except in names such as "SLA"; German nouns keep it. */
+export const labelInSentence = (label: string, language: Language): string =>
+  language === sourceLanguage ? label.replace(/^\p{Lu}\p{Ll}+(?!\p{L})/u, (word) => word.toLowerCase()) : label;
 
 /** Returns the past-tense phrase for an action, to follow its author's name. */
 export const pastActionLabel = (t: Catalogue, action: string): string => labelOf(t.pastActions, action);

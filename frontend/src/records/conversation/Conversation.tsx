@@ -7,7 +7,7 @@ import { isErased } from '@/lib/erased';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { EntryFiles } from './EntryFiles';
-import { EditLine, groupByEdit } from '../page/History';
+import { groupByEdit, RecordEditLine } from '../page/History';
 import { Html } from '../Html';
 import { EraseButton } from '../EraseButton';
 import { RecordLink } from '../links';
@@ -56,7 +56,7 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
           item.kind === 'said' ? (
             <Message key={item.entry.item} id={id} entry={item.entry} />
           ) : (
-            <EventGroup key={`events-${String(i)}`} rows={item.rows} />
+            <EventGroup key={`events-${String(i)}`} rows={item.rows} history={history.data?.changes ?? []} />
           ),
         )}
       </ul>
@@ -122,7 +122,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
 }
 
 /** A collapsible list of the edits that were made between two messages. */
-function EventGroup({ rows }: { rows: HistoryEntry[] }) {
+function EventGroup({ rows, history }: { rows: HistoryEntry[]; history: readonly HistoryEntry[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const edits = groupByEdit(rows);
@@ -142,7 +142,7 @@ function EventGroup({ rows }: { rows: HistoryEntry[] }) {
       {open && (
         <ul className={classes.eventList}>
           {edits.map((editRows, i) => (
-            <EditLine key={`${editRows[0]?.edit ?? ''}-${String(i)}`} rows={editRows} />
+            <RecordEditLine key={`${editRows[0]?.edit ?? ''}-${String(i)}`} rows={editRows} history={history} />
           ))}
         </ul>
       )}

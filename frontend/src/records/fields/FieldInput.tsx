@@ -5,12 +5,14 @@ import { isMinutesField } from '@/lib/minutes';
 import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
+import { useMeta } from '@/state/metadata';
 import { DateTimeInput } from './DateTimeInput';
 import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
 import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
 import { filterOptions, withSelectedOptions } from '@/ui/inputs/pickerOptions';
 import { RefInput, RefsInput } from './RefInput';
+import { sampleSourceOptions, sampleSourcesField } from './sampleSources';
 import type { FieldSpec } from './spec';
 import { CreatableRefInput } from './CreatableRefInput';
 
@@ -30,9 +32,6 @@ interface FieldInputProps {
   description?: ReactNode;
   minRows?: number;
 }
-
-/** Each value of this field is a list query, which may contain spaces and commas. */
-const sampleSourcesField = 'sample_lists';
 
 const text = (value: FieldValue): string => (typeof value === 'string' ? value : '');
 const number = (value: FieldValue): number | null => (typeof value === 'number' ? value : null);
@@ -193,16 +192,26 @@ function SetInput(props: FieldInputProps) {
     autoFocus,
   };
   if (spec.type === 'ref') return <RefsInput {...field} target={spec.target} />;
+  if (spec.name === sampleSourcesField) return <SampleSourcesInput {...field} />;
   if (spec.choices.length > 0) return <ChoicesInput {...field} choices={spec.choices} />;
   return (
     <TagsInput
       {...labelProps(props)}
       value={asList(value)}
       onChange={onChange}
-      splitChars={spec.name === sampleSourcesField ? [] : [',', ' ']}
+      splitChars={[',', ' ']}
       acceptValueOnBlur
     />
   );
+}
+
+/** A picker of record types that also accepts a typed record type with filters. */
+function SampleSourcesInput(field: MultiPickerProps) {
+  const t = useText();
+  const meta = useMeta();
+  const [typed, setTyped] = useState('');
+  const options = sampleSourceOptions(t, meta, field.value, typed);
+  return <MultiPicker {...field} typed={typed} onTyped={setTyped} options={options} />;
 }
 
 /** A searchable picker for several of a field's choices. */

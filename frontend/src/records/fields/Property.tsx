@@ -13,6 +13,7 @@ import { FieldConflict } from './ConflictCard';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
+import { describeSampleSource, sampleSourcesField } from './sampleSources';
 import { type FieldSpec, currencyOf, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
 import { type FieldEdit, useFieldEdit } from './useFieldEdit';
 import { findIncompleteInput } from './useSubmission';
@@ -100,6 +101,7 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
 /** Shows a field's formatted value: a placeholder if it is empty, and one chip for each member of a set of choices or tags. */
 function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; text: string }) {
   const t = useText();
+  const meta = useMeta();
   if (text === '')
     return <span className={classes.unset}>{spec.type === 'flag' ? t.common.no : t.common.noValue}</span>;
   if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
@@ -107,7 +109,9 @@ function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; t
       <span className={classes.chips}>
         {asList(field.value).map((member) => (
           <span key={member} className={classes.chip}>
-            {spec.choices.find((c) => c.key === member)?.label ?? member}
+            {spec.name === sampleSourcesField
+              ? describeSampleSource(t, meta, member)
+              : (spec.choices.find((c) => c.key === member)?.label ?? member)}
           </span>
         ))}
       </span>

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { HistoryEntry, ActivityEntry, Ref } from '@/bridge/api.gen';
+import type { HistoryEntry, ActivityEntry, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
 import { type Catalogue, fieldLabel, labelFromKey, pastActionLabel } from '@/lib/i18n';
@@ -11,8 +11,11 @@ import { decimalFields, formatTypedDecimal } from '@/lib/numbers';
 import { markdownToPlainText } from '@/lib/plainText';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
+import { useMeta } from '@/state/metadata';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { authorOf } from '../authorOf';
+import { describeSampleSource, sampleSourcesField } from '../fields/sampleSources';
+import { currenciesAt } from './historyCurrency';
 import classes from './History.module.css';
 import { RecordLink } from '../links';
 import { PendingDot } from '@/ui/PendingDot';
@@ -93,11 +96,25 @@ function joinFieldValues(rows: readonly HistoryEntry[]): HistoryEntry[] {
   });
 }
 
+interface EditLineProps {
+  rows: readonly HistoryEntry[];
+  withRecord?: boolean;
+  meta?: Meta | undefined;
+  /** the record's whole history, without which the currency of an amount is unknown */
+  history?: readonly HistoryEntry[] | undefined;
+}
+
+/** Shows one edit from the history of a single record, with the currency of its amounts. */
+export function RecordEditLine({ rows, history }: Pick<EditLineProps, 'rows' | 'history'>) {
+  const meta = useMeta();
+  return <EditLine rows={rows} meta={meta} history={history} />;
+}
+
 /**
  * Shows one edit: its author, its action, and the old and new value of each field. With `withRecord`, it shortens the list of fields and
  * links to the edited records.
  */
-export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryEntry[]; withRecord?: boolean }) {
+export function EditLine({ rows, withRecord = false, meta, history }: EditLineProps) {
   const t = useText();
   const [first] = rows;
   if (first === undefined) return null;
@@ -113,7 +130,13 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
         ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? ''))
         : '';
   const lines = listed.map((row) => (
-    <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
+    <FieldChange
+      key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`}
+      row={row}
+      name={nameOf(row)}
+      meta={meta}
+      history={history}
+    />
   ));
   const records = withRecord ? recordsOf(rows) : [];
   return (
@@ -169,24 +192,35 @@ const freeTextFields = new Set(['title', 'description', 'body', 'location', 'tag
 /** Markdown fields, which are shown as plain text. */
 const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
+interface FieldChangeProps extends Pick<EditLineProps, 'meta' | 'history'> {
+  row: HistoryEntry;
+  name: string;
+}
+
 /** Shows a field's old and new value from one history row, shortened to where they first differ. */
-function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
+function FieldChange({ row, name, meta, history }: FieldChangeProps) {
   const t = useText();
   const language = useLanguage();
   const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.term(words));
-  const format = (display: string | undefined, value: unknown) => {
+  const currencies = row.type === 'money' && history !== undefined ? currenciesAt(meta, history, row) : undefined;
+  const format = (display: string | undefined, value: unknown, currency: string | undefined) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
-    if (row.type === 'money' && typeof value === 'number') return formatAmount(value, language);
+    if (row.type === 'money' && typeof value === 'number') return formatAmount(value, language, currency);
     const text = displayText(display, value);
     if (isErased(text)) return t.erasure.erased;
+    if (row.field === sampleSourcesField)
+      return text
+        .split(', ')
+        .map((source) => describeSampleSource(t, meta, source))
+        .join(', ');
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);
     if (row.type === 'markdown' || markdownFields.has(row.field ?? '')) return markdownToPlainText(text);
     return decimalFields.has(row.field ?? '') ? formatTypedDecimal(text, language) : translate(text);
   };
   const [before, after] = trimToFirstDifference(
-    format(row.fromDisplay, row.from),
-    format(row.toDisplay, row.to),
+    format(row.fromDisplay, row.from, currencies?.before),
+    format(row.toDisplay, row.to, currencies?.after),
     shownMax,
   );
   const from = formatShort(before, language);
@@ -221,7 +255,7 @@ export function History({ id }: { id: string }) {
         return (
           <ul className={classes.list}>
             {edits.map((rows, i) => (
-              <EditLine key={`${rows[0]?.edit ?? ''}-${String(i)}`} rows={rows} />
+              <RecordEditLine key={`${rows[0]?.edit ?? ''}-${String(i)}`} rows={rows} history={changes ?? []} />
             ))}
           </ul>
         );

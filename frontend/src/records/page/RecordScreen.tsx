@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { MutationRequest, KindDetail, RecordDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { fieldLabel } from '@/lib/i18n';
+import { fieldLabel, labelInSentence } from '@/lib/i18n';
 import { appendToDraft } from '@/records/conversation/composerDraft';
 import { useRecordEdits } from '@/state/edits';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '../approval/ApprovalCard';
@@ -69,6 +69,7 @@ function LoadedRecordScreen({
   detail: KindDetail;
 }) {
   const t = useText();
+  const language = useLanguage();
   const mayEdit = detail.may.edit;
   const apart = kind.sectionFields ?? [];
   const record = applyEditPermission(loaded, mayEdit);
@@ -174,7 +175,7 @@ function LoadedRecordScreen({
               field={field}
               edits={edits}
               html={record.html[field.name]}
-              placeholder={t.record.add({ field: fieldLabel(t, field.label) })}
+              placeholder={t.record.add({ field: labelInSentence(fieldLabel(t, field.label), language) })}
               openSignal={openedTexts.includes(field.name) ? 1 : 0}
             />
           ))}

@@ -1,0 +1,50 @@
+import type { KindView, Meta } from '@/bridge/api.gen';
+import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
+import { filterOptions, type Option, withSelectedOptions } from '@/ui/inputs/pickerOptions';
+
+/** The audit field whose values are list queries: a record type with optional filters, such as "change status:closed". */
+export const sampleSourcesField = 'sample_lists';
+
+/** Splits a source into its filters and its kind, which may be given by name or by label. */
+function parseSource(t: Catalogue, meta: Meta | undefined, source: string) {
+  const [word = '', ...filters] = source.trim().split(/\s+(?=[\w.]+[:=])/);
+  const isWord = (name: string) => name.toLowerCase() === word.toLowerCase();
+  const kinds = meta?.kinds ?? [];
+  const kind =
+    kinds.find(({ name }) => isWord(name)) ??
+    kinds.find(({ label, many }) => [label, many, t.term(label), t.term(many)].some(isWord));
+  return { kind, filters };
+}
+
+function describeFilter(t: Catalogue, kind: KindView, filter: string): string {
+  const [, name, value = ''] = /^([\w.]+)[:=](.*)$/.exec(filter) ?? [];
+  const field = kind.fields.find((one) => one.name === name);
+  if (field === undefined) return filter;
+  const choice = field.choices?.find(({ key }) => key === value);
+  const unlisted = field.rule === 'state' ? labelFromKey(t, value) : value;
+  return `${fieldLabel(t, field.label)}: ${choice === undefined ? unlisted : t.term(choice.label)}`;
+}
+
+/** Puts a sample source into words, such as "Changes · Status: Closed". Unknown record types and fields stay as written. */
+export function describeSampleSource(t: Catalogue, meta: Meta | undefined, source: string): string {
+  const { kind, filters } = parseSource(t, meta, source);
+  if (kind === undefined) return source;
+  return [t.term(kind.many), ...filters.map((filter) => describeFilter(t, kind, filter))].join(' · ');
+}
+
+/** Returns the selected sources, followed by the typed source if it has filters, or else by the record types that match the text. */
+export function sampleSourceOptions(
+  t: Catalogue,
+  meta: Meta | undefined,
+  selected: readonly string[],
+  typed: string,
+): Option[] {
+  const toOption = (value: string) => ({ value, label: describeSampleSource(t, meta, value) });
+  const { kind, filters } = parseSource(t, meta, typed);
+  const kinds = (meta?.kinds ?? []).map(({ name }) => toOption(name)).sort((a, b) => a.label.localeCompare(b.label));
+  const offered =
+    filters.length === 0
+      ? filterOptions(kinds, typed)
+      : [toOption(kind === undefined ? typed.trim() : [kind.name, ...filters].join(' '))];
+  return withSelectedOptions(offered, selected.map(toOption));
+}
