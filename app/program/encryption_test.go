@@ -211,9 +211,7 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 		hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
 		return hits, err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
 	})
-	if err := p.site.index.Flush(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	p.site.feed.FlushIndex(t.Context()) // A new site rebuilds its index in the background, which deletes the files of an earlier flush.
 	saveDraftText(t, p, made, "title", secret)
 	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
 	x, err := imports.Begin(t.Context(), api.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
