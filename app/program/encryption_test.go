@@ -177,13 +177,15 @@ func TestAnEncryptedFolderSaysNothing(t *testing.T) {
 	plain := t.TempDir()
 	p := foundSite(t, plain)
 	made := leaveTraces(t, p)
-	found := filesLeaking(t, plain, made)
-	in := func(part string) bool {
-		return slices.ContainsFunc(found, func(name string) bool { return strings.HasPrefix(name, filepath.Join(plain, part)) })
-	}
-	if !in("store") || !in("search") || !in(draftsFolder) {
-		t.Errorf("a plain folder holds the ticket in the clear in %v only: this test would not notice", found)
-	}
+	// This shows that the test would notice a leak. The index replaces its files in the background, so one look may miss them.
+	waittest.For(t, "a plain folder to hold the ticket in its store, index and drafts", func() (any, bool) {
+		p.site.feed.FlushIndex(t.Context())
+		found := filesLeaking(t, plain, made)
+		in := func(part string) bool {
+			return slices.ContainsFunc(found, func(name string) bool { return strings.HasPrefix(name, filepath.Join(plain, part)) })
+		}
+		return found, in("store") && in("search") && in(draftsFolder)
+	})
 	closeProgram(t, p)
 
 	keys := datafolder.Keys{Passphrase: passphrase}
@@ -211,7 +213,8 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 		hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
 		return hits, err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
 	})
-	p.site.feed.FlushIndex(t.Context()) // A new site rebuilds its index in the background, which deletes the files of an earlier flush.
+	p.site.feed.CatchUp(t.Context())
+	p.site.feed.FlushIndex(t.Context())
 	saveDraftText(t, p, made, "title", secret)
 	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
 	x, err := imports.Begin(t.Context(), api.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
