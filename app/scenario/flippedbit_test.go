@@ -173,11 +173,20 @@ func TestADamagedNodeWithATrimmedLogResyncsInFull(t *testing.T) {
 		people.checkAllOn(t, damaged)
 		damaged.running.stop(t)
 	}
-	damaged.start(t)
-	c.awaitHealthy(t)
-	table := tablesOf(t, damaged.folder)[0]
-	flipBit(t, table, sizeOf(t, table)/2)
-	end := runHoldfast(t, "doctor", "--data", damaged.folder)
+	var end commandResult
+	for attempt := 1; ; attempt++ {
+		damaged.start(t)
+		c.awaitHealthy(t)
+		table := tablesOf(t, damaged.folder)[0]
+		flipBit(t, table, sizeOf(t, table)/2)
+		end = runHoldfast(t, "doctor", "--data", damaged.folder)
+		// The node's periodic health check may begin the repair, and so close the store, before the doctor has finished.
+		if end.code != 1 || !strings.Contains(end.stderr, "(unavailable") || attempt == 3 {
+			break
+		}
+		c.awaitHealthy(t)
+		damaged.running.stop(t) // Stopping writes a table.
+	}
 	if end.code != 3 || strings.Count(end.stdout, "\nDamage ") != 1 {
 		t.Errorf("a bit has turned while the node runs, and the doctor ended with %d: %s%s", end.code, end.stdout, end.stderr)
 	}
