@@ -119,7 +119,7 @@ journey(
       await page.getByRole('option', { name: 'Ada Lovelace' }).click();
     }
     await page.getByRole('dialog').getByRole('button', { name: 'Accept' }).click();
-    await expect(page.getByText('Status update due now')).toBeVisible();
+    await expect(page.getByText('First status update not posted yet')).toBeVisible();
     await page.getByLabel('Current situation').fill('The electrician is on the way');
     await page.getByLabel('Heading on the status page').fill('No power upstairs');
     await press(page, 'Post update');

@@ -6805,6 +6805,8 @@ export interface components {
         MajorView: {
             incident: components["schemas"]["RecordSummary"];
             major: components["schemas"]["RecordSummary"];
+            /** @description no status update has been posted yet; the first is due on acceptance */
+            noUpdates?: boolean;
             /** @description proposals for the same incident that were made on offline devices */
             others: components["schemas"]["RecordSummary"][];
             /** @description the status page shows an ongoing outage for it */
@@ -7028,6 +7030,8 @@ export interface components {
         };
         OpenMajor: {
             major: components["schemas"]["RecordSummary"];
+            /** @description no status update has been posted yet; the first is due on acceptance */
+            noUpdates?: boolean;
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */

@@ -22,6 +22,7 @@ import (
 type OpenMajor struct {
 	Major     api.RecordSummary `json:"major"`
 	UpdateDue time.Time         `json:"updateDue,omitzero"`
+	NoUpdates bool              `json:"noUpdates,omitempty" doc:"no status update has been posted yet; the first is due on acceptance"`
 	ReviewDue time.Time         `json:"reviewDue,omitzero"`
 	Yours     bool              `json:"yours" doc:"you lead it, or are responsible for communication while it is active"`
 }
@@ -90,6 +91,7 @@ func openMajorView(r *api.ReadContext, state *record.State) OpenMajor {
 	published := r.Config.Published()
 	view := OpenMajor{
 		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(published.Configuration()).UpdateDue(state),
+		NoUpdates: len(state.Fields[major.FieldUpdates].Items) == 0,
 	}
 	if resolved := major.InStateSince(state, major.Resolved); !resolved.IsZero() {
 		view.ReviewDue = changeconfig.Rules(published.Configuration()).ReviewDue(resolved)

@@ -12,7 +12,7 @@ import classes from '@/ui/area.module.css';
 import { useCreateAndOpen } from './useCreateAndOpen';
 
 /** Shows when a major incident's next status update or review is due, if either is. */
-export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incident: OpenMajor }) {
+export function MajorIncidentDue({ incident: { updateDue, reviewDue, noUpdates } }: { incident: OpenMajor }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -24,6 +24,7 @@ export function MajorIncidentDue({ incident: { updateDue, reviewDue } }: { incid
       <ToneBadge tone={tone} icon={IconClock} label={t.majorIncidents.reviewDue({ date: formatDate(due, language) })} />
     );
   if (updateDue === undefined) return null;
+  if (noUpdates === true) return <ToneBadge tone="bad" icon={IconClock} label={t.majorIncidents.firstUpdateDue} />;
   return (
     <ToneBadge
       tone={tone}

@@ -2156,6 +2156,7 @@ export interface Messages {
     };
     propose: string;
     updateDue: (values: { time: string }) => string;
+    firstUpdateDue: string;
     dueNow: string;
     overdue: (values: { duration: string }) => string;
     reviewDue: (values: { date: string }) => string;

@@ -28,7 +28,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       <div className={classes.head}>
         <strong>{t.requests.title}</strong>
         <ToneBadge tone={tone} icon={icon} label={t.requests.outcome[approval.outcome]} />
-        {approval.open && approval.until !== undefined && (
+        {approval.open && approval.outcome === 'waiting' && approval.until !== undefined && (
           <span className="muted" title={t.requests.untilHint}>
             {t.requests.until} <RelativeTime at={approval.until} />
           </span>
