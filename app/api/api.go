@@ -147,9 +147,9 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 	return &Body[T]{value}, nil
 }
 
-// Services returns the site's services. It fails if the device has no site yet, was wiped, or has a locked data folder. op only names the
-// calling operation in that error.
-func (s *Server) Services(op string) (*Services, error) {
+// Services returns the site's services on behalf of the request's principal. It fails if the device has no site yet, was wiped, or has a
+// locked data folder. op only names the calling operation in that error.
+func (s *Server) Services(ctx context.Context, op string) (*Services, error) {
 	services := s.program.Services()
 	if wiped := s.program.Wiped(); services == nil && !wiped.IsZero() {
 		return nil, fault.New(
@@ -166,6 +166,9 @@ func (s *Server) Services(op string) (*Services, error) {
 		return nil, fault.New(
 			CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
 		)
+	}
+	if principal, named := PrincipalFrom(ctx); named {
+		return services.As(principal.Person), nil
 	}
 	return services, nil
 }

@@ -122,8 +122,8 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 }
 
 // listApprovals responds with the records that await the current user's vote, earliest deadline first.
-func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[PendingApprovals], error) {
-	v, err := s.Services("api.approvals")
+func (s *Server) listApprovals(ctx context.Context, _ *struct{}) (*Body[PendingApprovals], error) {
+	v, err := s.Services(ctx, "api.approvals")
 	if err != nil {
 		return nil, err
 	}

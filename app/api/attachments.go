@@ -401,8 +401,8 @@ func filePolicyView(v *Services) (FilePolicy, error) {
 }
 
 // getFilePolicy responds with which attachments this device stores (all, recent ones, or only on request), with counts and sizes.
-func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FilePolicy], error) {
-	v, err := s.Services("api.getFilePolicy")
+func (s attachmentRoutes) getFilePolicy(ctx context.Context, _ *None) (*Body[FilePolicy], error) {
+	v, err := s.Services(ctx, "api.getFilePolicy")
 	if err != nil {
 		return nil, err
 	}
@@ -410,8 +410,8 @@ func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FileP
 }
 
 // putFilePolicy saves which attachments this device stores, and responds with the policy now in effect.
-func (s attachmentRoutes) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
-	v, err := s.Services("api.putFilePolicy")
+func (s attachmentRoutes) putFilePolicy(ctx context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
+	v, err := s.Services(ctx, "api.putFilePolicy")
 	if err != nil {
 		return nil, err
 	}

@@ -30,8 +30,8 @@ func (s *Server) registerHistoryExport(router huma.API) {
 }
 
 // exportHistory streams the committed history of every space as a JSON Lines download, for verification by an auditor.
-func (s *Server) exportHistory(_ context.Context, _ *None) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.history")
+func (s *Server) exportHistory(ctx context.Context, _ *None) (*huma.StreamResponse, error) {
+	v, err := s.Services(ctx, "api.history")
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

@@ -37,7 +37,7 @@ func (s configRoutes) registerAutomation(router huma.API) {
 
 // dryRunRule responds with the records on which the submitted automation rule would have fired in the past. Nothing is saved.
 func (s configRoutes) dryRunRule(ctx context.Context, in *ConfigEffectsInput) (*Body[RuleDryRun], error) {
-	return withConfiguration(s.Server, "api.configRehearsal", func(c Configuration) (RuleDryRun, error) {
+	return withConfiguration(ctx, s.Server, "api.configRehearsal", func(c Configuration) (RuleDryRun, error) {
 		return c.DryRunRule(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})
 }

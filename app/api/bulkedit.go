@@ -93,7 +93,7 @@ func (s *Server) registerBulkEdit(router huma.API) {
 // others. Missing and archived records, and those of unknown kinds, are skipped silently.
 func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEditResult], error) {
 	const op = "api.changeMany"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -249,7 +249,7 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 // is, and is reported with CodeChangedSince.
 func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[BulkEditResult], error) {
 	const op = "api.undoMany"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

@@ -198,7 +198,7 @@ func (s syncRoutes) registerBundles(router huma.API) {
 
 // writeBundle starts writing an offline bundle in the background, discarding the previous one, and responds with the job to poll.
 func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
-	v, err := s.Services("api.writeBundle")
+	v, err := s.Services(ctx, "api.writeBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -206,8 +206,8 @@ func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Bod
 }
 
 // getBundleJob responds with the progress or result of writing or reading an offline bundle.
-func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
-	v, err := s.Services("api.bundleJob")
+func (s syncRoutes) getBundleJob(ctx context.Context, in *BundlePath) (*Body[BundleJob], error) {
+	v, err := s.Services(ctx, "api.bundleJob")
 	if err != nil {
 		return nil, err
 	}
@@ -215,8 +215,8 @@ func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[Bundl
 }
 
 // cancelBundleJob cancels a job that writes or reads a bundle, and responds with its state. What was already imported stays.
-func (s syncRoutes) cancelBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
-	v, err := s.Services("api.cancelBundle")
+func (s syncRoutes) cancelBundleJob(ctx context.Context, in *BundlePath) (*Body[BundleJob], error) {
+	v, err := s.Services(ctx, "api.cancelBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -228,7 +228,7 @@ func (s syncRoutes) cancelBundleJob(_ context.Context, in *BundlePath) (*Body[Bu
 
 // announceBundleFile reserves space for a bundle file that is about to be uploaded, and responds with the id for its chunks.
 func (s syncRoutes) announceBundleFile(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
-	v, err := s.Services("api.announceBundle")
+	v, err := s.Services(ctx, "api.announceBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -237,7 +237,7 @@ func (s syncRoutes) announceBundleFile(ctx context.Context, in *bundleFileInput)
 
 // uploadBundleChunk stores the next chunk of an announced bundle file. Chunks must arrive in order.
 func (s syncRoutes) uploadBundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
-	v, err := s.Services("api.bundleChunk")
+	v, err := s.Services(ctx, "api.bundleChunk")
 	if err != nil {
 		return nil, err
 	}
@@ -246,7 +246,7 @@ func (s syncRoutes) uploadBundleChunk(ctx context.Context, in *bundleChunkInput)
 
 // readBundle starts importing or only inspecting uploaded bundle files in the background, and responds with the job to poll.
 func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[BundleJob], error) {
-	v, err := s.Services("api.readBundle")
+	v, err := s.Services(ctx, "api.readBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -254,8 +254,8 @@ func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[
 }
 
 // listIncompleteBundles responds with the offline bundles of which this device has seen only some parts.
-func (s syncRoutes) listIncompleteBundles(context.Context, *None) (*Body[IncompleteBundles], error) {
-	v, err := s.Services("api.waitingBundles")
+func (s syncRoutes) listIncompleteBundles(ctx context.Context, _ *None) (*Body[IncompleteBundles], error) {
+	v, err := s.Services(ctx, "api.waitingBundles")
 	if err != nil {
 		return nil, err
 	}
@@ -264,8 +264,8 @@ func (s syncRoutes) listIncompleteBundles(context.Context, *None) (*Body[Incompl
 }
 
 // forgetBundle deletes the stored parts of an incomplete bundle, and responds with the remaining incomplete bundles.
-func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[IncompleteBundles], error) {
-	v, err := s.Services("api.forgetBundle")
+func (s syncRoutes) forgetBundle(ctx context.Context, in *BundlePath) (*Body[IncompleteBundles], error) {
+	v, err := s.Services(ctx, "api.forgetBundle")
 	if err != nil {
 		return nil, err
 	}
@@ -277,8 +277,8 @@ func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[Incom
 }
 
 // downloadBundlePart streams one part of a bundle that a job has written.
-func (s syncRoutes) downloadBundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.bundlePart")
+func (s syncRoutes) downloadBundlePart(ctx context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
+	v, err := s.Services(ctx, "api.bundlePart")
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

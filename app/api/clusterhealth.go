@@ -43,8 +43,8 @@ type RenumberedRecords struct {
 
 // listRenumbered responds with the records whose number changed in a disaster recovery, and their former numbers. It leaves out numbers
 // without the code of the record's site, such as those from before a move. An organisation-wide record is listed with any former number.
-func (s syncRoutes) listRenumbered(_ context.Context, _ *None) (*Body[RenumberedRecords], error) {
-	v, err := s.Services("api.renumbered")
+func (s syncRoutes) listRenumbered(ctx context.Context, _ *None) (*Body[RenumberedRecords], error) {
+	v, err := s.Services(ctx, "api.renumbered")
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ const maxBackupAgeDays = 7
 
 // getClusterHealth responds with the cluster's recovery and backup status and all its health checks.
 func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[ClusterHealth], error) {
-	v, err := s.Services("api.care")
+	v, err := s.Services(ctx, "api.care")
 	if err != nil {
 		return nil, err
 	}

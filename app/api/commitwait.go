@@ -44,7 +44,7 @@ func (s syncRoutes) registerCommitWait(router huma.API) {
 // waitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. If the request
 // has a mark (the device's newest edit ids at an earlier time, from getEditMark), it also lists the edits since then that were parked.
 func (s syncRoutes) waitForCommit(ctx context.Context, in *commitWaitInput) (*Body[CommitWaitResult], error) {
-	v, err := s.Services("api.settle")
+	v, err := s.Services(ctx, "api.settle")
 	if err != nil {
 		return nil, err
 	}

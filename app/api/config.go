@@ -168,8 +168,8 @@ func (s configRoutes) registerConfig(router huma.API) {
 }
 
 // withConfiguration calls act with the site's configuration and responds with its result.
-func withConfiguration[T any](s *Server, op string, act func(Configuration) (T, error)) (*Body[T], error) {
-	v, err := s.Services(op)
+func withConfiguration[T any](ctx context.Context, s *Server, op string, act func(Configuration) (T, error)) (*Body[T], error) {
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -178,17 +178,19 @@ func withConfiguration[T any](s *Server, op string, act func(Configuration) (T, 
 
 // configStatus responds with the state of the published configuration and of this device's draft.
 func (s configRoutes) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return withConfiguration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
+	return withConfiguration(ctx, s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
 // listStarterUpdates responds with the files of the built-in starter configuration that the draft lacks or that have additions.
 func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[StarterUpdates], error) {
-	return withConfiguration(s.Server, "api.starterNews", func(c Configuration) (StarterUpdates, error) { return c.StarterUpdates(ctx) })
+	return withConfiguration(ctx, s.Server, "api.starterNews", func(c Configuration) (StarterUpdates, error) {
+		return c.StarterUpdates(ctx)
+	})
 }
 
 // applyStarterUpdates adds the files that listStarterUpdates lists to the draft. It does not publish them.
 func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEditResult], error) {
-	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) {
+	return withConfiguration(ctx, s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) {
 		return c.ApplyStarterUpdates(ctx)
 	})
 }
@@ -200,7 +202,7 @@ type configFileInput struct {
 
 // configFile responds with one configuration file from the requested commit, or from the draft if none is named.
 func (s configRoutes) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
-	return withConfiguration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) {
+	return withConfiguration(ctx, s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) {
 		return c.File(ctx, in.Path, in.Commit)
 	})
 }
@@ -210,8 +212,8 @@ type configFileSchemaInput struct {
 }
 
 // configFileSchema responds with the purpose, outline and initial text of the configuration file at a path.
-func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigFileSchema], error) {
-	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) {
+func (s configRoutes) configFileSchema(ctx context.Context, in *configFileSchemaInput) (*Body[ConfigFileSchema], error) {
+	return withConfiguration(ctx, s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) {
 		return c.FileSchema(in.Path), nil
 	})
 }
@@ -227,7 +229,7 @@ type editConfigInput struct {
 // editConfig saves one file in this device's configuration draft, or deletes it if the text is empty, and responds with the draft's
 // problems. It fails with fault.Conflict if the file has changed since the commit that the author saw.
 func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEditResult], error) {
-	return withConfiguration(s.Server, "api.editConfig", func(c Configuration) (ConfigEditResult, error) {
+	return withConfiguration(ctx, s.Server, "api.editConfig", func(c Configuration) (ConfigEditResult, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 	})
 }
@@ -238,7 +240,7 @@ type configLogInput struct {
 
 // configLog responds with the commits that led to the configuration draft, newest first.
 func (s configRoutes) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
-	return withConfiguration(s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
+	return withConfiguration(ctx, s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
 		commits, err := c.Log(ctx, in.Limit)
 		return ConfigLog{commits}, err
 	})
@@ -251,7 +253,7 @@ type configDiffInput struct {
 
 // configDiff responds with the differences between two configuration versions, by default the published one and the draft.
 func (s configRoutes) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
-	return withConfiguration(s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
+	return withConfiguration(ctx, s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
 		files, err := c.Diff(ctx, in.From, in.To)
 		return ConfigDiff{files}, err
 	})
@@ -266,7 +268,9 @@ type publishInput struct {
 // publish validates the configuration draft and submits it to the cluster. The response says whether it was published, is still
 // tentative, or has errors or merge conflicts.
 func (s configRoutes) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
-	return withConfiguration(s.Server, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
+	return withConfiguration(ctx, s.Server, "api.publish", func(c Configuration) (Publication, error) {
+		return c.Publish(ctx, in.Body.Message)
+	})
 }
 
 type versionInput struct {
@@ -277,21 +281,21 @@ type versionInput struct {
 
 // revertConfig adds a commit to the draft that undoes the named one. It does not publish the draft.
 func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEditResult], error) {
-	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) {
+	return withConfiguration(ctx, s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) {
 		return c.Revert(ctx, in.Body.Commit)
 	})
 }
 
 // mergeConfig merges an unpublished configuration version, which another publication overtook, into the draft.
 func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
-	return withConfiguration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) {
+	return withConfiguration(ctx, s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) {
 		return c.Merge(ctx, in.Body.Commit)
 	})
 }
 
 // discardConfig drops this device's unpublished configuration draft, and responds with the configuration's status.
 func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return withConfiguration(s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
+	return withConfiguration(ctx, s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
 		if err := c.Discard(ctx); err != nil {
 			return ConfigStatus{}, err
 		}
@@ -301,7 +305,7 @@ func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigS
 
 // listRunbooks responds with all published runbooks, rendered as HTML.
 func (s configRoutes) listRunbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
-	return withConfiguration(s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
+	return withConfiguration(ctx, s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
 		runbooks, err := c.Runbooks(ctx)
 		return Runbooks{runbooks}, err
 	})

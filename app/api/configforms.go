@@ -61,7 +61,7 @@ type configFormInput struct {
 // configForm responds with the submitted text of a configuration file parsed for a form, after writing the form's value into it if one is
 // given. Nothing is saved.
 func (s configRoutes) configForm(ctx context.Context, in *configFormInput) (*Body[ConfigForm], error) {
-	return withConfiguration(s.Server, "api.configForm", func(c Configuration) (ConfigForm, error) {
+	return withConfiguration(ctx, s.Server, "api.configForm", func(c Configuration) (ConfigForm, error) {
 		return c.Form(ctx, in.Body.Path, in.Body.Text, in.Body.Value)
 	})
 }
@@ -73,8 +73,8 @@ type holidaysInput struct {
 }
 
 // readHolidays responds with the holidays in the submitted iCalendar text. Nothing is saved.
-func (s configRoutes) readHolidays(_ context.Context, in *holidaysInput) (*Body[Holidays], error) {
-	return withConfiguration(s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
+func (s configRoutes) readHolidays(ctx context.Context, in *holidaysInput) (*Body[Holidays], error) {
+	return withConfiguration(ctx, s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
 }
 
 // ConfigEffectsInput requests a preview of the draft with the unsaved text of one file.

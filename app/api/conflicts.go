@@ -53,7 +53,7 @@ func (s *Server) registerConflictsAndActivity(router huma.API) {
 // listConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
 // that the actor wrote.
 func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[ConflictReview], error) {
-	v, err := s.Services("api.review")
+	v, err := s.Services(ctx, "api.review")
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +221,7 @@ func kindsHiddenFromActivity(v *Services) []string {
 // listRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
 // that kindsHiddenFromActivity names, and the entries of provisional approvals that have since been committed.
 func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[RecentActivity], error) {
-	v, err := s.Services("api.newest")
+	v, err := s.Services(ctx, "api.newest")
 	if err != nil {
 		return nil, err
 	}

@@ -62,8 +62,8 @@ func (s deviceRoutes) registerDevice(router huma.API) {
 }
 
 // me responds with the current user, their site, and whether their roles allow each action.
-func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
-	v, err := s.Services("api.me")
+func (s deviceRoutes) me(ctx context.Context, _ *None) (*Body[Me], error) {
+	v, err := s.Services(ctx, "api.me")
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Setting
 
 // status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
 func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error) {
-	v, err := s.Services("api.status")
+	v, err := s.Services(ctx, "api.status")
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 // doctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
 // device checks. Damage to the configuration repository is repaired on the way.
 func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport], error) {
-	v, err := s.Services("api.doctor")
+	v, err := s.Services(ctx, "api.doctor")
 	if err != nil {
 		return nil, err
 	}

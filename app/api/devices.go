@@ -60,7 +60,7 @@ func (s syncRoutes) registerDevices(router huma.API) {
 
 // listDevices responds with all enrolled devices, including revoked ones.
 func (s syncRoutes) listDevices(ctx context.Context, _ *None) (*Body[Devices], error) {
-	v, err := s.Services("api.devices")
+	v, err := s.Services(ctx, "api.devices")
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ type revokeDeviceInput struct {
 // revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
 // is committed.
 func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*Body[Devices], error) {
-	v, err := s.Services("api.shutOut")
+	v, err := s.Services(ctx, "api.shutOut")
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*B
 func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[Devices], error) {
-	v, err := s.Services("api.letIn")
+	v, err := s.Services(ctx, "api.letIn")
 	if err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ type sitesInput struct {
 
 // setDeviceSites assigns a device to a home site and further sites, and responds with the device list.
 func (s syncRoutes) setDeviceSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
-	v, err := s.Services("api.setSites")
+	v, err := s.Services(ctx, "api.setSites")
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ type mayAdmitInput struct {
 
 // setMayAdmit gives or withdraws a laptop's authorisation to admit spare laptops, and responds with the device list.
 func (s syncRoutes) setMayAdmit(ctx context.Context, in *mayAdmitInput) (*Body[Devices], error) {
-	v, err := s.Services("api.setMayAdmit")
+	v, err := s.Services(ctx, "api.setMayAdmit")
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ type nameInput struct {
 
 // renameDevice changes the name under which a device is shown, and responds with the device list.
 func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devices], error) {
-	v, err := s.Services("api.rename")
+	v, err := s.Services(ctx, "api.rename")
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ type addressInput struct {
 
 // setNodeAddress changes the address at which a node of the Raft cluster is reached, and responds with the members.
 func (s syncRoutes) setNodeAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
-	v, err := s.Services("api.setAddress")
+	v, err := s.Services(ctx, "api.setAddress")
 	if err != nil {
 		return nil, err
 	}

@@ -39,7 +39,7 @@ func WithDocument[I localizedInput](
 	s *Server, write func(context.Context, *ReadContext, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
-		v, err := s.Services("api.laidOut")
+		v, err := s.Services(ctx, "api.laidOut")
 		if err != nil {
 			return nil, ProblemFrom(err)
 		}

@@ -96,8 +96,8 @@ type recentRecordInput struct {
 }
 
 // addRecentRecord notes on this device that a record was just opened.
-func (s deviceRoutes) addRecentRecord(_ context.Context, in *recentRecordInput) (*Body[emptyResponse], error) {
-	v, err := s.Services("api.noteOpened")
+func (s deviceRoutes) addRecentRecord(ctx context.Context, in *recentRecordInput) (*Body[emptyResponse], error) {
+	v, err := s.Services(ctx, "api.noteOpened")
 	if err != nil {
 		return nil, err
 	}

@@ -54,8 +54,8 @@ type KindList struct {
 
 // listKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
 // permissions.
-func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) {
-	v, err := s.Services("api.listKinds")
+func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error) {
+	v, err := s.Services(ctx, "api.listKinds")
 	if err != nil {
 		return nil, err
 	}
@@ -208,8 +208,8 @@ type Meta struct {
 }
 
 // meta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
-func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
-	v, err := s.Services("api.meta")
+func (s *Server) meta(ctx context.Context, _ *None) (*Body[Meta], error) {
+	v, err := s.Services(ctx, "api.meta")
 	if err != nil {
 		return nil, err
 	}

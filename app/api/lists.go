@@ -84,7 +84,7 @@ func (s *Server) HandleList(router huma.API, path, label, kind string) {
 // one import. The page is chosen by offset, by cursor or around a record. A text search covers kind and the kinds in others, which share
 // that table.
 func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (*Body[Page], error) {
-	v, err := s.Services("api.list")
+	v, err := s.Services(ctx, "api.list")
 	if err != nil {
 		return nil, err
 	}

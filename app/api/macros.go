@@ -40,8 +40,8 @@ func (s *Server) registerMacros(router huma.API) {
 }
 
 // listMacros responds with the published macros for the requested kinds, each with a description of its edits.
-func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], error) {
-	v, err := s.Services("api.macros")
+func (s *Server) listMacros(ctx context.Context, in *macrosInput) (*Body[Macros], error) {
+	v, err := s.Services(ctx, "api.macros")
 	if err != nil {
 		return nil, err
 	}

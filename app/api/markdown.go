@@ -19,8 +19,8 @@ type RenderedMarkdown struct {
 }
 
 // previewMarkdown responds with a text rendered as it would be on a record. Nothing is saved.
-func (s *Server) previewMarkdown(_ context.Context, in *previewInput) (*Body[RenderedMarkdown], error) {
-	v, err := s.Services("api.preview")
+func (s *Server) previewMarkdown(ctx context.Context, in *previewInput) (*Body[RenderedMarkdown], error) {
+	v, err := s.Services(ctx, "api.preview")
 	if err != nil {
 		return nil, err
 	}

@@ -36,8 +36,8 @@ func (s *Server) registerMentions(router huma.API) {
 
 // listMentions responds with the records on which the actor has an unseen mention, newest first. Archived records and answered mentions
 // are left out.
-func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], error) {
-	v, err := s.Services("api.listMentions")
+func (s *Server) listMentions(ctx context.Context, _ *struct{}) (*Body[MentionList], error) {
+	v, err := s.Services(ctx, "api.listMentions")
 	if err != nil {
 		return nil, err
 	}

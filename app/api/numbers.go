@@ -24,8 +24,8 @@ func (s *Server) registerNumbers(router huma.API) {
 
 // lookUpNumber responds with a reference to the record with a number, ignoring case. An unknown number gives an empty response, not an
 // error.
-func (s *Server) lookUpNumber(_ context.Context, in *numberInput) (*Body[NumberLookup], error) {
-	v, err := s.Services("api.numbered")
+func (s *Server) lookUpNumber(ctx context.Context, in *numberInput) (*Body[NumberLookup], error) {
+	v, err := s.Services(ctx, "api.numbered")
 	if err != nil {
 		return nil, err
 	}

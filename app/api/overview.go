@@ -81,7 +81,7 @@ func (s *Server) registerOverviews(router huma.API) {
 // choice gets a column, even an empty one.
 func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], error) {
 	const op = "api.board"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], er
 // invalid first day or date field is fault.Invalid.
 func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
 	const op = "api.calendar"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

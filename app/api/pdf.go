@@ -271,7 +271,7 @@ func printConversation(v *Services, p *pdf.Document, state *record.State, merged
 // runbookPDF responds with a published runbook as a PDF, or fails with fault.NotFound.
 func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

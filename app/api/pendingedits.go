@@ -36,8 +36,8 @@ type pendingEditsInput struct {
 }
 
 // listPendingEdits responds with the oldest tentative edits of all devices, and their total number.
-func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (*Body[PendingEdits], error) {
-	v, err := s.Services("api.waiting")
+func (s syncRoutes) listPendingEdits(ctx context.Context, in *pendingEditsInput) (*Body[PendingEdits], error) {
+	v, err := s.Services(ctx, "api.waiting")
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ type discardEditsInput struct {
 // discards nothing if any of them is unknown (fault.NotFound) or lacks no record (fault.Conflict).
 func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*Body[PendingEdits], error) {
 	const op = "api.giveUp"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +160,7 @@ type retryInput struct {
 // retryEdit submits a parked edit again, against the record's current state, and responds with a reference to the record.
 func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], error) {
 	const op = "api.retry"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

@@ -48,7 +48,7 @@ func WithReadContext[I, O any](
 	s *Server, handle func(context.Context, *ReadContext, *I) (O, error),
 ) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
-		v, err := s.Services("api.read")
+		v, err := s.Services(ctx, "api.read")
 		if err != nil {
 			return nil, err
 		}

@@ -54,7 +54,7 @@ var builtInColumns = []tableColumn{
 // exportRecords responds with all pages of a record list as a CSV, XLSX or PDF download, in the requested columns, order and time zone.
 func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
 	const op = "api.exportRecords"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

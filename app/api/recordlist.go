@@ -62,7 +62,7 @@ type RecordSelection struct {
 // counts.
 func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[RecordList], error) {
 	const op = "api.listRecords"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

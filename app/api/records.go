@@ -131,7 +131,7 @@ func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[Record
 // createRecord creates a record of a kind from the given fields, together with its template's tasks, and responds with it. If a field
 // names the template, that also fills the empty fields. A new site without a time zone gets this computer's.
 func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[RecordView], error) {
-	v, err := s.Services("api.createRecord")
+	v, err := s.Services(ctx, "api.createRecord")
 	if err != nil {
 		return nil, err
 	}
@@ -280,7 +280,7 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 
 // LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError.
 func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *record.State, error) {
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, nil, err
 	}

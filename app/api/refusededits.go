@@ -23,7 +23,7 @@ type RefusedEdit struct {
 // getEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
 // to waitForCommit to learn which of its later edits were refused.
 func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
-	v, err := s.Services("api.editMark")
+	v, err := s.Services(ctx, "api.editMark")
 	if err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func (s *Server) registerSearch(router huma.API) {
 // search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,
 // and a bare number ranks the preferred kinds first among equal scores.
 func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResult], error) {
-	v, err := s.Services("api.search")
+	v, err := s.Services(ctx, "api.search")
 	if err != nil {
 		return nil, err
 	}

@@ -209,7 +209,7 @@ func (s syncRoutes) registerSync(router huma.API) {
 }
 
 func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
-	v, err := s.Services("api.syncStatus")
+	v, err := s.Services(ctx, "api.syncStatus")
 	if err != nil {
 		return nil, err
 	}
@@ -307,7 +307,7 @@ type Backup struct {
 
 // createBackup writes an encrypted backup to a path on this computer, verifies it by restoring it, and responds with its summary.
 func (s syncRoutes) createBackup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
-	v, err := s.Services("api.backup")
+	v, err := s.Services(ctx, "api.backup")
 	if err != nil {
 		return nil, err
 	}
@@ -320,7 +320,7 @@ type recoveryKeyInput struct {
 
 // createRecoveryKey creates the cluster's recovery key, which invalidates the previous one, and responds with it.
 func (s syncRoutes) createRecoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
-	v, err := s.Services("api.recoveryKey")
+	v, err := s.Services(ctx, "api.recoveryKey")
 	if err != nil {
 		return nil, err
 	}
@@ -340,7 +340,7 @@ func (s syncRoutes) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus],
 
 // switchSync pauses or resumes synchronisation by calling act, and responds with the sync status.
 func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) error) (*Body[SyncStatus], error) {
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -352,7 +352,7 @@ func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) er
 
 // listMembers responds with the nodes of the Raft cluster and their health.
 func (s syncRoutes) listMembers(ctx context.Context, _ *None) (*Body[Members], error) {
-	v, err := s.Services("api.members")
+	v, err := s.Services(ctx, "api.members")
 	if err != nil {
 		return nil, err
 	}
@@ -375,7 +375,7 @@ func (s syncRoutes) removeMember(ctx context.Context, in *memberInput) (*Body[Me
 
 // changeMember promotes or removes the Raft node with an id by calling act, and responds with the members.
 func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*Body[Members], error) {
-	v, err := s.Services("api.changeMember")
+	v, err := s.Services(ctx, "api.changeMember")
 	if err != nil {
 		return nil, err
 	}
@@ -389,7 +389,7 @@ type inviteInput struct{ Body InviteRequest }
 
 // createInvite creates an invite for one device and responds with its text and QR code, which are shown only this once.
 func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
-	v, err := s.Services("api.invite")
+	v, err := s.Services(ctx, "api.invite")
 	if err != nil {
 		return nil, err
 	}
@@ -400,7 +400,7 @@ func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[In
 func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[emptyResponse], error) {
-	v, err := s.Services("api.withdrawInvite")
+	v, err := s.Services(ctx, "api.withdrawInvite")
 	if err != nil {
 		return nil, err
 	}
@@ -409,7 +409,7 @@ func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 
 // listInvites responds with the invites that this device created and has not withdrawn.
 func (s syncRoutes) listInvites(ctx context.Context, _ *None) (*Body[Invites], error) {
-	v, err := s.Services("api.invites")
+	v, err := s.Services(ctx, "api.invites")
 	if err != nil {
 		return nil, err
 	}

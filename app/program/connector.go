@@ -48,30 +48,10 @@ func (p *Program) AuthenticateScript(token string) (gateway.Script, error) {
 	if err != nil {
 		return gateway.Script{}, err
 	}
-	return gateway.Script{Operations: p.HandlerAs(person), CanWrite: canWrite}, nil
+	return gateway.Script{Operations: api.ServeAs(p.Handler(), api.Principal{Person: person, Channel: api.Token}), CanWrite: canWrite}, nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.
 func (p *Program) HandlerAs(person record.ID) http.Handler {
-	operations, cached := p.handlersByPerson.Load(person)
-	if !cached {
-		operations, _ = p.handlersByPerson.LoadOrStore(
-			person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}),
-		)
-	}
-	return operations.(http.Handler)
-}
-
-// actingAs is the program with every request made in the name of one person.
-type actingAs struct {
-	*Program
-	person record.ID
-}
-
-// Services returns the site's services acting as the person, or nil if no site is open.
-func (a actingAs) Services() *api.Services {
-	if own := a.Program.Services(); own != nil {
-		return own.As(a.person)
-	}
-	return nil
+	return api.ServeAs(p.Handler(), api.Principal{Person: person})
 }

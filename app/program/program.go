@@ -69,14 +69,13 @@ type Config struct {
 
 // Program is one running Holdfast on one data folder. It is safe for concurrent use.
 type Program struct {
-	config           Config
-	prefs            *prefs.Prefs
-	drafts           *drafts.Drafts
-	folder           *datafolder.Folder
-	handler          func() http.Handler // builds the API at its first use
-	handlersByPerson sync.Map            // person id -> the API handler that acts as that person
-	changes          *broadcast.Hub
-	ackURL           atomic.Pointer[string] // see ServeAcknowledgements
+	config  Config
+	prefs   *prefs.Prefs
+	drafts  *drafts.Drafts
+	folder  *datafolder.Folder
+	handler func() http.Handler // builds the API at its first use
+	changes *broadcast.Hub
+	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
 
 	mu       sync.Mutex // held while the site is opened or closed
 	site     *site      // nil before the first run is done

@@ -312,7 +312,7 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 	}
 	space := record.Organisation
 	if !kind.Shared {
-		space = record.SiteSpace(cmp.Or(c.Site, actor.Site))
+		space = record.RestrictedSpace(cmp.Or(c.Site, actor.Site), c.Fields[record.FieldRestrictedTo].AsRef())
 	}
 	return record.Draft{Space: space, Author: actor.Person, Action: cmp.Or(c.Action, "create"), Mutations: mutations}, c.ID, nil
 }

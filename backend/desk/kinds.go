@@ -24,6 +24,20 @@ func BuiltIn() Module {
 	}
 }
 
+// WithRestriction returns a copy of kinds in which every kind that belongs to a site has the field that restricts a record to a team.
+func WithRestriction(kinds record.Catalogue) record.Catalogue {
+	added := map[string][]record.Definition{}
+	for i := range kinds {
+		if !kinds[i].Shared {
+			added[kinds[i].Name] = []record.Definition{{
+				Name: record.FieldRestrictedTo, Label: "Restricted to", Rule: record.RuleRegister, Type: record.TypeRef,
+				Target: identity.Team, Filter: true,
+			}}
+		}
+	}
+	return kinds.With(added)
+}
+
 // Actions returns the permissions of each kind that inherits another kind's (Kind.Like). The inherited permissions decide until some
 // role in the configuration names a permission of the kind itself.
 func Actions(kinds record.Catalogue) []policy.Action {

@@ -30,6 +30,7 @@ var kinds = sync.OnceValue(func() record.Catalogue {
 	for _, module := range DeskModules() {
 		all = append(all, module.Kinds...)
 	}
+	all = desk.WithRestriction(all)
 	slices.SortStableFunc(all, func(a, b record.Kind) int { return rank(a.Name) - rank(b.Name) })
 	reporting.OfferMetrics(all, Metrics())
 	return slices.Clip(all)

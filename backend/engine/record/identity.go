@@ -51,7 +51,7 @@ func ParseDevice(text string) (DeviceID, error) {
 	return DeviceID(raw), nil
 }
 
-// Space is the unit of replication and ordering: Organisation, or one for each site.
+// Space is the unit of replication and ordering: Organisation, one for each site, and one for each team's restricted records of a site.
 type Space string
 
 // Organisation is the space that every device of a cluster shares.
@@ -60,8 +60,12 @@ const Organisation Space = "org"
 // SiteSpace returns the space of a site by its code ("LYO").
 func SiteSpace(code string) Space { return Space("site/" + code) }
 
-// Site returns the code of a site's space, or "" for Organisation.
+// Site returns the code of the site that a space belongs to, restricted or not. It is "" for Organisation.
 func (s Space) Site() string {
+	if rest, restricted := strings.CutPrefix(string(s), restrictedPrefix); restricted {
+		_, code, _ := strings.Cut(rest, "/")
+		return code
+	}
 	code, found := strings.CutPrefix(string(s), "site/")
 	if !found {
 		return ""

@@ -56,8 +56,8 @@ func (s routes) registerImportsAndExport(router huma.API) {
 
 // withImport calls act with the import and export service, and then responds with the state of the import id. op names the operation in
 // errors.
-func (s routes) withImport(op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
-	v, err := s.Services(op)
+func (s routes) withImport(ctx context.Context, op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (s routes) withImport(op, id string, act func(api.Exchange) error) (*api.Bo
 
 // beginImport registers a file that is about to be uploaded, and returns the new import.
 func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Body[api.Import], error) {
-	v, err := s.Services("api.beginImport")
+	v, err := s.Services(ctx, "api.beginImport")
 	if err != nil {
 		return nil, err
 	}
@@ -84,29 +84,29 @@ func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.
 			i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10),
 		)
 	}
-	return s.withImport("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
+	return s.withImport(ctx, "api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }
 
 // planImport starts a dry run of the uploaded file with a mapping and the user's corrections, and returns the import's state.
 func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
-	return s.withImport("api.planImport", in.ID, func(x api.Exchange) error {
+	return s.withImport(ctx, "api.planImport", in.ID, func(x api.Exchange) error {
 		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
 	})
 }
 
 // runImport starts importing a planned file in the background, and returns the import's state.
 func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport("api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
+	return s.withImport(ctx, "api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
 }
 
 // cancelImport stops an import and returns its state. Records that were already imported remain.
-func (s routes) cancelImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport("api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
+func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
+	return s.withImport(ctx, "api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
 }
 
 // getImport returns an import's current state, for polling.
-func (s routes) getImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.withImport("api.getImport", in.ID, func(api.Exchange) error { return nil })
+func (s routes) getImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
+	return s.withImport(ctx, "api.getImport", in.ID, func(api.Exchange) error { return nil })
 }
 
 type exportInput struct {
@@ -114,8 +114,8 @@ type exportInput struct {
 }
 
 // export streams all records as a JSON Lines download, followed by the attachments unless files is false.
-func (s routes) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.export")
+func (s routes) export(ctx context.Context, in *exportInput) (*huma.StreamResponse, error) {
+	v, err := s.Services(ctx, "api.export")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}

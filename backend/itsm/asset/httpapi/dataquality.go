@@ -73,8 +73,8 @@ const maxIssuesShown = 200
 
 // listDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
 // ends before their purchase. It counts all and lists up to maxIssuesShown.
-func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body[DataQualityIssues], error) {
-	v, err := s.Services("api.untidyAssets")
+func (s routes) listDataQualityIssues(ctx context.Context, _ *api.None) (*api.Body[DataQualityIssues], error) {
+	v, err := s.Services(ctx, "api.untidyAssets")
 	if err != nil {
 		return nil, err
 	}

@@ -157,7 +157,7 @@ const maxBookValueLines = 500
 
 // listBookValues returns the book value report of a fiscal year, with its list cut to maxBookValueLines.
 func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.Body[BookValueReport], error) {
-	v, err := s.Services("api.values")
+	v, err := s.Services(ctx, "api.values")
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +171,7 @@ func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.B
 
 // exportBookValues returns the book values of all assets in a fiscal year as a table download with a total row.
 func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.exportValues")
+	v, err := s.Services(ctx, "api.exportValues")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}

@@ -40,7 +40,7 @@ func (s routes) registerLabels(router huma.API) {
 // accepts 1 to maxLabels assets.
 func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
 	const op = "api.assetLabels"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}

@@ -58,7 +58,7 @@ func (s routes) registerReceipts(router huma.API) {
 // available on this device.
 func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.RecordView], error) {
 	const op = "api.handOver"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

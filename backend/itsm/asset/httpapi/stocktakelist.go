@@ -24,8 +24,8 @@ type StocktakeList struct {
 }
 
 // listStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
-func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[StocktakeList], error) {
-	v, err := s.Services("api.listStocktakes")
+func (s routes) listStocktakes(ctx context.Context, _ *api.None) (*api.Body[StocktakeList], error) {
+	v, err := s.Services(ctx, "api.listStocktakes")
 	if err != nil {
 		return nil, err
 	}

@@ -59,8 +59,8 @@ func (s routes) registerSupplies(router huma.API) {
 }
 
 // listSupplies returns the supplies that are not archived, those at their reorder level first, then by name.
-func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyList], error) {
-	v, err := s.Services("api.listSupplies")
+func (s routes) listSupplies(ctx context.Context, _ *api.None) (*api.Body[SupplyList], error) {
+	v, err := s.Services(ctx, "api.listSupplies")
 	if err != nil {
 		return nil, err
 	}

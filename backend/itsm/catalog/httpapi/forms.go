@@ -178,9 +178,9 @@ func findForm(v *api.Services, op, key string) (*form.Form, error) {
 }
 
 // checkForm validates a request form's answers and returns the errors, visible questions, price and approvers. It saves nothing.
-func (s routes) checkForm(_ context.Context, in *answersInput) (*api.Body[FormState], error) {
+func (s routes) checkForm(ctx context.Context, in *answersInput) (*api.Body[FormState], error) {
 	const op = "api.checkForm"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

@@ -66,8 +66,8 @@ func (s routes) registerChangeCalendar(router huma.API) {
 }
 
 // changeCalendar returns an iCalendar feed of the changes, maintenance windows and blackouts from feedDaysBack to feedDaysAhead.
-func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.changeCalendar")
+func (s routes) changeCalendar(ctx context.Context, _ *api.None) (*huma.StreamResponse, error) {
+	v, err := s.Services(ctx, "api.changeCalendar")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -113,8 +113,8 @@ func calendarEvent(v *api.Services, row *query.Row, planned *change.Planned) ica
 
 // readPeriodTimes parses an iCalendar file into merged intervals for a maintenance window or blackout, keeping the maxPeriodTimes
 // nearest to now. Nothing is saved.
-func (s routes) readPeriodTimes(_ context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
-	v, err := s.Services("api.periodTimes")
+func (s routes) readPeriodTimes(ctx context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
+	v, err := s.Services(ctx, "api.periodTimes")
 	if err != nil {
 		return nil, err
 	}

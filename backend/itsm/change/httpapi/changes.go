@@ -204,8 +204,8 @@ func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 }
 
 // listConflictingChanges returns the schedule conflicts of the planned changes that the user owns or implements.
-func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Body[ConflictingChanges], error) {
-	v, err := s.Services("api.clashingChanges")
+func (s routes) listConflictingChanges(ctx context.Context, _ *struct{}) (*api.Body[ConflictingChanges], error) {
+	v, err := s.Services(ctx, "api.clashingChanges")
 	if err != nil {
 		return nil, err
 	}

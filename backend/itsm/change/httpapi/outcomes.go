@@ -228,8 +228,8 @@ func reviewDeadline(v *api.Services, state *record.State) *time.Time {
 }
 
 // listDueReviews returns the emergency changes in review that the user owns or implements, earliest deadline first.
-func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
-	v, err := s.Services("api.dueReviews")
+func (s routes) listDueReviews(ctx context.Context, _ *api.None) (*api.Body[DueReviews], error) {
+	v, err := s.Services(ctx, "api.dueReviews")
 	if err != nil {
 		return nil, err
 	}
@@ -290,8 +290,8 @@ func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRe
 }
 
 // getSuccessRate counts the completed and the successful changes whose planned end is at most in.Days ago.
-func (s routes) getSuccessRate(_ context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
-	v, err := s.Services("api.changeSuccess")
+func (s routes) getSuccessRate(ctx context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
+	v, err := s.Services(ctx, "api.changeSuccess")
 	if err != nil {
 		return nil, err
 	}

@@ -67,9 +67,9 @@ const maxScheduleLength = 100 * 24 * time.Hour
 
 // getSchedule returns the changes of a period grouped into rows, with its maintenance windows, blackouts and holidays. The period is
 // limited to maxScheduleLength.
-func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
+func (s routes) getSchedule(ctx context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
 	const op = "api.schedule"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

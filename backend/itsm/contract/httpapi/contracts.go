@@ -234,8 +234,8 @@ func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[ap
 }
 
 // listReminders returns the due notice reminders for the user's contracts, most urgent first, except those that were snoozed.
-func (s routes) listReminders(_ context.Context, in *api.ZoneParam) (*api.Body[ReminderList], error) {
-	v, err := s.Services("api.reminders")
+func (s routes) listReminders(ctx context.Context, in *api.ZoneParam) (*api.Body[ReminderList], error) {
+	v, err := s.Services(ctx, "api.reminders")
 	if err != nil {
 		return nil, err
 	}

@@ -84,8 +84,8 @@ func (s routes) registerExpiries(router huma.API) {
 }
 
 // listExpiries returns the contracts, licences, certificates, domains and warranties that expire soon, with their cost.
-func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[ExpiryList], error) {
-	v, err := s.Services("api.endings")
+func (s routes) listExpiries(ctx context.Context, in *ExpiriesInput) (*api.Body[ExpiryList], error) {
+	v, err := s.Services(ctx, "api.endings")
 	if err != nil {
 		return nil, err
 	}
@@ -93,8 +93,8 @@ func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[Ex
 }
 
 // exportExpiries returns the upcoming expiries as a table download.
-func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services("api.exportEndings")
+func (s routes) exportExpiries(ctx context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
+	v, err := s.Services(ctx, "api.exportEndings")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}

@@ -86,8 +86,8 @@ func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Bo
 }
 
 // listLicencePositions returns the position of each licence pool without its individual uses, largest shortfall first.
-func (s routes) listLicencePositions(_ context.Context, in *api.ZoneParam) (*api.Body[LicencePositions], error) {
-	v, err := s.Services("api.licencePositions")
+func (s routes) listLicencePositions(ctx context.Context, in *api.ZoneParam) (*api.Body[LicencePositions], error) {
+	v, err := s.Services(ctx, "api.licencePositions")
 	if err != nil {
 		return nil, err
 	}

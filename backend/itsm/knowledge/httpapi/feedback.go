@@ -49,8 +49,8 @@ func (s routes) registerFeedback(router huma.API) {
 }
 
 // listArticlesToReview returns the user's articles that are due for review or have unanswered feedback, earliest review date first.
-func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[ArticlesToReview], error) {
-	v, err := s.Services("api.waitingArticles")
+func (s routes) listArticlesToReview(ctx context.Context, _ *api.None) (*api.Body[ArticlesToReview], error) {
+	v, err := s.Services(ctx, "api.waitingArticles")
 	if err != nil {
 		return nil, err
 	}

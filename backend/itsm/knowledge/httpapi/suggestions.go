@@ -61,7 +61,7 @@ const (
 // many tickets each has helped. An article qualifies only if it has a keyword in its title, or contains several keywords and more than a
 // third of those searched for.
 func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[SuggestedArticles], error) {
-	v, err := s.Services("api.fittingArticles")
+	v, err := s.Services(ctx, "api.fittingArticles")
 	if err != nil {
 		return nil, err
 	}

@@ -121,8 +121,8 @@ const (
 )
 
 // listCandidates groups recent incidents without a known cause by similarity, and returns each group as a possible problem.
-func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[ProblemCandidates], error) {
-	v, err := s.Services("api.candidates")
+func (s routes) listCandidates(ctx context.Context, _ *api.None) (*api.Body[ProblemCandidates], error) {
+	v, err := s.Services(ctx, "api.candidates")
 	if err != nil {
 		return nil, err
 	}
@@ -236,8 +236,8 @@ func candidateReason(incidents int, service, words string) i18n.Text {
 
 // listKnownErrors returns up to in.Limit known errors whose title or symptoms resemble a text, best match first. If the text has no
 // keywords, every known error matches. With a service, it leaves out those of other services.
-func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[KnownErrorList], error) {
-	v, err := s.Services("api.knownErrors")
+func (s routes) listKnownErrors(ctx context.Context, in *knownErrorsInput) (*api.Body[KnownErrorList], error) {
+	v, err := s.Services(ctx, "api.knownErrors")
 	if err != nil {
 		return nil, err
 	}
@@ -284,7 +284,7 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 // createProblem creates a problem from incidents and links them to it.
 func (s routes) createProblem(ctx context.Context, in *createProblemInput) (*api.Body[api.RecordView], error) {
 	const op = "api.makeProblem"
-	v, err := s.Services(op)
+	v, err := s.Services(ctx, op)
 	if err != nil {
 		return nil, err
 	}

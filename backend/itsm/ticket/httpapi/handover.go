@@ -75,8 +75,8 @@ func (s routes) registerHandover(router huma.API) {
 }
 
 // listHandovers returns the user's teams, and the open handover notes for those teams or for no team, newest first.
-func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverList], error) {
-	v, err := s.Services("api.listHandovers")
+func (s routes) listHandovers(ctx context.Context, _ *struct{}) (*api.Body[HandoverList], error) {
+	v, err := s.Services(ctx, "api.listHandovers")
 	if err != nil {
 		return nil, err
 	}
@@ -108,8 +108,8 @@ func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverLis
 
 // listAttention returns the unresolved tickets that are overdue, fall due or come off hold within the next in.Hours, optionally for one
 // team. Those that do not fit in a handover note are only counted.
-func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[AttentionList], error) {
-	v, err := s.Services("api.listAttention")
+func (s routes) listAttention(ctx context.Context, in *attentionInput) (*api.Body[AttentionList], error) {
+	v, err := s.Services(ctx, "api.listAttention")
 	if err != nil {
 		return nil, err
 	}

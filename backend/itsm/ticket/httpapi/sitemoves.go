@@ -53,8 +53,8 @@ func (s routes) registerSiteMoves(router huma.API) {
 }
 
 // listMoveTargets returns the sites to which this device may move tickets.
-func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[MoveTargets], error) {
-	v, err := s.Services("api.places")
+func (s routes) listMoveTargets(ctx context.Context, _ *api.None) (*api.Body[MoveTargets], error) {
+	v, err := s.Services(ctx, "api.places")
 	if err != nil {
 		return nil, err
 	}

@@ -53,8 +53,8 @@ func (s routes) registerSLANotices(router huma.API) {
 
 // listSLANotices returns the latest SLA warnings and breaches of the user's open tickets and of their teams' unassigned ones, earliest
 // deadline first, whether or not the leader has recorded them. Clients are told to fetch again when the next one falls due.
-func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[SLANotices], error) {
-	v, err := s.Services("api.clockNotices")
+func (s routes) listSLANotices(ctx context.Context, _ *struct{}) (*api.Body[SLANotices], error) {
+	v, err := s.Services(ctx, "api.clockNotices")
 	if err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func (s routes) registerSLAPreview(router huma.API) {
 // previewSLAImpact returns how the draft configuration, with one unsaved file, would change the due times of open tickets and the SLA
 // compliance of finished ones. Nothing is saved.
 func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {
-	v, err := s.Services("api.configEffects")
+	v, err := s.Services(ctx, "api.configEffects")
 	if err != nil {
 		return nil, err
 	}

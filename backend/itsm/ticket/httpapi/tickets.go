@@ -201,8 +201,8 @@ const defaultChannel = "phone"
 
 // ticketForm returns the standard and custom fields of a new incident or request, with defaults and templates. The form is empty for
 // any other kind.
-func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketForm], error) {
-	v, err := s.Services("api.ticketForm")
+func (s routes) ticketForm(ctx context.Context, in *formInput) (*api.Body[TicketForm], error) {
+	v, err := s.Services(ctx, "api.ticketForm")
 	if err != nil {
 		return nil, err
 	}

@@ -120,8 +120,8 @@ func (s routes) registerVisits(router huma.API) {
 const maxOtherJobs = 50
 
 // listJobs returns the user's open tickets and tasks, split into today's and the others in the requested time zone.
-func (s routes) listJobs(_ context.Context, in *dayInput) (*api.Body[DayOfJobs], error) {
-	v, err := s.Services("api.listJobs")
+func (s routes) listJobs(ctx context.Context, in *dayInput) (*api.Body[DayOfJobs], error) {
+	v, err := s.Services(ctx, "api.listJobs")
 	if err != nil {
 		return nil, err
 	}

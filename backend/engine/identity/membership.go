@@ -1,0 +1,57 @@
+package identity
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// FieldPeople is the set of further people who may sign in on a device, besides the one in FieldPerson.
+const FieldPeople = "people"
+
+// IsMember reports whether an active person belongs to a team: the team lists them, or it is their primary team. An archived team keeps
+// its members, so that its restricted records stay readable. A record that is missing or cannot be read grants nothing.
+func IsMember(r record.Reader, person, team record.ID) bool {
+	member, err := r.Committed(person)
+	if err != nil || member == nil || member.Kind != Person || !IsActive(member) {
+		return false
+	}
+	state, err := r.Committed(team)
+	if err != nil || state == nil || state.Kind != Team {
+		return false
+	}
+	return member.Ref(FieldTeam) == team || slices.Contains(state.Refs(FieldMembers), person)
+}
+
+// MayRead reports whether a person may read a record: it is unrestricted, or they belong to the team that it is restricted to. No role
+// overrides this. A placeholder is unrestricted.
+func MayRead(r record.Reader, person record.ID, state *record.State) bool {
+	team := state.RestrictedTo()
+	return team == (record.ID{}) || IsMember(r, person, team)
+}
+
+// PeopleOf returns everybody who works on a device, its owner first.
+func PeopleOf(device *record.State) []record.ID {
+	var people []record.ID
+	for _, person := range append([]record.ID{device.Ref(FieldPerson)}, device.Refs(FieldPeople)...) {
+		if person != (record.ID{}) && !slices.Contains(people, person) {
+			people = append(people, person)
+		}
+	}
+	return people
+}
+
+// MayHold reports whether a device may store a restricted space. A node stores all of them. A desktop must sync the space's site, and
+// everybody who works on it must belong to the team, because they can all read its data folder. Revocation is checked elsewhere.
+func MayHold(r record.Reader, id record.DeviceID, space record.Space) bool {
+	device, err := r.Committed(DeviceRecord(id))
+	if err != nil || device == nil {
+		return false
+	}
+	if device.Text(FieldRole) == RoleNode {
+		return true
+	}
+	people := PeopleOf(device)
+	isOutsider := func(person record.ID) bool { return !IsMember(r, person, space.Team()) }
+	return slices.Contains(SitesOf(device), space.Site()) && len(people) > 0 && !slices.ContainsFunc(people, isOutsider)
+}
