@@ -211,7 +211,8 @@ func (se *Services) isReadOnly(kind string, definition record.Definition) bool {
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
 	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
-		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) {
+		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
+		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted {
 		return true
 	}
 	switch definition.Name {

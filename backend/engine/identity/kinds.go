@@ -139,6 +139,7 @@ func Kinds() []record.Kind {
 			{Name: FieldCapacity, Label: "Capacity (hours per month)", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
+			{Name: FieldHoldsRestricted, Label: "Holds restricted records", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
 		}},
 		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},

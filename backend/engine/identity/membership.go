@@ -9,6 +9,10 @@ import (
 // FieldPeople is the set of further people who may sign in on a device, besides the one in FieldPerson.
 const FieldPeople = "people"
 
+// FieldHoldsRestricted is a flag that the leader sets on a team when the team gets its first restricted record. It is never cleared.
+// Devices outside the team cannot see those records, so the flag is how they know that its membership gives access.
+const FieldHoldsRestricted = "holds_restricted"
+
 // IsMember reports whether an active person belongs to a team: the team lists them, or it is their primary team. An archived team keeps
 // its members, so that its restricted records stay readable. A record that is missing or cannot be read grants nothing.
 func IsMember(r record.Reader, person, team record.ID) bool {
