@@ -8,6 +8,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/app/drafts"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -87,21 +88,51 @@ func settingsOf(p prefs.Settings) Settings {
 	}
 }
 
-func (s deviceRoutes) getPrefs(_ context.Context, _ *None) (*Body[Settings], error) {
-	return Respond(settingsOf(s.program.Prefs().Get()), nil)
+// getPrefs responds with the user's theme, density and language, and this device's local network discovery.
+func (s deviceRoutes) getPrefs(ctx context.Context, _ *None) (*Body[Settings], error) {
+	settings := s.program.Prefs().Get()
+	personal, isOwner := s.personalStore(ctx)
+	if isOwner {
+		return Respond(settingsOf(settings), nil)
+	}
+	chosen, err := personal.Preferences()
+	settings.Theme, settings.Density, settings.Language = chosen.Theme, chosen.Density, chosen.Language
+	return Respond(settingsOf(settings), err)
 }
 
 type prefsInput struct{ Body Settings }
 
-// putPrefs saves this device's theme, density, language and local network discovery, and responds with the saved settings.
-func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
-	err := s.program.Prefs().Update(func(p *prefs.Settings) {
-		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, string(in.Body.Language), in.Body.Nearby
-		if p.Language == systemLanguage {
-			p.Language = ""
+// putPrefs saves the user's theme, density and language, and responds with the saved settings. Only somebody who works at the device can
+// change its local network discovery.
+func (s deviceRoutes) putPrefs(ctx context.Context, in *prefsInput) (*Body[Settings], error) {
+	chosen := drafts.Preferences{Theme: in.Body.Theme, Density: in.Body.Density, Language: string(in.Body.Language)}
+	if chosen.Language == systemLanguage {
+		chosen.Language = ""
+	}
+	principal, _ := PrincipalFrom(ctx)
+	personal, isOwner := s.personalStore(ctx)
+	if !isOwner {
+		v, err := s.Services(ctx, "api.putPrefs")
+		if err == nil {
+			err = personal.SavePreferences(chosen, v.Now())
 		}
-	})
-	return Respond(settingsOf(s.program.Prefs().Get()), err)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if isOwner || principal.Channel == Local {
+		if err := s.program.Prefs().Update(func(p *prefs.Settings) {
+			if isOwner {
+				p.Theme, p.Density, p.Language = chosen.Theme, chosen.Density, chosen.Language
+			}
+			if principal.Channel == Local {
+				p.Nearby = in.Body.Nearby
+			}
+		}); err != nil {
+			return nil, err
+		}
+	}
+	return s.getPrefs(ctx, nil)
 }
 
 // status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.

@@ -20,7 +20,7 @@ type Draft struct {
 	Value any       `json:"value" doc:"any JSON value; sending null deletes the draft"`
 }
 
-// Drafts lists all drafts on this device.
+// Drafts lists the user's drafts on this device.
 type Drafts struct {
 	Drafts  []Draft               `json:"drafts"`
 	Unsaved map[string]fault.Code `json:"unsaved,omitempty" doc:"by key, the error code of each draft that could not be written to disk yet"`
@@ -39,10 +39,11 @@ func (s deviceRoutes) registerDrafts(router huma.API) {
 	Handle(router, http.MethodPost, "/opened", "note-opened", "Add a record to the recently opened ones", s.addRecentRecord)
 }
 
-// listDrafts responds with all input that was typed on this device but not saved. It needs no site.
-func (s deviceRoutes) listDrafts(context.Context, *None) (*Body[Drafts], error) {
-	stored, err := s.program.Drafts().All()
-	all := Drafts{Drafts: make([]Draft, 0, len(stored)), Unsaved: s.program.Drafts().Unsaved()}
+// listDrafts responds with all input that the user typed on this device but did not save. It needs no site.
+func (s deviceRoutes) listDrafts(ctx context.Context, _ *None) (*Body[Drafts], error) {
+	personal, _ := s.personalStore(ctx)
+	stored, err := personal.All()
+	all := Drafts{Drafts: make([]Draft, 0, len(stored)), Unsaved: personal.Unsaved()}
 	for _, draft := range stored {
 		all.Drafts = append(all.Drafts, Draft{Key: draft.Key, At: draft.At, Value: draft.Value})
 	}
@@ -59,8 +60,9 @@ type draftInput struct {
 
 // saveDraft stores unsaved input on this device, or deletes it if the value is null. A request that a later one from the same page has
 // overtaken is ignored.
-func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[emptyResponse], error) {
-	stored, turn := s.program.Drafts(), drafts.Sequence{Page: in.Body.Page, Number: in.Body.Turn}
+func (s deviceRoutes) saveDraft(ctx context.Context, in *draftInput) (*Body[emptyResponse], error) {
+	stored, _ := s.personalStore(ctx)
+	turn := drafts.Sequence{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
 		return Respond(emptyResponse{}, stored.Delete(in.Body.Key, turn))
 	}
@@ -72,13 +74,17 @@ func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[emptyR
 }
 
 // listRecentRecords returns the recently opened records with their current titles. It omits records that no longer exist.
-func (s deviceRoutes) listRecentRecords(context.Context, *None) (*Body[RecentRecords], error) {
+func (s deviceRoutes) listRecentRecords(ctx context.Context, _ *None) (*Body[RecentRecords], error) {
 	found := RecentRecords{Records: []Ref{}}
-	v := s.program.Services()
-	if v == nil {
+	if s.program.Services() == nil {
 		return Respond(found, nil)
 	}
-	ids, err := s.program.Drafts().RecentRecords()
+	v, err := s.Services(ctx, "api.opened")
+	if err != nil {
+		return nil, err
+	}
+	personal, _ := s.personalStore(ctx)
+	ids, err := personal.RecentRecords()
 	for _, text := range ids {
 		if id, err := ParseID(text); err == nil {
 			if ref := v.Ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
@@ -105,7 +111,8 @@ func (s deviceRoutes) addRecentRecord(ctx context.Context, in *recentRecordInput
 	if err != nil {
 		return nil, err
 	}
-	return Respond(emptyResponse{}, s.program.Drafts().AddRecentRecord(id.String(), v.Now()))
+	personal, _ := s.personalStore(ctx)
+	return Respond(emptyResponse{}, personal.AddRecentRecord(id.String(), v.Now()))
 }
 
 // emptyResponse is the body of a response that only signals success.

@@ -1,6 +1,6 @@
 // Package drafts stores in the data folder what people have typed but not saved, the records that they opened last, and the secrets
 // that they have not written down yet. That way these survive a restart and a change of browser or port. They are encrypted if the data
-// folder is.
+// folder is. The device's owner has the folder itself, and everybody else a store of their own; see For.
 package drafts
 
 import (
@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -48,19 +50,23 @@ type Drafts struct {
 	bytes     int
 	sequences map[string]Sequence // the latest update of each draft, including deleted ones
 	unsaved   map[string]error    // the drafts that are only in memory, each with the reason why it could not be written
+	people    map[uuid.UUID]*Drafts
 }
 
-// The reserved keys under which the recently opened records and the unconfirmed secrets are stored. No draft may use them.
+// The reserved keys under which the recently opened records, the unconfirmed secrets and the preferences are stored. No draft may use them.
 const (
 	recentRecordsKey      = ""
 	unconfirmedSecretsKey = "\x00unwritten"
+	preferencesKey        = "\x00preferences"
 )
 
-// isReservedKey reports whether a key holds the recent records or the unconfirmed secrets, which are stored like drafts but are none.
-func isReservedKey(key string) bool { return key == recentRecordsKey || key == unconfirmedSecretsKey }
+// isReservedKey reports whether a key holds something that is stored like a draft but is none.
+func isReservedKey(key string) bool {
+	return key == recentRecordsKey || key == unconfirmedSecretsKey || key == preferencesKey
+}
 
 // New returns the drafts of a folder, without reading it yet.
-func New(c Config) *Drafts { return &Drafts{config: c} }
+func New(c Config) *Drafts { return &Drafts{config: c, people: map[uuid.UUID]*Drafts{}} }
 
 // ensureLoaded reads the folder unless that has been done. The caller holds mu.
 func (d *Drafts) ensureLoaded() error {
@@ -187,8 +193,17 @@ func (d *Drafts) remove(key string) error {
 	return nil
 }
 
-// DeleteFunc removes the drafts for which isObsolete returns true.
+// DeleteFunc removes everybody's drafts for which isObsolete returns true.
 func (d *Drafts) DeleteFunc(isObsolete func(*Draft) (bool, error)) error {
+	people, err := d.allPeople()
+	if err != nil {
+		return err
+	}
+	for _, person := range people {
+		if err := person.DeleteFunc(isObsolete); err != nil {
+			return err
+		}
+	}
 	all, err := d.All()
 	if err != nil {
 		return err
@@ -257,5 +272,6 @@ func (d *Drafts) Reopen(key []byte) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.config.Key, d.files, d.unsaved = key, nil, nil
+	clear(d.people)
 	return d.ensureLoaded()
 }

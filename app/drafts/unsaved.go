@@ -36,8 +36,11 @@ func (d *Drafts) Unsaved() map[string]fault.Code {
 	return codes
 }
 
-// WriteUnsaved tries again to write the drafts that are only in memory, and returns how many of them remain.
+// WriteUnsaved tries again to write everybody's drafts that are only in memory, and returns how many of them remain.
 func (d *Drafts) WriteUnsaved() (remaining int) {
+	for _, person := range d.openedPeople() {
+		remaining += person.WriteUnsaved()
+	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for key := range d.unsaved {

@@ -1,26 +1,16 @@
 import { ActionIcon, Button, Kbd, Menu, UnstyledButton } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
-import {
-  IconKeyboard,
-  IconLayoutSidebarLeftCollapse,
-  IconLayoutSidebarLeftExpand,
-  IconPlus,
-  IconSearch,
-} from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
+import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPlus, IconSearch } from '@tabler/icons-react';
 import { Link, Outlet, useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
-import { queries } from '@/bridge/queries';
 import { onWindowEvent } from '@/bridge/window';
 import { readStored, writeStored } from '@/lib/storage';
 import { useStore } from '@/lib/store';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
-import { useMyself } from '@/state/metadata';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
 import { scaledMedia, zoomBy, zoomLevel, zoomShortcuts } from '@/state/zoom';
 import { mayCreate, useAllKinds } from '@/records/kinds';
-import { Initials } from '@/ui/badges';
 import { useUndo } from '@/records/useUndo';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
@@ -41,6 +31,7 @@ import { useNotifications } from './notifications';
 import { Tour } from './Tour';
 import { useDeepLinks } from './useDeepLinks';
 import { TimeZoneLabel } from './TimeZoneLabel';
+import { UserMenu } from './UserMenu';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
@@ -240,7 +231,7 @@ function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => voi
   );
 }
 
-/** The top bar: the button for the command palette, the time zone, the New menu, the sync status and the profile menu. */
+/** The top bar: the button for the command palette, the time zone, the New menu, the sync status and the user menu. */
 function TopBar({ open }: { open: (overlay: Overlay) => void }) {
   const t = useText();
   return (
@@ -262,7 +253,11 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         <TimeZoneLabel />
         <NewMenu />
         <SyncChip />
-        <ProfileMenu open={open} />
+        <UserMenu
+          showShortcuts={() => {
+            open('shortcuts');
+          }}
+        />
       </div>
     </header>
   );
@@ -289,44 +284,6 @@ function NewMenu() {
             {texts(t).menuHint !== undefined && <div className="faint">{texts(t).menuHint}</div>}
           </Menu.Item>
         ))}
-      </Menu.Dropdown>
-    </Menu>
-  );
-}
-
-/** A menu that names the current user and device, and opens the settings or the shortcut overview. */
-function ProfileMenu({ open }: { open: (overlay: Overlay) => void }) {
-  const t = useText();
-  const me = useMyself();
-  const { data: sync } = useQuery(queries.sync());
-  const navigate = useNavigate();
-  const name = me?.title ?? '';
-  return (
-    <Menu position="bottom-end" width={240}>
-      <Menu.Target>
-        <UnstyledButton className={classes.avatar ?? ''}>
-          <Initials name={name === '' ? '?' : name} size={28} />
-          <span className="srOnly">
-            {t.frame.profile}
-            {name === '' ? '' : `: ${name}`}
-          </span>
-        </UnstyledButton>
-      </Menu.Target>
-      <Menu.Dropdown>
-        <Menu.Label>
-          {name !== '' && <div>{t.frame.signedInAs({ person: name })}</div>}
-          {sync !== undefined && <div>{t.frame.deviceAt({ device: sync.device.name, site: sync.device.site })}</div>}
-        </Menu.Label>
-        <Menu.Item onClick={() => void navigate({ to: '/settings' })}>{t.settings.title}</Menu.Item>
-        <Menu.Item
-          leftSection={<IconKeyboard size={16} stroke={1.5} aria-hidden />}
-          rightSection={<Kbd>?</Kbd>}
-          onClick={() => {
-            open('shortcuts');
-          }}
-        >
-          {t.frame.shortcuts}
-        </Menu.Item>
       </Menu.Dropdown>
     </Menu>
   );

@@ -1,0 +1,17 @@
+package api
+
+import (
+	"context"
+
+	"holdfast/app/drafts"
+)
+
+// personalStore returns the drafts, recent records and preferences of the request's principal, and whether that is the device's owner.
+// The owner's preferences are in the settings file instead.
+func (s *Server) personalStore(ctx context.Context) (stored *drafts.Drafts, isOwner bool) {
+	principal, named := PrincipalFrom(ctx)
+	if v := s.program.Services(); !named || v != nil && v.Actor.Person == principal.Person {
+		return s.program.Drafts(), true
+	}
+	return s.program.Drafts().For(principal.Person), false
+}

@@ -1,0 +1,45 @@
+import { Kbd, Menu, UnstyledButton } from '@mantine/core';
+import { IconKeyboard } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { useMyself } from '@/state/metadata';
+import { Initials } from '@/ui/badges';
+import classes from './frame.module.css';
+
+/** A menu that names the current user and device, and opens the settings or the shortcut overview. */
+export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
+  const t = useText();
+  const me = useMyself();
+  const { data: sync } = useQuery(queries.sync());
+  const navigate = useNavigate();
+  const name = me?.title ?? '';
+  return (
+    <Menu position="bottom-end" width={240}>
+      <Menu.Target>
+        <UnstyledButton className={classes.avatar ?? ''}>
+          <Initials name={name === '' ? '?' : name} size={28} />
+          <span className="srOnly">
+            {t.frame.profile}
+            {name === '' ? '' : `: ${name}`}
+          </span>
+        </UnstyledButton>
+      </Menu.Target>
+      <Menu.Dropdown>
+        <Menu.Label>
+          {name !== '' && <div>{t.frame.signedInAs({ person: name })}</div>}
+          {sync !== undefined && <div>{t.frame.deviceAt({ device: sync.device.name, site: sync.device.site })}</div>}
+        </Menu.Label>
+        <Menu.Item onClick={() => void navigate({ to: '/settings' })}>{t.settings.title}</Menu.Item>
+        <Menu.Item
+          leftSection={<IconKeyboard size={16} stroke={1.5} aria-hidden />}
+          rightSection={<Kbd>?</Kbd>}
+          onClick={showShortcuts}
+        >
+          {t.frame.shortcuts}
+        </Menu.Item>
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
