@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
@@ -55,6 +56,8 @@ type KindRules struct {
 	Corrections func(d *Desk, r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation
 	// PrepareCreation fills in fields of a new record that its author left out.
 	PrepareCreation func(d *Desk, c *Creation)
+	// DefaultRestriction returns the name of the team to which the configuration restricts a record with these values, or "".
+	DefaultRestriction func(restrictions *config.Restrictions, value FieldValues) string
 
 	// Required returns the missing fields that a transition needs in addition to those of the workflow.
 	Required func(to string, value FieldValues) []string

@@ -62,6 +62,7 @@ type Configuration struct {
 	Replies        []Reply
 	Macros         []automation.Macro
 	Forms          []form.Form
+	Restrictions   Restrictions
 	Letterhead     Letterhead
 	Automation     []automation.Rule
 	Recurring      []automation.Recurring

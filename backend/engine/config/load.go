@@ -55,6 +55,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	l.loadEach(filesDashboard, l.loadDashboard)
 	l.config.SLAFingerprint = slaFingerprint(l.tree)
 	l.loadEach(filesForm, l.loadForm)
+	l.loadEach(FileRestrictions, l.loadRestrictions)
 	l.loadEach(filesApprovals, l.loadApprovals)
 	l.applyDefaultApprovals()
 	l.loadEach(fileLetterhead, l.loadLetterhead)

@@ -98,6 +98,11 @@ func (s *Schema) engineFiles() []FileShape {
 			i18n.T("config.aboutRights", "Permissions in addition to roles.yaml, for record types that were added in later releases."),
 			false, s.rightsShape(), 90,
 		},
+		{
+			FileRestrictions,
+			i18n.T("config.aboutRestrictions", "The record types, request forms and categories that are restricted to a team by default."),
+			false, s.restrictionsShape(), 95,
+		},
 		{filesFields, i18n.T("config.aboutFields", "Custom fields for any record type."), false, s.fieldsShape(), 100},
 		{
 			filesCalendar, i18n.T("config.aboutCalendar", "A team's business hours. The file name is the calendar's key."), false,

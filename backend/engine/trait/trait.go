@@ -30,7 +30,9 @@ const (
 	Privileged    record.Trait = "operating"
 	HasReviewDate record.Trait = "reviewed" // has a date on which its owner must review it
 	Internal      record.Trait = "clerical" // is the program's own bookkeeping, which people neither create nor search for
-	HasApprovals  record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
+	// may be restricted to a team as a whole, because nothing that outsiders do depends on its records
+	Confidential record.Trait = "confidential"
+	HasApprovals record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
 )
 
 // Names of the fields that traits add.

@@ -97,7 +97,7 @@ func Kinds() []record.Kind {
 			{Name: FieldReminded, Label: "Reminder acknowledged", Rule: register, Type: record.TypeText},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.HasApprovals, trait.Imported,
-		trait.Linked)}
+		trait.Confidential, trait.Linked)}
 }
 
 // Workflows returns the workflow of a contract. It becomes active and expires automatically on its dates.

@@ -42,7 +42,7 @@ func Kinds() []record.Kind {
 			record.Kind{
 				Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields,
 			},
-			trait.Titled,
+			trait.Titled, trait.Confidential,
 		)
 	}
 	return []record.Kind{

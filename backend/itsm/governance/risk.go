@@ -109,7 +109,7 @@ func riskKinds() []record.Kind {
 					Searchable: true, Judged: true,
 				},
 			},
-		)}, trait.HasWorkflow, trait.HasReviewDate),
+		)}, trait.HasWorkflow, trait.HasReviewDate, trait.Confidential),
 		trait.Compose(record.Kind{Name: KindAlternative, Label: "Treatment option", Like: likeTickets, Fields: append([]record.Definition{
 			{
 				Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true,

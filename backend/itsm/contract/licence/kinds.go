@@ -73,5 +73,5 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldPerServer, Label: "Minimum cores per server", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
-	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.Confidential)}
 }

@@ -3,9 +3,11 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -55,6 +57,11 @@ func Module() desk.Module {
 func ticketRules() desk.KindRules {
 	return desk.KindRules{
 		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
-		MergedFrom: MergedFrom, Due: NextDue,
+		MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
 	}
+}
+
+// defaultRestriction returns the name of the team to which a ticket's request form, or else its category, restricts it.
+func defaultRestriction(restrictions *config.Restrictions, value desk.FieldValues) string {
+	return cmp.Or(restrictions.Forms[value(trait.FieldForm).AsText()], restrictions.OfCategory(value(ticket.FieldCategory).AsText()))
 }
