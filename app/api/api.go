@@ -62,7 +62,7 @@ func New(c Config) http.Handler {
 	}
 	completeOpenAPI(operations.OpenAPI())
 	mux.HandleFunc("GET "+Base+"/events", s.streamEvents)
-	return withNoStore(mux)
+	return withNoStore(withLocale(mux))
 }
 
 // withNoStore stops browsers from caching responses on disk, where they would be unencrypted.
@@ -98,6 +98,7 @@ func (s *Server) register(router huma.API) {
 	deviceRoutes{s}.registerDiagnostics(router)
 	deviceRoutes{s}.registerManual(router)
 	s.registerNumbers(router)
+	s.registerRestriction(router)
 	syncRoutes{s}.registerDeviceSettings(router)
 	configRoutes{s}.registerConfig(router)
 	configRoutes{s}.registerConfigForms(router)
@@ -167,6 +168,7 @@ func (s *Server) Services(ctx context.Context, op string) (*Services, error) {
 			CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
 		)
 	}
+	services = inRequestLanguage(ctx, services)
 	if principal, named := PrincipalFrom(ctx); named {
 		return services.As(principal.Person), nil
 	}

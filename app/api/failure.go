@@ -31,6 +31,7 @@ type Failure struct {
 	Code   string          `json:"code" doc:"a machine-readable error code; existing codes never change"`
 	Op     string          `json:"op,omitempty" doc:"the operation that failed, for troubleshooting"`
 	Errors []FailureDetail `json:"errors,omitempty"`
+	Record *RecordView     `json:"record,omitempty" doc:"for the code restricted: the record's placeholder"`
 
 	message i18n.Text // what Detail says, for other languages
 }
@@ -61,6 +62,7 @@ var httpStatusByCode = map[fault.Code]int{
 	desk.ReasonMissing: http.StatusUnprocessableEntity, desk.ReasonMoved: http.StatusConflict, desk.SubjectChanged: http.StatusConflict,
 	desk.OnHold:         http.StatusConflict,
 	desk.ApprovalOpen:   http.StatusConflict,
+	CodeRestricted:      http.StatusForbidden,
 	desk.PersonInactive: http.StatusForbidden,
 	desk.NotAChoice:     http.StatusUnprocessableEntity,
 	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict,
@@ -88,6 +90,9 @@ func FailureFrom(err error) *Failure {
 	var f *fault.Fault
 	if errors.As(err, &f) {
 		problem.Op = f.Op
+	}
+	if withheld, is := errors.AsType[*withheldRecord](err); is {
+		problem.Record = &withheld.view
 	}
 	return problem
 }

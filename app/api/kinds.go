@@ -240,6 +240,9 @@ func kindView(v *Services, kind *record.Kind) KindView {
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),
 	}
 	for _, field := range kind.Fields {
+		if trait.IsRestrictionBookkeeping(field.Name) {
+			continue
+		}
 		view.Fields = append(view.Fields, FieldMeta{
 			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
 			Required: field.Required, ReadOnly: v.isReadOnly(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),

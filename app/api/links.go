@@ -33,6 +33,7 @@ type RecordSummary struct {
 	StatusLabel string `json:"statusLabel,omitempty"`
 	StatusPhase string `json:"statusPhase,omitempty"`
 	Icon        string `json:"icon,omitempty" doc:"for an asset: the icon of its class, such as laptop"`
+	Placeholder bool   `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
 }
 
 // LinkType is a relationship that two records can have.
@@ -138,15 +139,18 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 	return usual
 }
 
-// RecordSummary returns a record's summary from its list row. An archived record gets no status or icon, and for a record that is not
-// on this device only the id is set.
+// RecordSummary returns a record's summary from its list row. An archived record or a placeholder gets no status or icon, and for a
+// record that is not on this device only the id is set.
 func (se *Services) RecordSummary(id record.ID) RecordSummary {
 	view := RecordSummary{ID: id.String()}
-	row, ok := se.LookupRow(id)
+	row, placeholder, ok := lookUpRow(se, id)
 	if !ok {
 		return view
 	}
 	view.Kind, view.Number, view.Provisional, view.Title = row.Kind, row.Number, row.Provisional, row.Title
+	if view.Placeholder = placeholder; placeholder {
+		return view
+	}
 	table := se.Tables.For(row.Kind)
 	if _, listed := table.Row(id); !listed {
 		return view
@@ -175,6 +179,9 @@ func (se *Services) describeLink(value record.Value) i18n.Text {
 	}
 	linkType, _ := link.Of(stored.As)
 	other := se.Ref(stored.To)
+	if other.Placeholder {
+		return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(other.Label()))
+	}
 	return i18n.Join(" ", i18n.Term(linkType.Label), i18n.Verbatim(cmp.Or(other.Number, other.Title, other.ID)))
 }
 

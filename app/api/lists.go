@@ -299,6 +299,7 @@ func (se *Services) rowView(table *query.Table, row *query.Row) Row {
 		Assignee: refTo("assignee"), Team: refTo("team"), Service: refTo("service"), Owner: refTo("owner"),
 		Tags:      withoutNone(table.Values(row, "tags")),
 		CreatedAt: row.Created.Time(), ChangedAt: row.Changed.Time(), Pending: row.Pending, Conflicts: row.Conflicts, Parked: row.Parked,
+		RestrictedTo: se.Ref(rowRestriction(table, row)),
 	}
 	if field := se.presenter(row.Kind).UserField; field != "" {
 		view.User = refTo(field)
@@ -337,7 +338,7 @@ func (se *Services) facetLabel(kind, facet, key string) string {
 		return "None"
 	}
 	if id, err := ParseID(key); err == nil {
-		return cmp.Or(se.Ref(id).Title, key)
+		return cmp.Or(se.Ref(id).Label(), key)
 	}
 	if facet == "kind" {
 		if definition, ok := se.Kinds.Kind(key); ok {

@@ -63,7 +63,7 @@ func (se *Services) linkRecordNumbers(rendered string) string {
 
 // recordLinkHTML returns an HTML link to the record with a number, or "" if it is not on this device.
 func (se *Services) recordLinkHTML(number string) string {
-	row, found := se.RowByNumber(number)
+	row, found := rowOrPlaceholder(se, number)
 	if !found {
 		return ""
 	}
@@ -75,6 +75,14 @@ func (se *Services) recordLinkHTML(number string) string {
 	return fmt.Sprintf(`<a href="#%s" data-record="%s" data-kind="%s" data-phase="%s" title="%s">%s</a>`,
 		row.ID, row.ID, html.EscapeString(row.Kind), html.EscapeString(linked.StatusPhase), html.EscapeString(tooltip),
 		html.EscapeString(number))
+}
+
+// rowOrPlaceholder is like RowByNumber, but also finds the placeholder of a restricted record.
+func rowOrPlaceholder(v *Services, number string) (query.Row, bool) {
+	if placeholder := placeholderByNumber(v, number); placeholder != nil {
+		return placeholderRow(v, placeholder), true
+	}
+	return v.RowByNumber(number)
 }
 
 // RowByNumber returns the list row of the record with exactly this number, and whether the search index found it on this device.

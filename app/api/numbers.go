@@ -29,6 +29,6 @@ func (s *Server) lookUpNumber(ctx context.Context, in *numberInput) (*Body[Numbe
 	if err != nil {
 		return nil, err
 	}
-	row, _ := v.RowByNumber(strings.ToUpper(in.Number))
+	row, _ := rowOrPlaceholder(v, strings.ToUpper(in.Number))
 	return Respond(NumberLookup{v.Ref(row.ID)}, nil)
 }

@@ -92,6 +92,9 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 	if err != nil {
 		return nil, nil, localizer, nil, err
 	}
+	if team := view.RestrictedTo; team != nil {
+		letterhead.Marking = localizer.Text(i18n.T("api.restrictedTo", "Restricted to {{.team}}", "team", team.Title))
+	}
 	return v, state, localizer, pdf.New(letterhead), nil
 }
 
@@ -157,7 +160,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 var internalFields = []string{
 	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm,
 	trait.FieldDeciders, trait.FieldSourceNumber, record.FieldFormerNumbers, sitemove.FieldMovedAs, trait.FieldHeldUntil,
-	trait.FieldCallerName, "task_place",
+	trait.FieldCallerName, "task_place", record.FieldRestrictedTo,
 }
 
 // pdfFields returns the fields to print for an outside reader, split into short values and long texts. It leaves out the title, empty and

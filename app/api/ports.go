@@ -113,6 +113,8 @@ type Services struct {
 	Extensions Extensions
 	Markdown   *markdown.Renderer
 	Refresh    *RefreshTimer
+
+	locale i18n.Locale // the language of placeholders' titles
 }
 
 // Store is what the API reads from the replica's store.

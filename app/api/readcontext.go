@@ -89,11 +89,14 @@ func (r *ReadContext) RecordSummaries(states []*record.State) []RecordSummary {
 	return views
 }
 
-// FindAny returns the record of any kind with the id in text, through the request's cache. It fails if the id is invalid or unknown.
+// FindAny returns the record of any kind with the id in text, through the request's cache. It fails if the id is invalid or unknown,
+// and with CodeRestricted if the reader may not see the record.
 func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := ParseID(text)
 	if err == nil && r.Cache.Get(id) == nil {
 		err = r.NotFoundError(ctx, "api.find", id)
+	} else if err == nil {
+		err = checkReadable(r.Services, "api.find", r.Cache.Get(id))
 	}
 	return r.Cache.Get(id), err
 }

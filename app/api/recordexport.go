@@ -75,6 +75,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
+	columns = withRestrictionColumn(v, kind, columns, ids)
 	localizer := Localizer{Locale: i18n.For(in.Language), Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
 		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
@@ -97,6 +98,22 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 			return table.Close()
 		},
 	)), nil
+}
+
+// withRestrictionColumn appends the column of the team to which a record is restricted, if columns lack it and any of the records is
+// restricted. An import of the file then restricts those records again, and the columns that scripts know keep their places.
+func withRestrictionColumn(v *Services, kind *record.Kind, columns []tableColumn, ids []record.ID) []tableColumn {
+	field, restrictable := kind.Field(record.FieldRestrictedTo)
+	if !restrictable || slices.ContainsFunc(columns, func(c tableColumn) bool { return c.name == field.Name }) {
+		return columns
+	}
+	table := v.Tables.For(kind.Name)
+	for _, id := range ids {
+		if row, listed := table.Row(id); listed && rowRestriction(table, &row) != (record.ID{}) {
+			return append(slices.Clip(columns), tableColumn{field.Name, field.Label, i18n.Term(field.Label)})
+		}
+	}
+	return columns
 }
 
 // AllIDs returns the ids on all pages of a query, in order. It removes duplicates, because the list may change between pages.
@@ -122,11 +139,11 @@ func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 
 // tableColumns returns the export columns named in wanted; headings replaces their default headings by position. If wanted is empty, it
 // ignores headings and returns every field that fits in a table, the created and changed times and, for records without numbers, the kind.
-// An unknown column is fault.Invalid.
+// The restriction is then left to withRestrictionColumn. An unknown column is fault.Invalid.
 func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]tableColumn, error) {
 	var known []tableColumn
 	for _, field := range kind.Fields {
-		if field.Rule != record.RuleList && field.Type != record.TypeEntry {
+		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !trait.IsRestrictionBookkeeping(field.Name) {
 			known = append(known, tableColumn{field.Name, kind.ReleasedLabel(field), i18n.Term(field.Label)})
 		}
 	}
@@ -137,7 +154,8 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 	}
 	if len(wanted) == 0 {
 		columns := known[:fields+2] // including the created and changed times
-		if kind.Prefix == "" {      // without record numbers, an import needs the kind
+		columns = slices.DeleteFunc(columns, func(c tableColumn) bool { return c.name == record.FieldRestrictedTo })
+		if kind.Prefix == "" { // without record numbers, an import needs the kind
 			columns = append(slices.Clone(columns), kindColumn)
 		}
 		return columns, nil

@@ -278,7 +278,8 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 	return Respond(detail, err)
 }
 
-// LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError.
+// LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError, and
+// one that the reader may not see with CodeRestricted.
 func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *record.State, error) {
 	v, err := s.Services(ctx, op)
 	if err != nil {
@@ -291,6 +292,8 @@ func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *r
 	state, err := v.Store.View(id)
 	if err == nil && state == nil {
 		err = v.NotFoundError(ctx, op, id)
+	} else if err == nil {
+		err = checkReadable(v, op, state)
 	}
 	return v, state, err
 }
@@ -519,7 +522,7 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	}
 	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
 	for i := range changes {
-		if !desk.IsCommittedAdvance(&changes[i]) {
+		if !desk.IsCommittedAdvance(&changes[i]) && !trait.IsRestrictionBookkeeping(changes[i].Field) {
 			history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
 		}
 	}

@@ -23,34 +23,43 @@ func (se *Services) Ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
-	row, ok := se.LookupRow(id)
+	row, placeholder, ok := lookUpRow(se, id)
 	if !ok && id == se.Actor.Person { // a rebuilt database may not have the actor's record yet
 		return &Ref{ID: id.String(), Title: se.Desk.NameOf(id), Kind: identity.Person}
 	}
 	if !ok {
 		return &Ref{ID: id.String()}
 	}
-	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind}
+	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind, Placeholder: placeholder}
 }
 
 // LookupRow returns a record's list row, and whether there is one. An archived record is in no list, so it gets a minimal row and true,
-// which lets references still show its name.
+// which lets references still show its name. So does a placeholder.
 func (se *Services) LookupRow(id record.ID) (query.Row, bool) {
+	row, _, found := lookUpRow(se, id)
+	return row, found
+}
+
+// lookUpRow is LookupRow, and also reports whether the row is a placeholder's.
+func lookUpRow(se *Services, id record.ID) (row query.Row, placeholder, found bool) {
 	if row, listed := se.Tables.Row(id); listed {
-		return row, true
+		return row, false, true
 	}
 	state, err := se.Store.View(id)
 	if err != nil || state == nil || !state.Archived {
-		return query.Row{}, false
+		return query.Row{}, false, false
+	}
+	if state.IsPlaceholder() {
+		return placeholderRow(se, state), true, true
 	}
 	kind, known := se.Kinds.Kind(state.Kind)
 	if !known {
-		return query.Row{}, false
+		return query.Row{}, false, false
 	}
 	return query.Row{
 		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(),
 		Provisional: se.Provisional(state),
-	}, true
+	}, false, true
 }
 
 // deviceName returns a device's id with the name from its record.
@@ -64,7 +73,11 @@ func (se *Services) deviceName(id record.DeviceID) NamedID {
 
 // RecordView converts a record to its JSON form, with its number, its possible duplicates and every other field except lists. A conflict
 // about archiving appears as an extra field. A record of an unknown kind has no fields and is marked as needing a newer version.
+// A reader outside a restricted record's team gets the view of its placeholder.
 func (se *Services) RecordView(state *record.State) RecordView {
+	if isWithheld(se, state) {
+		return placeholderView(se, state)
+	}
 	kind, known := se.Kinds.Kind(state.Kind)
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
@@ -75,13 +88,14 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		CreatedAt: state.Created.When().Time(), CreatedBy: se.Ref(openedBy(state)),
 		ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields:    make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
-		Sight: base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
+		Sight:        base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
+		RestrictedTo: se.Ref(state.RestrictedTo()),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number
 	}
 	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber {
+		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || trait.IsRestrictionBookkeeping(definition.Name) {
 			continue
 		}
 		field := state.Fields[definition.Name]
@@ -102,7 +116,8 @@ func (se *Services) RecordView(state *record.State) RecordView {
 // needsNewerVersion reports whether a record has fields or tentative edits that only a newer version of Holdfast understands.
 func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
-		if _, defined := kind.Field(name); !defined && name != record.FieldArchived && !strings.HasPrefix(name, record.CustomFieldPrefix) {
+		_, defined := kind.Field(name)
+		if !defined && name != record.FieldArchived && !trait.IsRestrictionBookkeeping(name) && !strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return true
 		}
 	}
@@ -277,7 +292,7 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	}
 	switch definition.Type {
 	case record.TypeRef:
-		return se.Ref(value.AsRef()).Title
+		return se.Ref(value.AsRef()).Label()
 	case record.TypeChoice:
 		return se.Label(kind, definition.Name, value.AsText())
 	case record.TypeInteger:

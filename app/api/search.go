@@ -19,16 +19,18 @@ import (
 
 // SearchHit is one record found.
 type SearchHit struct {
-	ID          string    `json:"id"`
-	Kind        string    `json:"kind"`
-	Number      *string   `json:"number"`
-	Provisional string    `json:"provisional"`
-	Title       string    `json:"title"`
-	Formerly    []string  `json:"formerly,omitempty" doc:"its former numbers, from an import or from before a move"`
-	Snippet     string    `json:"snippet" doc:"escaped HTML with <mark> around the matches"`
-	Status      string    `json:"status,omitempty"`
-	ChangedAt   time.Time `json:"changedAt"`
-	Score       float64   `json:"score"`
+	ID           string    `json:"id"`
+	Kind         string    `json:"kind"`
+	Number       *string   `json:"number"`
+	Provisional  string    `json:"provisional"`
+	Title        string    `json:"title"`
+	Formerly     []string  `json:"formerly,omitempty" doc:"its former numbers, from an import or from before a move"`
+	Snippet      string    `json:"snippet" doc:"escaped HTML with <mark> around the matches"`
+	Status       string    `json:"status,omitempty"`
+	ChangedAt    time.Time `json:"changedAt"`
+	Score        float64   `json:"score"`
+	RestrictedTo *Ref      `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
+	Placeholder  bool      `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
 }
 
 // SearchResult holds the best hits.
@@ -48,7 +50,7 @@ func (s *Server) registerSearch(router huma.API) {
 }
 
 // search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,
-// and a bare number ranks the preferred kinds first among equal scores.
+// and a bare number ranks the preferred kinds first among equal scores. The whole number of a restricted record finds its placeholder.
 func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResult], error) {
 	v, err := s.Services(ctx, "api.search")
 	if err != nil {
@@ -66,6 +68,10 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	if strings.Trim(in.Q, " #0123456789") == "" {
 		sortPreferredFirst(hits, func(id record.ID) bool { return v.presenter(v.KindOf(id)).PreferredByNumber })
 	}
+	if hit, found := placeholderHit(v, in); found {
+		result.Hits = append(result.Hits, hit)
+		hits = hits[:min(len(hits), in.Limit-1)]
+	}
 	for _, hit := range hits {
 		if view, ok := searchHitView(v, hit, in.Q); ok {
 			result.Hits = append(result.Hits, view)
@@ -73,6 +79,18 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	}
 	result.Took = v.Now().Sub(start).Round(100 * time.Microsecond).String()
 	return Respond(result, nil)
+}
+
+// placeholderHit returns the hit for a search that is the number of a restricted record which the reader may not see.
+func placeholderHit(v *Services, in *searchInput) (SearchHit, bool) {
+	placeholder := placeholderByNumber(v, strings.ToUpper(strings.TrimSpace(v.Desk.NormaliseNumberQuery(in.Q))))
+	if placeholder == nil || len(in.Kind) > 0 && !slices.Contains(in.Kind, placeholder.Kind) {
+		return SearchHit{}, false
+	}
+	view := placeholderView(v, placeholder)
+	return SearchHit{
+		ID: view.ID, Kind: view.Kind, Number: view.Number, Provisional: view.Provisional, Title: view.Title, Placeholder: true,
+	}, true
 }
 
 // defaultSearchKinds returns the kinds that a search covers when it names none. It returns nil, which stands for all kinds and
@@ -125,7 +143,7 @@ func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 	}
 	if state, err := v.Store.View(hit.ID); err == nil && state != nil {
 		document := v.Desk.SearchDocument(state)
-		view.Snippet = snippet(document.Text, text)
+		view.Snippet, view.RestrictedTo = snippet(document.Text, text), v.Ref(state.RestrictedTo())
 		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
 		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
 			view.Status = v.Label(row.Kind, "status", status)

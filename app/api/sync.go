@@ -54,11 +54,12 @@ type DeviceSelf struct {
 
 // SpaceStatus is this device's sync position in one space.
 type SpaceStatus struct {
-	Space      string `json:"space"`
-	Generation string `json:"generation"`
-	Commit     string `json:"commit"`
-	Digest     string `json:"digest"`
-	Pending    int    `json:"pending"`
+	Space      string    `json:"space"`
+	Label      i18n.Text `json:"label" doc:"the name to show; a restricted space is named by its site and team"`
+	Generation string    `json:"generation"`
+	Commit     string    `json:"commit"`
+	Digest     string    `json:"digest"`
+	Pending    int       `json:"pending"`
 }
 
 // Peer is a device with which this one syncs.
@@ -246,10 +247,8 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	status.Spaces = []SpaceStatus{}
 	for _, f := range v.Store.Frontiers() {
 		status.Spaces = append(status.Spaces, SpaceStatus{
-			Space: string(
-				f.Space,
-			), Generation: generation.Name(f.Generation), Commit: formatUint(f.Commit), Digest: f.Digest.String(),
-			Pending: v.Store.PendingIn(f.Space),
+			Space: string(f.Space), Label: spaceLabel(v, f.Space), Generation: generation.Name(f.Generation),
+			Commit: formatUint(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
 		})
 	}
 	decisions, err := countDecisions(ctx, v)

@@ -8,10 +8,11 @@ import (
 
 // Ref names a record with what a person needs to recognise it.
 type Ref struct {
-	ID     string `json:"id"`
-	Title  string `json:"title"`
-	Number string `json:"number,omitempty"`
-	Kind   string `json:"kind"`
+	ID          string `json:"id"`
+	Title       string `json:"title"`
+	Number      string `json:"number,omitempty"`
+	Kind        string `json:"kind"`
+	Placeholder bool   `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
 }
 
 // ConcurrentValue is one of several values that were written to a field concurrently.
@@ -45,22 +46,24 @@ type FieldView struct {
 
 // RecordView is a record's committed state with its tentative edits applied.
 type RecordView struct {
-	ID          string      `json:"id"`
-	Kind        string      `json:"kind"`
-	Space       string      `json:"space"`
-	Site        string      `json:"site"`
-	Number      *string     `json:"number"`
-	Provisional string      `json:"provisional"`
-	Title       string      `json:"title"`
-	Archived    bool        `json:"archived"`
-	Pending     int         `json:"pending" doc:"the number of tentative edits to this record"`
-	CreatedAt   time.Time   `json:"createdAt"`
-	CreatedBy   *Ref        `json:"createdBy"`
-	ChangedAt   time.Time   `json:"changedAt"`
-	Fields      []FieldView `json:"fields"`
-	DuplicateOf []Ref       `json:"duplicateOf"`
-	Sight       string      `json:"sight,omitempty" doc:"a token for the values that a decision on this record depends on; send it back with the transition"`
-	Newer       bool        `json:"newer,omitempty" doc:"it has data that only a newer Holdfast can show; that data is kept and synced unchanged"`
+	ID           string      `json:"id"`
+	Kind         string      `json:"kind"`
+	Space        string      `json:"space"`
+	Site         string      `json:"site"`
+	Number       *string     `json:"number"`
+	Provisional  string      `json:"provisional"`
+	Title        string      `json:"title"`
+	Archived     bool        `json:"archived"`
+	Pending      int         `json:"pending" doc:"the number of tentative edits to this record"`
+	CreatedAt    time.Time   `json:"createdAt"`
+	CreatedBy    *Ref        `json:"createdBy"`
+	ChangedAt    time.Time   `json:"changedAt"`
+	Fields       []FieldView `json:"fields"`
+	DuplicateOf  []Ref       `json:"duplicateOf"`
+	Sight        string      `json:"sight,omitempty" doc:"a token for the values that a decision on this record depends on; send it back with the transition"`
+	Newer        bool        `json:"newer,omitempty" doc:"it has data that only a newer Holdfast can show; that data is kept and synced unchanged"`
+	RestrictedTo *Ref        `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
+	Placeholder  bool        `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
 }
 
 // HistoryEntry is one row of a record's history.
@@ -133,6 +136,7 @@ type Row struct {
 	Pending       bool       `json:"pending"`
 	Conflicts     int        `json:"conflicts"`
 	Parked        int        `json:"parked"`
+	RestrictedTo  *Ref       `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
 }
 
 // Page is one page of a list.

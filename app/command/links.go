@@ -3,6 +3,7 @@ package command
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -54,7 +55,12 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 		return nil, err
 	}
 	var otherLinks api.LinkList
-	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); fault.Is(err, api.CodeRestricted) {
+		otherLinks.Links, err = linksSeenFrom(ctx, conn, other, id)
+		if err != nil {
+			return nil, err
+		}
+	} else if err != nil {
 		return nil, err
 	}
 	if a.sign != '-' {
@@ -72,6 +78,21 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 		)
 	}
 	return removals, nil
+}
+
+// linksSeenFrom returns the links between record id and a restricted record, from the latter's point of view. It reads them from record
+// id, because the restricted one cannot be opened. A new record, whose id is "", has none.
+func linksSeenFrom(ctx context.Context, conn *client, restricted, id string) (links []api.LinkView, err error) {
+	if id == "" {
+		return nil, nil
+	}
+	own, err := fetchLinks(ctx, conn, id)
+	for _, l := range own {
+		if l.Record.ID == restricted {
+			links = append(links, api.LinkView{As: inverseLinkType(l.As), Record: api.RecordSummary{ID: id}})
+		}
+	}
+	return links, err
 }
 
 // splitLinkType splits a link argument into the key of the link type, which is "" if it has none, and the other record's name.
@@ -108,14 +129,20 @@ func inverseLinkType(linkType string) string {
 	return meaning.Inverse
 }
 
-// applyLinkEdits adds or removes each link with a request of its own, and stops at the first error.
-func applyLinkEdits(ctx context.Context, conn *client, id string, links []linkEdit) error {
+// applyLinkEdits adds or removes each link with a request of its own, and stops at the first error. If the command has just restricted the
+// record to a team that the user is not in, it warns instead of failing, because the record itself was saved.
+func (e *environment) applyLinkEdits(ctx context.Context, conn *client, id string, links []linkEdit) error {
 	for _, l := range links {
 		path := "/records/" + id + "/links"
 		if l.remove {
 			path += "/remove"
 		}
-		if err := conn.call(ctx, http.MethodPost, path, map[string]string{"as": l.linkType, "to": l.to}, nil); err != nil {
+		err := conn.call(ctx, http.MethodPost, path, map[string]string{"as": l.linkType, "to": l.to}, nil)
+		if restricted, is := errors.AsType[*restrictedRecord](err); is && restricted.placeholder.ID == id {
+			e.stderr().println(i18n.T("command.linksOfRestricted", "The links were not saved. Only the record's team can edit them."))
+			return nil
+		}
+		if err != nil {
 			return err
 		}
 	}

@@ -97,11 +97,14 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 	if !e.asJSON && (!e.asCSV || isTerminal(e.Stderr)) && len(list.Records) > 0 {
 		defer e.stderr().println(i18n.T("command.timesInZone", "Times are in {{.zone}}.", "zone", zone))
 	}
+	if e.asCSV && len(flags.columns) == 0 && kind.Prefix == "" {
+		// without numbers, an import could not tell the kind
+		columns = append(columns, column{name: columnKind, label: i18n.T("command.columnKind", "Record type")})
+	}
+	if len(flags.columns) == 0 {
+		columns = withRestrictionColumn(kind, columns, list.Records)
+	}
 	if e.asCSV {
-		if len(flags.columns) == 0 && kind.Prefix == "" {
-			// without numbers, an import could not tell the kind
-			columns = append(columns, column{name: columnKind, label: i18n.T("command.columnKind", "Record type")})
-		}
 		return writeCSV(e.Stdout, columns, list.Records, zone)
 	}
 	var labels kindLabels

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/check"
 )
@@ -78,12 +79,12 @@ var clusterKinds = []string{
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
 }
 
-// Write exports every record as a line of JSON, except those of clusterKinds. People and services come first, so that a record precedes
-// those that refer to it, and numbered records are sorted by number.
+// Write exports every record as a line of JSON, except placeholders and those of clusterKinds. People and services come first, so that a
+// record precedes those that refer to it, and numbered records are sorted by number.
 func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Writer) error {
 	var states []*record.State
 	err := from.EachView(ctx, func(state *record.State) error {
-		if !slices.Contains(clusterKinds, state.Kind) {
+		if !slices.Contains(clusterKinds, state.Kind) && !state.IsPlaceholder() {
 			states = append(states, state)
 		}
 		return nil
@@ -95,7 +96,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		return slices.IndexFunc(kinds, func(k record.Kind) bool { return k.Name == kind })
 	}
 	slices.SortFunc(states, func(a, b *record.State) int {
-		return cmp.Or(cmp.Compare(rank(a.Kind), rank(b.Kind)), cmp.Compare(a.Space, b.Space),
+		return cmp.Or(cmp.Compare(rank(a.Kind), rank(b.Kind)), cmp.Compare(numberingSpace(a.Space), numberingSpace(b.Space)),
 			cmp.Compare(a.Shown("number").AsText(), b.Shown("number").AsText()), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	out := json.NewEncoder(to)
@@ -138,7 +139,7 @@ func newExportLine(state *record.State) exportLine {
 	}
 	names := make([]string, 0, len(state.Fields))
 	for name := range state.Fields {
-		if name != record.FieldArchived {
+		if name != record.FieldArchived && !trait.IsRestrictionBookkeeping(name) {
 			names = append(names, name)
 		}
 	}

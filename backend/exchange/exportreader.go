@@ -77,7 +77,7 @@ func (r *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directo
 }
 
 // Next returns the item for the next line, or io.EOF. It reads and parses a batch of lines when its buffer is empty, and skips a record
-// that appeared earlier in the file.
+// that appeared earlier in the file. It rejects a record that is restricted to an unknown team.
 func (r *ExportReader) Next() (Item, error) {
 	if len(r.ahead) == 0 && r.endErr == nil {
 		r.fillBuffer()
@@ -88,6 +88,9 @@ func (r *ExportReader) Next() (Item, error) {
 	}
 	next := r.ahead[0]
 	r.ahead = r.ahead[1:]
+	if next.err == nil {
+		next.err = r.rejectUnknownTeam(&next.item)
+	}
 	return r.skipDuplicate(next.item), next.err
 }
 

@@ -385,6 +385,8 @@ func (t *Table) discardRow(rejected *Item) {
 // skipReason returns why an existing record must not be updated, or "" if it may be.
 func (t *Table) skipReason(existing *record.State) i18n.Text {
 	switch {
+	case existing.IsPlaceholder():
+		return recordRestricted()
 	case existing.Archived:
 		return i18n.T("exchange.recordArchived", "The record already exists and is archived.")
 	case t.kind.Has(trait.Movable) && sitemove.MovedTo(existing) != "":

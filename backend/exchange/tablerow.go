@@ -143,6 +143,9 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	t := b.table
 	switch field.Type {
 	case record.TypeRef:
+		if field.Name == record.FieldRestrictedTo {
+			return t.nameResolver().resolveRestriction(b.item, word)
+		}
 		if field.Target == "" { // a record of any kind, identified by its number
 			other, err := t.findByNumber(word)
 			if other.id == (record.ID{}) {

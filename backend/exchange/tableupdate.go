@@ -241,6 +241,7 @@ func (r *recordUpdate) isImportedValue(name string) bool {
 
 // clearEmptyCells returns mutations that empty the single-valued fields whose cells are now empty, or nil for a partial table. It leaves
 // out required fields, merged texts such as the description, the status, the priority, lifecycle times and cells that were unreadable.
+// It also leaves out the restriction, so that a table from before a record was restricted does not publish it.
 func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
 	var cleared []record.Mutation
 	if r.Mapping.Partial {
@@ -249,7 +250,7 @@ func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
 	for _, name := range r.targets {
 		field, ok := r.kind.Field(name)
 		if !ok || field.Rule != record.RuleRegister || field.Required || isLifecycleTime(name) || name == trait.FieldPriority ||
-			len(r.existing.Shown(name)) == 0 {
+			name == record.FieldRestrictedTo || len(r.existing.Shown(name)) == 0 {
 			continue
 		}
 		cell := r.cellOf(cells, name)

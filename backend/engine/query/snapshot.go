@@ -19,7 +19,7 @@ import (
 var ErrSnapshotMismatch = errors.New("the file holds other lists")
 
 // snapshotFormat must change whenever the file layout changes, or the way in which rows are derived from records.
-const snapshotFormat = "6"
+const snapshotFormat = "7"
 
 // layoutFingerprint describes everything besides the records that the rows of a snapshot depend on.
 func (t *Tables) layoutFingerprint() string {
@@ -47,6 +47,7 @@ func (t *Tables) Save(to io.Writer, key []byte, note string) error {
 	w.writeString(t.layoutFingerprint())
 	w.writeString(note)
 	t.former.save(w)
+	t.restricted.save(w)
 	t.relations.save(w)
 	for _, table := range t.tables() {
 		table.save(w)
@@ -67,12 +68,14 @@ func (t *Tables) Restore(from io.Reader, key []byte, accept func(note string) bo
 		return ErrSnapshotMismatch
 	}
 	t.former.restore(r)
+	t.restricted.restore(r)
 	t.relations.restore(r)
 	for _, table := range t.tables() {
 		table.restore(r)
 	}
 	if err = r.finish(); err != nil {
 		t.former.clear()
+		t.restricted.clear()
 		t.relations.clear()
 		for _, table := range t.tables() {
 			table.clearWithLock()

@@ -22,10 +22,11 @@ type Store interface {
 
 // Tables holds the tables of all kinds, one for each group of kinds that are listed together.
 type Tables struct {
-	config    TablesConfig
-	current   atomic.Pointer[tableSet]
-	former    formerNumbers
-	relations relationGraph
+	config     TablesConfig
+	current    atomic.Pointer[tableSet]
+	former     formerNumbers
+	restricted restrictedNumbers
+	relations  relationGraph
 }
 
 // tableSet is the tables built for one version of the kind definitions.
@@ -163,6 +164,7 @@ func (t *Tables) Remove(ids ...record.ID) []string {
 	}
 	for _, id := range ids {
 		t.former.set(id, nil)
+		t.restricted.remove(id)
 		t.relations.remove(id)
 	}
 	return kinds
@@ -199,12 +201,13 @@ func (t *Tables) Refresh(states ...*record.State) {
 	t.put(sources)
 }
 
-// put applies changed records to the tables, the index of former numbers and the relation graph.
+// put applies changed records to the tables, the indexes of former and restricted numbers, and the relation graph.
 func (t *Tables) put(sources []Source) {
 	for _, table := range t.tables() {
 		table.Put(sources...)
 	}
 	t.former.put(sources)
+	t.restricted.put(sources)
 	t.relations.put(t.current.Load().kinds, sources)
 }
 

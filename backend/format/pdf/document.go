@@ -18,6 +18,7 @@ type Options struct {
 	Organisation string
 	Address      []string // the lines below the organisation's name
 	Title        string   // for the footer and the viewer's title bar
+	Marking      string   // a confidentiality marking for the top of every page
 	Locale       i18n.Locale
 	Printed      time.Time
 	Landscape    bool
@@ -99,6 +100,7 @@ func New(options Options) *Document {
 	pdf.SetLang(options.Locale.Tag())
 	pdf.AliasNbPages(pageCountAlias)
 	pdf.SetFooterFunc(func() {
+		p.drawMarking()
 		p.drawRunningHeader()
 		p.drawFooter()
 	})
@@ -123,6 +125,17 @@ func (d *Document) drawLetterhead() {
 	d.pdf.SetY(d.pdf.GetY() + 1.5)
 	d.drawRule()
 	d.pdf.SetY(d.pdf.GetY() + 5)
+}
+
+// drawMarking writes the confidentiality marking, if there is one, at the right of the top margin.
+func (d *Document) drawMarking() {
+	if d.options.Marking == "" {
+		return
+	}
+	width, _ := d.pdf.GetPageSize()
+	marking, line := run{text: d.options.Marking, style: bold, size: d.smallSize}, d.smallSize*pointMM*lineFactor
+	marking.text = d.truncate(marking, width-2*margin)
+	d.draw(width-margin-d.width(marking), margin-2*line-3, line, []run{marking})
 }
 
 // drawFooter writes the print time, time zone and title on the left of the footer, and "Page n of m" on the right.

@@ -5,6 +5,7 @@ import {
   IconHelp,
   IconHistory,
   IconKeyboard,
+  IconLock,
   IconSearch,
   IconMoon,
   IconPointer,
@@ -35,6 +36,7 @@ import { listEntry, type NavEntry, type RouteTarget } from '@/records/feature';
 import { Html } from '@/records/Html';
 import { type ResolvedKind, mayCreate, genericKindConfig, useAllKinds, useRecordPath } from '@/records/kinds';
 import { numberOf } from '@/records/links';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { secondaryNavEntries, navEntries } from './features';
 import classes from './sheet.module.css';
 import { useToggleOffline } from './useOffline';
@@ -47,6 +49,8 @@ interface Item {
   title: string;
   snippet?: string | undefined;
   side?: string;
+  /** the team to which a record is restricted */
+  restrictedTo?: SearchHit['restrictedTo'];
   shortcut?: string;
   /** the other name of a screen that matches the query */
   synonym?: string | undefined;
@@ -175,10 +179,11 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const found = hits.map((hit): Item => ({
     id: hit.id,
     group: t.palette.records,
-    icon: (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
+    icon: hit.placeholder === true ? IconLock : (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
-    side: [t.term(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
+    restrictedTo: hit.restrictedTo,
+    side: [t.term(hit.status ?? ''), hit.placeholder === true ? '' : dated(hit.changedAt), numberOf(hit)]
       .filter((part) => part !== undefined && part !== '')
       .join(' · '),
     run: openHit(hit),
@@ -467,6 +472,7 @@ function ItemLine({
           <Html html={item.snippet} className={classes.snippet ?? ''} />
         )}
       </div>
+<RestrictionBadge team={item.restrictedTo} short />
       {item.side !== undefined && item.side !== '' && <span className={classes.itemSide}>{item.side}</span>}
       {item.shortcut?.split(' ').map((key) => (
         <Kbd key={key}>{key}</Kbd>

@@ -9,6 +9,7 @@ import { useText } from '@/state/language';
 import { dismissToast, type Toast, toasts } from '@/state/toasts';
 import { numberOf } from '@/records/links';
 import classes from './toasts.module.css';
+import { placeholderIn } from '@/bridge/http';
 
 const icons = { bad: IconAlertTriangle, good: IconCircleCheck, idle: IconInfoCircle };
 
@@ -112,6 +113,7 @@ function ToastMessage({ entry, navigate }: { entry: Toast; navigate: (path: stri
 
 /** A message about a ticket that updates when the provisional number is replaced by the committed one, often while the toast is showing. */
 function TicketMessage({ ticket, initialText }: { ticket: NonNullable<Toast['ticket']>; initialText: string }) {
-  const { data } = useQuery(queries.ticket(ticket.id));
-  return data === undefined ? initialText : ticket.format(numberOf(data));
+  const { data, error } = useQuery(queries.ticket(ticket.id));
+  const record = placeholderIn(error) ?? data;
+  return record === undefined ? initialText : ticket.format(numberOf(record));
 }

@@ -1,5 +1,5 @@
 import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
-import type { Failure, FailureDetail, paths } from './api.gen';
+import type { Failure, FailureDetail, paths, RecordView } from './api.gen';
 
 /** A failed request. `code` is stable; `unreachable` means that the program did not respond. */
 export class ApiError extends Error {
@@ -11,10 +11,16 @@ export class ApiError extends Error {
     /** The HTTP status; 0 when there was no response. */
     readonly status: number,
     readonly problems: readonly FailureDetail[] = [],
+    /** For the code `restricted`: all that the user may know of the record. */
+    readonly placeholder?: RecordView,
   ) {
     super(sentence === '' ? code : sentence);
   }
 }
+
+/** Returns the placeholder that comes with the error for a restricted record, or undefined for any other error. */
+export const placeholderIn = (error: unknown): RecordView | undefined =>
+  error instanceof ApiError ? error.placeholder : undefined;
 
 export const apiBase = '/api/v1';
 
@@ -125,6 +131,7 @@ async function readError(response: Response): Promise<ApiError> {
     failure.code ?? `http_${String(status)}`,
     status,
     failure.errors,
+    failure.record,
   );
 }
 

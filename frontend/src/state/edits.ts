@@ -34,7 +34,7 @@ function isRecord(value: unknown): value is RecordView {
 /** Writes a record from a response into the cache, and invalidates what depends on it. */
 export function updateCachedRecord(client: QueryClient, record: RecordView): void {
   client.setQueriesData<unknown>({ queryKey: keys.record(record.id) }, (old: unknown) =>
-    isRecord(old) ? { ...old, ...record } : old,
+    isRecord(old) && record.placeholder !== true ? { ...old, restrictedTo: undefined, ...record } : old,
   );
   void client.invalidateQueries({ queryKey: keys.record(record.id) });
   for (const key of [keys.tickets, keys.lists, keys.allConflicts, keys.sync, keys.tentativeEdits])

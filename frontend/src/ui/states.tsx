@@ -1,9 +1,10 @@
 import { Button, Kbd, Skeleton } from '@mantine/core';
-import { IconAlertTriangle, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
-import type { ReactNode } from 'react';
+import { IconAlertTriangle, IconLock, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
+import { type ReactNode, use, useEffect } from 'react';
 import { errorMessage } from '@/lib/i18n';
 import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
+import { WindowTitleContext } from './page';
 import classes from './states.module.css';
 
 interface EmptyProps {
@@ -72,6 +73,20 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
   );
 }
 
+/** The page of a record that is restricted to a team that the user is not in. `sentence` is the program's, and has the record's number. */
+function RestrictedScreen({ sentence }: { sentence: string }) {
+  const t = useText();
+  const setWindowTitle = use(WindowTitleContext);
+  const title = t.restriction.placeholder;
+  useEffect(() => {
+    setWindowTitle(`${title} · Holdfast`); // it may still show the title of a record that has just been restricted
+  }, [setWindowTitle, title]);
+  const back = () => {
+    history.back();
+  };
+  return <Empty screen icon={IconLock} title={title} hint={sentence} action={{ label: t.common.back, run: back }} />;
+}
+
 /** Skeleton lines shown while data loads, which is only noticeable on a slow disk. */
 export function LoadingLines({ count = 6 }: { count?: number }) {
   const t = useText();
@@ -92,7 +107,8 @@ interface Loadable<T> {
 
 /**
  * Renders a query's data, its error, or a loading skeleton of `lines` lines. Data stays visible during a refetch, even
- * if that fails. `screen` shows an error as the whole screen, with a main heading and a back button.
+ * if that fails, unless the record has become restricted. `screen` shows an error as the whole screen, with a main
+ * heading and a back button.
  */
 export function Loaded<T>({
   query,
@@ -105,6 +121,8 @@ export function Loaded<T>({
   lines?: number;
   screen?: boolean;
 }) {
+  const { code, message } = describeError(query.error);
+  if (code === 'restricted') return screen ? <RestrictedScreen sentence={message} /> : <Empty compact title={message} />;
   if (query.data !== undefined) return <>{children(query.data)}</>;
   if (query.error !== null && query.error !== undefined)
     return <ErrorState error={query.error} retry={() => void query.refetch()} screen={screen} />;

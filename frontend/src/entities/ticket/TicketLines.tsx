@@ -12,6 +12,7 @@ import { numberOf } from '@/records/links';
 import { PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './TicketLines.module.css';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 
 /**
  * A compact list of ticket links with priority, number, title, status and due date. It navigates to a ticket itself;
@@ -114,7 +115,8 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
             })}
           </span>
         )}
-        {row.pending && <PendingDot />}
+        <RestrictionBadge team={row.restrictedTo} short />
+{row.pending && <PendingDot />}
         {row.conflicts > 0 && (
           <IconGitMerge
             size={15}

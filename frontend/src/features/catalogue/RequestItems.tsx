@@ -19,6 +19,7 @@ import { useSubmission } from '@/records/fields/useSubmission';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './catalogue.module.css';
+import { NewRestriction } from '@/records/restriction/NewRestriction';
 
 /** Links to the request forms of a service, or to a free-text request if it has none. */
 export function RequestFormLinks({ service }: { service: string }) {
@@ -65,6 +66,8 @@ interface Draft {
   id: string;
   answers: Record<string, string>;
   caller: { id: string; title: string } | null;
+  /** the id of the team to which the user restricts the request */
+  restrictedTo?: string;
 }
 
 /** Reports whether a stored value has the shape of an unsubmitted request form: its id, answers and requester. */
@@ -114,10 +117,11 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
           service,
           caller: requester?.id ?? '',
           answers: draft.answers,
+          ...((draft.restrictedTo ?? '') === '' ? {} : { restrictedTo: draft.restrictedTo ?? '' }),
         });
         discardDraft();
         void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({ tone: 'good', message: t.requests.sent({ title: created.title }) });
+        toast({ tone: 'good', message: t.requests.sent({ title: created.placeholder === true ? t.term(form.label) : created.title }) });
         await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
     } catch (error) {
@@ -178,6 +182,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
             </div>
           );
         })}
+<NewRestriction facts={{ kind: 'request', form: form.key }} chosen={draft.restrictedTo ?? ''} onChange={(team) => { updateDraft({ restrictedTo: team ?? '' }); }} />
         <div className={classes.cost} role="status">
           <span>
             {t.requests.cost}: <strong>{check?.cost === undefined ? noCost : formatCost(check.cost)}</strong>

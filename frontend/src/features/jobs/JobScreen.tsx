@@ -27,6 +27,8 @@ import { ContactActions } from './ContactActions';
 import { Signatures, SignDialog } from './CustomerSignature';
 import { VisitTimes } from './VisitTimes';
 import { formatVisitProgress, formatJobTime } from './jobTime';
+import { RestrictButton } from '@/records/restriction/RestrictButton';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 
 /** Shows a job for a technician on site: the contact, location and devices, and the times, parts, photos and signatures. */
 export function JobScreen({ id }: { id: string }) {
@@ -69,7 +71,9 @@ function JobPage({ visits }: { visits: JobVisits }) {
     <Page
       title={job.title}
       narrow
-      tools={
+      tools={<>
+<RestrictionBadge team={detail?.restrictedTo} />
+{detail !== undefined && <RestrictButton record={detail} />}
         <Button
           component={Link}
           to="/jobs"
@@ -78,7 +82,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
           leftSection={<IconArrowLeft size={18} stroke={1.5} aria-hidden />}
         >
           {t.visits.today}
-        </Button>
+        </Button></>
       }
     >
       <div className={classes.sheet}>

@@ -28,6 +28,8 @@ import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmissi
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
+import { NewRestriction, useOutsiderCheck } from '@/records/restriction/NewRestriction';
+import { restrictionField } from '@/records/restriction/restriction';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { RequesterField } from './RequesterField';
@@ -188,6 +190,8 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       spec.required && isMissing(values[spec.name]) && (spec.name !== 'caller' || isMissing(values['caller_name'])),
   );
   const text = (name: string) => (typeof values[name] === 'string' ? values[name] : '');
+  const restriction = { facts: { kind, category: text('category') }, chosen: text(restrictionField) };
+  const isOutsider = useOutsiderCheck(restriction);
 
   // True for a restored draft that has not been edited. Its title is selected, and typing over it starts a new ticket.
   const untouched = useRef(restored);
@@ -245,6 +249,13 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
     if (busy) return;
     setBusy(true);
     try {
+      // Files and the link are added once the ticket exists, which only the members of its team can do.
+      const hasLaterEdits = files.length > 0 || (draft.behind ?? '') !== '';
+      if (hasLaterEdits && (await isOutsider())) {
+        toast({ tone: 'bad', message: files.length > 0 ? t.restriction.removeFiles : t.restriction.removeKnownError });
+        setBusy(false);
+        return;
+      }
       if (draft.newcomer !== undefined && draft.newcomer !== null && draft.newcomer.id === values['caller'])
         await addPerson(draft.newcomer);
       const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => !isMissing(value)));
@@ -262,11 +273,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       void client.invalidateQueries({ queryKey: keys.tickets });
       void client.invalidateQueries({ queryKey: keys.syncAll });
       const open = () => void navigate({ to: '/tickets/$id', params: { id: record.id } });
+      const confirmation = record.placeholder === true ? t.restriction.created : t.newTicket.created;
       toast({
         tone: 'good',
-        message: t.newTicket.created({ number: numberOf(record) }),
-        ticket: { id: record.id, format: (number) => t.newTicket.created({ number }) },
-        ...(another ? { action: { label: t.common.open, run: open } } : {}),
+        message: confirmation({ number: numberOf(record) }),
+        ticket: { id: record.id, format: (number) => confirmation({ number }) },
+        ...(another && record.placeholder !== true ? { action: { label: t.common.open, run: open } } : {}),
       });
       setSubmitted(false);
       if (another) titleInput.current?.focus();
@@ -420,6 +432,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           ),
         )}
       </div>
+<NewRestriction {...restriction} onChange={(team) => { setValue(restrictionField, team); }} />
       <Group gap={8} className={classes.actions ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {t.newTicket.create}

@@ -92,7 +92,7 @@ export function SyncOverview({
           <tbody>
             {(status.spaces ?? []).map((space) => (
               <tr key={space.space}>
-                <td>{space.space}</td>
+                <td>{space.label}</td>
                 <td className={classes.number}>{space.generation}</td>
                 <td className={classes.number}>{space.commit}</td>
                 <td>

@@ -15,6 +15,7 @@ import { useRecordPath } from '@/records/kinds';
 /** The fields copied to a follow-up ticket. They describe the issue and who is affected, not how it was handled. */
 const copiedFields = [
   'title',
+  'restricted_to',
   'description',
   'caller',
   'caller_name',

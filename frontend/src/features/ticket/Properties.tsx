@@ -21,6 +21,7 @@ import { RequesterDevices } from './RequesterDevices';
 import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
 import { Links } from '@/records/page/Links';
+import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
 import { isRepeatedClick, useTransitions } from '@/records/workflow/useTransitions';
@@ -90,7 +91,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const timers = (ticket.clocks ?? []).filter(({ state }) => !rejected || state !== 'paused');
   const hidesTimers = timers.length < (ticket.clocks ?? []).length;
   const others = ticket.fields.filter(
-    (field) => field.type !== 'link' && !excludedFields.has(field.name) && !belowStatus.includes(field.name),
+    (field) => field.type !== 'link' && !excludedFields.has(field.name) && !belowStatus.includes(field.name) && !isShownAsRestriction(field),
   );
   const filled = others.filter((field) => !isEmpty(field));
   const shown = showEmptyFields ? others : filled;

@@ -30,6 +30,8 @@ import { UpdateRequired } from '@/records/UpdateRequired';
 import { PendingDot } from '@/ui/PendingDot';
 import { MacroButton } from '@/records/macros/MacroButton';
 import { PdfMenu } from '@/records/pdf/PdfMenu';
+import { RestrictButton } from '@/records/restriction/RestrictButton';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { Tasks } from '@/records/page/Tasks';
 import { Loaded } from '@/ui/states';
 import { OnSite } from '@/records/visits/OnSite';
@@ -266,8 +268,8 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
 }
 
 /**
- * The bar above a ticket: back (Escape), its number and conflict count, the macro, merge, transfer and PDF buttons, and
- * buttons for the previous and next ticket in the list.
+ * The bar above a ticket: back (Escape), its number, restriction and conflict count, the macro, merge, transfer, restriction
+ * and PDF buttons, and buttons for the previous and next ticket in the list.
  */
 function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; number: string; conflicts: number }) {
   const t = useText();
@@ -295,6 +297,7 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         )}
       </CopyButton>
       {ticket.archived && <span className="muted">{t.common.archived}</span>}
+<RestrictionBadge team={ticket.restrictedTo} />
       {conflicts > 0 && (
         <span className={classes.warn}>
           <IconGitMerge size={16} stroke={1.5} aria-hidden />
@@ -305,6 +308,7 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         {mayEdit && !isMovedOrMerged(ticket) && <MacroButton record={ticket} />}
         <MergeButton ticket={ticket} />
         <TransferButton ticket={ticket} />
+{mayEdit && <RestrictButton record={ticket} />}
         <PdfMenu record={ticket} />
         <RecordPager
           record={ticket}

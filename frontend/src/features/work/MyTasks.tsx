@@ -13,6 +13,7 @@ import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { toggleTask } from '@/records/page/Tasks';
 import classes from './work.module.css';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 
 const maxShown = 12;
 
@@ -81,7 +82,8 @@ function TaskRow({ row }: { row: RecordRow }) {
         onChange={() => void toggleTask(client, { id: row.id, status: 'open' })}
       />
       <RecordLink record={row} className={classes.decisionTitle ?? ''} />
-      {row.pending && <PendingDot />}
+      <RestrictionBadge team={row.restrictedTo} short />
+{row.pending && <PendingDot />}
       {typeof parentId === 'string' && <ParentLink id={parentId} />}
       <span className={late ? classes.bad : 'muted'}>{due !== null && <RelativeTime at={due} />}</span>
     </li>

@@ -11,6 +11,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   changed_since: 'understood',
   conflict: 'again',
   forbidden: 'understood',
+  restricted: 'understood',
   unavailable: 'again',
   unreachable: 'again',
   internal: 'copy',

@@ -3,6 +3,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type ListKind, listPaths } from '@/bridge/api';
 import type { SearchHit } from '@/bridge/api.gen';
+import { placeholderIn } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
@@ -106,7 +107,11 @@ export function RefInput({ target, except, ...field }: RefInputProps) {
 /** Maps each given record ID to its title, or to "…" while the record is loading or if it cannot be loaded. */
 export function useTitles(ids: readonly string[]): Map<string, string> {
   const found = useQueries({ queries: ids.map((id) => queries.basicRecord(id)) });
-  return new Map(ids.map((id, i) => [id, found[i]?.data?.title ?? '…']));
+  const titleAt = (i: number) => {
+    const placeholder = placeholderIn(found[i]?.error);
+    return placeholder === undefined ? (found[i]?.data?.title ?? '…') : `${placeholder.title} ${numberOf(placeholder)}`.trim();
+  };
+  return new Map(ids.map((id, i) => [id, titleAt(i)]));
 }
 
 interface RefsInputProps extends MultiPickerProps {

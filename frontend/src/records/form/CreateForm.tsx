@@ -9,6 +9,7 @@ import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
@@ -20,6 +21,9 @@ import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
 import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useKind } from '../kinds';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
+import { numberOf } from '../links';
+import { NewRestriction } from '../restriction/NewRestriction';
+import { restrictionField } from '../restriction/restriction';
 
 interface Draft {
   id: string;
@@ -158,7 +162,7 @@ export function CreateForm({
       drop();
       setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
-      toast({ tone: 'good', message: t.newTicket.created({ number: record.title }) });
+      toast({ tone: 'good', message: record.placeholder === true ? t.restriction.created({ number: numberOf(record) || record.title }) : t.newTicket.created({ number: record.title }) });
       onCreated(record);
     } catch (error) {
       toastError(error);
@@ -260,6 +264,8 @@ export function CreateForm({
           </Button>
         </div>
       )}
+<NewRestriction className={classes.wide} facts={{ kind, category: rawText(draft.values['category']) }} chosen={rawText({ ...initial, ...draft.values }[restrictionField])}
+onChange={(team) => { setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, [restrictionField]: team } }); }} />
       <Group gap={8} className={classes.wide ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {submitLabel}

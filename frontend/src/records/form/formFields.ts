@@ -1,4 +1,5 @@
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
+import { restrictionField } from '../restriction/restriction';
 
 export interface FormFields {
   /** shown initially, in order */
@@ -16,12 +17,12 @@ const customFieldPrefix = 'own_';
 
 /**
  * Reports whether a field belongs in the creation form. Read-only fields, the reasons and the hold date that a
- * transition asks for, and fields with their own controls (entries, links, lists, counters, the record number and the
- * state) do not.
+ * transition asks for, and fields with their own controls (entries, links, lists, counters, the record number, the
+ * state and the restriction) do not.
  */
 function isFormField(field: FieldMeta): boolean {
   const hasOwnControl =
-    ['entry', 'link'].includes(field.type) || ['number', 'list', 'state', 'counter'].includes(field.rule);
+    ['entry', 'link'].includes(field.type) || ['number', 'list', 'state', 'counter'].includes(field.rule) || field.name === restrictionField;
   const isSetByTransition = field.name.endsWith('_reason') || field.name === 'held_until';
   return !hasOwnControl && !field.readOnly && !isSetByTransition;
 }

@@ -6,12 +6,14 @@ import { api } from '@/bridge/api';
 import type { FieldEffect, FieldMeta, FieldValue, KindDetail, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation, Values } from '@/bridge/types';
 import { errorMessage, fieldLabel } from '@/lib/i18n';
-import { asList } from '@/state/mutations';
+import { asList, rawText } from '@/state/mutations';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
 import type { ListLabels } from './listDefinition';
+import { optionsQuery, restrictionField } from '@/records/restriction/restriction';
+import { RestrictionEffects, RestrictionWarning } from '@/records/restriction/TeamReaders';
 
 interface BulkEditProps {
   kind: KindDetail;
@@ -66,8 +68,10 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   // A status change needs its fields only for the records that lack them, and the preview names those.
   const isStatus = field?.rule === 'state';
   const filledValues = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
+  const isRestriction = name === restrictionField;
+  const isUnavailable = useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
   const complete = isStatus || extraFields.every((one) => one.name in filledValues);
-  const changes = field === undefined || !complete ? [] : buildMutations(field, value, filledValues);
+  const changes = field === undefined || !complete || isUnavailable ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
     queryKey: ['bulk', target, debouncedChanges],
@@ -122,6 +126,8 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
         />
       )}
+{isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
+{isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}

@@ -19,6 +19,7 @@ import { fetchRecordToMove, useBoardMoves, type MoveCheck, checkMove } from './b
 import { NoRecords } from './NoRecords';
 import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
 import { groupableFields } from './LayoutSwitch';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 
 type Column = Board['columns'][number];
 
@@ -312,7 +313,8 @@ function CardFace({ row, hasAssignees }: CardFaceProps) {
           <PriorityBadge priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
         )}
         <span className="muted num">{numberOf(row)}</span>
-        {row.pending && <PendingDot />}
+        <RestrictionBadge team={row.restrictedTo} short />
+{row.pending && <PendingDot />}
       </span>
       <span className={classes.cardTitle} dir="auto">
         {row.title === '' ? t.ticket.noTitle : row.title}

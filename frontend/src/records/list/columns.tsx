@@ -15,6 +15,7 @@ import { sampleSourcesField } from '@/records/fields/sampleSources';
 import { currencyOf, formatFieldValue } from '@/records/fields/spec';
 import { useKindConfig } from '@/records/kinds';
 import { numberOf, RecordLink, RowLink } from '@/records/links';
+import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { PersonName, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { hasAssetIcon, RecordIcon } from '@/records/RecordIcon';
@@ -131,8 +132,8 @@ export function DueDate({ at }: { at: string | null }) {
 }
 
 /**
- * The title cell: a link to the record, up to three tags, and markers if the record is inactive or has tentative edits,
- * sync conflicts or parked edits.
+ * The title cell: a link to the record, up to three tags, and markers if the record is restricted, inactive or has tentative
+ * edits, sync conflicts or parked edits.
  */
 function Title({ row }: { row: RecordRow }) {
   const t = useText();
@@ -143,6 +144,7 @@ function Title({ row }: { row: RecordRow }) {
       <RowLink record={row} className={classes.title ?? ''}>
         {row.title === '' ? t.ticket.noTitle : row.title}
       </RowLink>
+<RestrictionBadge team={row.restrictedTo} short />
       {row.inactive === true && <span className={classes.tag}>{t.people.inactive}</span>}
       {row.pending && <PendingDot />}
       {row.conflicts > 0 && (

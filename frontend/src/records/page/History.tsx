@@ -19,6 +19,7 @@ import { currenciesAt } from './historyCurrency';
 import { describeVote, isVote, withoutRepeatedReasons } from './historyVotes';
 import classes from './History.module.css';
 import { RecordLink } from '../links';
+import { restrictionField } from '../restriction/restriction';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 
@@ -35,6 +36,7 @@ function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'replies') return t.pastActions.reply;
   if (row.field === 'notes') return t.pastActions.note;
   if (row.field === 'alert_log') return t.pastActions.alert_log;
+  if (row.field === restrictionField) return row.to === null ? t.restriction.liftedIt : t.restriction.restrictedIt;
   const field = fieldLabel(t, row.label ?? '');
   return row.field === 'work' ? t.ticket.addedTo({ field }) : t.ticket.changedField({ field });
 }

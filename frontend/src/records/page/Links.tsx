@@ -1,5 +1,5 @@
 import { ActionIcon, Button, Group, Select } from '@mantine/core';
-import { IconPlus, IconX } from '@tabler/icons-react';
+import { IconLock, IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -156,7 +156,7 @@ function LinkedRecord({ other }: { other: RecordSummary }) {
   return (
     <RecordLink record={other} className={classes.line ?? ''}>
       <span className={classes.first}>
-        <RecordIcon name={other.icon} kind={other.kind} size={14} />
+{other.placeholder === true ? <IconLock size={14} stroke={1.5} aria-hidden /> : <RecordIcon name={other.icon} kind={other.kind} size={14} />}
         <span className="num">{numberOf(other)}</span>
         {other.status !== undefined && other.status !== '' && (
           <StatusBadge

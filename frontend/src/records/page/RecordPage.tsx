@@ -21,6 +21,8 @@ import { numberOf } from '../links';
 import { UpdateRequired } from '../UpdateRequired';
 import { MacroButton } from '../macros/MacroButton';
 import { PdfMenu } from '../pdf/PdfMenu';
+import { RestrictButton } from '../restriction/RestrictButton';
+import { RestrictionBadge } from '../restriction/RestrictionBadge';
 import { PendingDot } from '@/ui/PendingDot';
 import { Links } from './Links';
 import classes from './RecordPage.module.css';
@@ -47,8 +49,8 @@ export function fieldNamed(record: RecordView, name: string): FieldView | undefi
 
 /**
  * The layout of a record page: the title, `lead` and children on the left; `side`, the fields named in `properties`
- * and links on the right; history below. Its toolbar goes back, archives or restores the record, runs macros, saves a
- * PDF and pages through the list. It also sets the window title and adds the record to the recent list.
+ * and links on the right; history below. Its toolbar goes back, archives or restores the record, restricts it, runs macros,
+ * saves a PDF and pages through the list. It also sets the window title and adds the record to the recent list.
  */
 export function RecordPage({
   record,
@@ -84,6 +86,7 @@ export function RecordPage({
         <span className="num muted">{number}</span>
         {record.pending > 0 && <PendingDot />}
         {record.archived && <span className="muted">{t.common.archived}</span>}
+<RestrictionBadge team={record.restrictedTo} />
         <span className={classes.topRight}>
           <span className="faint">
             <RelativeTime at={record.changedAt} />
@@ -105,6 +108,7 @@ export function RecordPage({
             </Button>
           )}
           {mayEdit && <MacroButton record={record} />}
+{mayEdit && <RestrictButton record={record} />}
           <PdfMenu record={record} />
           <RecordPager
             record={record}

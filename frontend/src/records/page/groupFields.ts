@@ -2,6 +2,7 @@ import type { FieldView, KindDetail } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { isFieldApplicable } from '../fields/fieldConditions';
 import { keyFieldPredicate } from '../form/formFields';
+import { isShownAsRestriction } from '../restriction/restriction';
 
 /** A record's fields, grouped by their position on the page. */
 export interface GroupedFields {
@@ -30,6 +31,7 @@ const priorityFields: readonly string[] = ['priority', 'priority_reason'];
 function hasDedicatedControl(field: FieldView, kind: KindDetail): boolean {
   if (
     field.name === kind.title ||
+    isShownAsRestriction(field) ||
     ['entry', 'link'].includes(field.type) ||
     ['number', 'state', 'list'].includes(field.rule)
   )

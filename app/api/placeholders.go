@@ -1,0 +1,112 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+)
+
+// CodeRestricted means that a record is restricted to a team, and that the reader or this device is outside it.
+const CodeRestricted fault.Code = "restricted"
+
+// placeholderTitle stands in for the title of a record that the reader may not see.
+var placeholderTitle = i18n.T("api.restrictedRecord", "Restricted record")
+
+type localeKey struct{}
+
+// withLocale notes the language of the Accept-Language header in the request's context. Titles are plain strings, which
+// translateResponse does not reach, so a placeholder's title is translated when its view is built.
+func withLocale(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if locale := i18n.For(r.Header.Get("Accept-Language")); !locale.IsZero() {
+			r = r.WithContext(context.WithValue(r.Context(), localeKey{}, locale))
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// inRequestLanguage returns services that title placeholders in the language that withLocale noted.
+func inRequestLanguage(ctx context.Context, services *Services) *Services {
+	locale, chosen := ctx.Value(localeKey{}).(i18n.Locale)
+	if !chosen {
+		return services
+	}
+	translating := *services
+	translating.locale = locale
+	return &translating
+}
+
+// isWithheld reports whether the reader gets only a record's placeholder. The result of a save can be the real record although its author
+// is outside the team, because it does not come from the reader's store.
+func isWithheld(v *Services, state *record.State) bool {
+	return state.IsPlaceholder() || !identity.MayRead(v.Store, v.Actor.Person, state)
+}
+
+// placeholderRow returns the row that stands in for a restricted record.
+func placeholderRow(v *Services, state *record.State) query.Row {
+	return query.Row{
+		ID: state.ID, Kind: state.Kind, Title: v.locale.Text(placeholderTitle), Number: state.Text(record.FieldNumber),
+		Provisional: v.Provisional(state),
+	}
+}
+
+// placeholderView returns all that somebody outside a restricted record's team may know of it: its id, kind, site and number.
+func placeholderView(v *Services, state *record.State) RecordView {
+	row, site := placeholderRow(v, state), state.Space.Site()
+	view := RecordView{
+		ID: row.ID.String(), Kind: row.Kind, Space: string(record.SiteSpace(site)), Site: site, Provisional: row.Provisional,
+		Title: row.Title, Fields: []FieldView{}, DuplicateOf: []Ref{}, Placeholder: true,
+	}
+	if row.Number != "" {
+		view.Number = &row.Number
+	}
+	return view
+}
+
+// placeholderByNumber returns the placeholder of the restricted record with exactly this number, or nil if there is no such record or the
+// reader may see it.
+func placeholderByNumber(v *Services, number string) *record.State {
+	id, found := v.Tables.RestrictedByNumber(number)
+	if !found {
+		return nil
+	}
+	state, err := v.Store.View(id)
+	if err != nil || state == nil || !isWithheld(v, state) {
+		return nil
+	}
+	return state.Placeholder()
+}
+
+// withheldRecord is the cause of a CodeRestricted fault. FailureFrom adds its view to the response.
+type withheldRecord struct{ view RecordView }
+
+// Error names the record by its id.
+func (w *withheldRecord) Error() string { return "the record " + w.view.ID + " is restricted" }
+
+// checkReadable returns a CodeRestricted fault if the reader gets only the record's placeholder.
+func checkReadable(v *Services, op string, state *record.State) error {
+	if !isWithheld(v, state) {
+		return nil
+	}
+	message := i18n.T("api.restricted", "This record is restricted. Only the members of its team can open it.")
+	if number := v.NumberOf(state); number != "" {
+		message = i18n.T(
+			"api.restrictedNumber", "{{.number}} is a restricted record. Only the members of its team can open it.", "number", number,
+		)
+	}
+	return fault.Wrap(&withheldRecord{placeholderView(v, state)}, CodeRestricted, op, message)
+}
+
+// Label returns the title of the referenced record. A placeholder's number follows its title, which all placeholders have in common.
+func (r *Ref) Label() string {
+	if r.Placeholder {
+		return strings.TrimSpace(r.Title + " " + r.Number)
+	}
+	return r.Title
+}

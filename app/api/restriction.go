@@ -1,0 +1,91 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+)
+
+// RestrictionOptions is what a form needs to offer the restriction of a record.
+type RestrictionOptions struct {
+	Available bool `json:"available" doc:"false while a node runs a release that does not know restricted records"`
+	Default   *Ref `json:"default,omitempty" doc:"the team to which a new record is restricted unless it names another"`
+}
+
+type restrictionInput struct {
+	Kind     string `query:"kind" doc:"the kind of a new record; without it there is no default"`
+	Category string `query:"category" doc:"the new record's category"`
+	Form     string `query:"form" doc:"the key of the request form from which it is created"`
+}
+
+// TeamReaders says who can read the records that are restricted to a team.
+type TeamReaders struct {
+	Team     Ref   `json:"team"`
+	Members  []Ref `json:"members" doc:"its active members by name; a membership counts once it is committed"`
+	IsMember bool  `json:"isMember" doc:"the current user is one of them"`
+}
+
+// registerRestriction adds the routes that tell a client whether records can be restricted, and who could then read them.
+func (s *Server) registerRestriction(router huma.API) {
+	Handle(
+		router, http.MethodGet, "/restriction", "restriction-options", "Get whether records can be restricted, and a new record's default",
+		WithReadContext(s, restrictionOptions),
+	)
+	Handle(
+		router, http.MethodGet, "/teams/{id}/readers", "team-readers", "List who can read the records that are restricted to a team",
+		WithReadContext(s, teamReaders),
+	)
+}
+
+// restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
+func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput) (RestrictionOptions, error) {
+	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode()}, nil
+}
+
+// teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.
+func teamReaders(ctx context.Context, r *ReadContext, in *ByID) (TeamReaders, error) {
+	team, err := r.Find(ctx, identity.Team, in.ID)
+	if err != nil {
+		return TeamReaders{}, err
+	}
+	people := r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {team.ID.String()}})
+	for _, listed := range team.Refs(identity.FieldMembers) {
+		if !slices.Contains(people, listed) {
+			people = append(people, listed)
+		}
+	}
+	people = slices.DeleteFunc(people, func(person record.ID) bool { return !identity.IsMember(r.Store, person, team.ID) })
+	members := r.Refs(people)
+	slices.SortFunc(members, func(a, b Ref) int { return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
+	return TeamReaders{Team: *r.Ref(team.ID), Members: members, IsMember: slices.Contains(people, r.Actor.Person)}, nil
+}
+
+// rowRestriction returns the team to which a listed record is restricted, or zero. It follows record.State.RestrictedTo.
+func rowRestriction(table *query.Table, row *query.Row) record.ID {
+	if keys := table.Values(row, record.FieldRestrictedTo); len(keys) > 0 && keys[0] != query.None {
+		if team, err := ParseID(keys[0]); err == nil {
+			return team
+		}
+	}
+	return row.Space.Team()
+}
+
+// spaceLabel names a space for people. A restricted space is named by its site and team.
+func spaceLabel(v *Services, space record.Space) i18n.Text {
+	if !space.IsRestricted() {
+		return i18n.Verbatim(string(space))
+	}
+	team := v.Ref(space.Team())
+	if team == nil || team.Title == "" {
+		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", space.Site())
+	}
+	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", space.Site(), "team", team.Title)
+}

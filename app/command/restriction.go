@@ -1,0 +1,43 @@
+package command
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+)
+
+// restrictedRecord is the cause of an api.CodeRestricted fault. It holds all that the user may know of the record.
+type restrictedRecord struct{ placeholder api.RecordView }
+
+// Error names the record by its id.
+func (r *restrictedRecord) Error() string { return "the record " + r.placeholder.ID + " is restricted" }
+
+// printPlaceholder confirms an edit whose record the user cannot open, because it is restricted to a team that they are not in. A
+// confirmation, if not empty, comes first.
+func (e *environment) printPlaceholder(placeholder *api.RecordView, confirmation i18n.Text) error {
+	number := placeholder.Provisional
+	if placeholder.Number != nil {
+		number = *placeholder.Number
+	}
+	return e.print(placeholder, func(w printer) {
+		if !confirmation.IsZero() {
+			w.println(confirmation)
+		}
+		fmt.Fprintln(w, strings.TrimSpace(number+"  "+placeholder.Title))
+		w.printIndented(i18n.T("command.savedRestricted", "The record was saved. Only the members of its team can open it."))
+	})
+}
+
+// withRestrictionColumn appends the column of the team to which a record is restricted, if any of the records is. An import of the list
+// then restricts those records again, and the columns that scripts know keep their places.
+func withRestrictionColumn(kind *api.KindDetail, columns []column, records []api.RecordRow) []column {
+	at := findField(kind, record.FieldRestrictedTo)
+	if at < 0 || !slices.ContainsFunc(records, func(r api.RecordRow) bool { return r.RestrictedTo != nil }) {
+		return columns
+	}
+	return append(columns, column{name: record.FieldRestrictedTo, label: i18n.Term(kind.Fields[at].Label)})
+}

@@ -1,0 +1,95 @@
+import { Button } from '@mantine/core';
+import { IconLock } from '@tabler/icons-react';
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/metadata';
+import { describeError } from '@/state/toasts';
+import { RefInput, useTitles } from '../fields/RefInput';
+import { type NewRecordFacts, optionsQuery, readersQuery, restrictionField } from './restriction';
+import classes from './restriction.module.css';
+import { RestrictionWarning, TeamReaders } from './TeamReaders';
+
+interface NewRestrictionProps {
+  facts: NewRecordFacts;
+  /** the id of the team that the user chose, or '' */
+  chosen: string;
+  onChange: (team: string | null) => void;
+  className?: string | undefined;
+}
+
+/** Reports whether the user may restrict records of a kind. */
+function useIsRestrictable(kind: string | undefined): boolean {
+  const fields = useMeta()?.kinds.find(({ name }) => name === kind)?.fields ?? [];
+  return fields.some(({ name, readOnly }) => name === restrictionField && !readOnly);
+}
+
+/**
+ * Returns a function that finds out whether the user will be unable to open a new record, because it is restricted, by their choice or by
+ * default, to a team that they are not in.
+ */
+export function useOutsiderCheck({ facts, chosen }: Pick<NewRestrictionProps, 'facts' | 'chosen'>) {
+  const client = useQueryClient();
+  const isRestrictable = useIsRestrictable(facts.kind);
+  return async (): Promise<boolean> => {
+    if (!isRestrictable) return false;
+    const team = chosen === '' ? (await client.fetchQuery(optionsQuery(facts))).default?.id : chosen;
+    return team !== undefined && !(await client.fetchQuery(readersQuery(team))).isMember;
+  };
+}
+
+/**
+ * The control that restricts a new record to a team. It is a quiet button until it is used or the configuration implies a team, and renders
+ * nothing for a kind that cannot be restricted.
+ */
+export function NewRestriction({ facts, chosen, onChange, className = '' }: NewRestrictionProps) {
+  const t = useText();
+  const [opened, setOpened] = useState(false);
+  const isRestrictable = useIsRestrictable(facts.kind);
+  const options = useQuery({ ...optionsQuery(facts), enabled: isRestrictable, placeholderData: keepPreviousData });
+  const chosenName = useTitles(chosen === '' ? [] : [chosen]).get(chosen);
+  if (!isRestrictable) return null;
+  const byDefault = options.data?.default;
+  const team = chosen === '' ? (byDefault?.id ?? '') : chosen;
+  const isUnavailable = options.data?.available === false;
+  const hasUnknownDefault = chosen === '' && describeError(options.error).code === 'restriction_team_unknown';
+  if (!opened && team === '' && !hasUnknownDefault)
+    return (
+      <div className={className}>
+        <Button
+          variant="subtle"
+          color="gray"
+          size="compact-sm"
+          leftSection={<IconLock size={14} stroke={1.5} aria-hidden />}
+          onClick={() => {
+            setOpened(true);
+          }}
+        >
+          {t.restriction.toTeam}
+        </Button>
+      </div>
+    );
+  return (
+    <div className={`${classes.stack ?? ''} ${className}`}>
+      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
+      {hasUnknownDefault && <RestrictionWarning>{describeError(options.error).message}</RestrictionWarning>}
+      {(!isUnavailable || team !== '') && (
+        <div className={classes.picker}>
+          <RefInput
+            target="team"
+            label={t.restriction.toTeam}
+            description={chosen === '' && team !== '' ? t.restriction.byDefault : t.restriction.hint}
+            value={team === '' ? null : team}
+            display={chosenName ?? byDefault?.title ?? ''}
+            clearable={chosen !== ''}
+            autoFocus={opened}
+            onChange={(id) => {
+              onChange(id);
+            }}
+          />
+        </div>
+      )}
+      <TeamReaders team={team} outsiderWarning={t.restriction.youCannotOpen} />
+    </div>
+  );
+}

@@ -1,0 +1,114 @@
+import { ActionIcon, Button, Group, Radio, Tooltip } from '@mantine/core';
+import { IconLock, IconLockOpen } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { type SubmitEvent, useState } from 'react';
+import type { FieldView, RecordView } from '@/bridge/api.gen';
+import { useRecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { rawText, seenOfAll } from '@/state/mutations';
+import { useShortcuts } from '@/state/shortcuts';
+import { toast } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { RefInput } from '../fields/RefInput';
+import { optionsQuery, restrictionField, useReaders } from './restriction';
+import classes from './restriction.module.css';
+import { RestrictionEffects, RestrictionWarning } from './TeamReaders';
+
+/** Opens the dialog that restricts a record, gives it to another team or lifts its restriction. Hidden if the user cannot do that. */
+export function RestrictButton({ record }: { record: RecordView }) {
+  const t = useText();
+  const [opened, setOpened] = useState(false);
+  const field = record.fields.find(({ name }) => name === restrictionField);
+  const isOffered = field !== undefined && field.readOnly !== true;
+  const isRestricted = rawText(field?.value) !== '';
+  const label = isRestricted ? t.restriction.change : t.restriction.restrict;
+  const open = () => {
+    setOpened(true);
+  };
+  const close = () => {
+    setOpened(false);
+  };
+  useShortcuts(isOffered ? [{ keys: '', label, group: 'ticket', run: open }] : []);
+  if (!isOffered) return null;
+  const Lock = isRestricted ? IconLock : IconLockOpen;
+  return (
+    <>
+      <Tooltip label={label}>
+        <ActionIcon aria-label={label} onClick={open}>
+          <Lock size={18} stroke={1.5} />
+        </ActionIcon>
+      </Tooltip>
+      <Dialog opened={opened} onClose={close} title={label}>
+        <RestrictForm record={record} field={field} close={close} />
+      </Dialog>
+    </>
+  );
+}
+
+/** Asks for the team, or whether to lift the restriction, explains the consequences and saves the choice. */
+function RestrictForm({ record, field, close }: { record: RecordView; field: FieldView; close: () => void }) {
+  const t = useText();
+  const edits = useRecordEdits(record.id);
+  const current = rawText(field.value);
+  const [team, setTeam] = useState({ id: current, name: field.display ?? '' });
+  const [lifts, setLifts] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const isUnavailable = useQuery(optionsQuery()).data?.available === false;
+  const readers = useReaders(team.id);
+  const isReady = !isUnavailable && (lifts || (team.id !== current && (readers?.members.length ?? 0) > 0));
+  const save = async () => {
+    setBusy(true);
+    const change = { op: 'set', field: field.name, value: lifts ? null : team.id, seen: seenOfAll(field) } as const;
+    // Undo is not offered, because lifting a restriction must be a decision of its own.
+    const saved = await edits.save('edit', [change], { final: true, display: lifts ? '' : team.name });
+    setBusy(false);
+    if (!saved) return;
+    toast({ tone: 'good', message: lifts ? t.restriction.lifted : t.restriction.done({ team: team.name }) });
+    close();
+  };
+  const submit = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (isReady && !busy) void save();
+  };
+  return (
+    <form className={classes.stack} onSubmit={submit}>
+      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
+      {current === '' && record.restrictedTo !== undefined && <p>{t.restriction.liftPending}</p>}
+      {current !== '' && (
+        <Radio.Group
+          aria-label={t.restriction.change}
+          value={lifts ? 'lift' : 'team'}
+          onChange={(choice) => {
+            setLifts(choice === 'lift');
+          }}
+        >
+          <Group>
+            <Radio value="team" label={t.restriction.toTeam} />
+            <Radio value="lift" label={t.restriction.noRestriction} />
+          </Group>
+        </Radio.Group>
+      )}
+      {!lifts && (
+        <RefInput
+          target="team"
+          label={t.fields.team}
+          description={t.restriction.hint}
+          value={team.id === '' ? null : team.id}
+          display={team.name}
+          onChange={(id, name) => {
+            setTeam({ id: id ?? '', name });
+          }}
+        />
+      )}
+      {(lifts || team.id !== '') && <RestrictionEffects team={lifts ? '' : team.id} />}
+      <Group gap={8}>
+        <Button type="submit" disabled={!isReady} loading={busy}>
+          {lifts ? t.restriction.lift : t.restriction.restrict}
+        </Button>
+        <Button variant="default" onClick={close}>
+          {t.common.cancel}
+        </Button>
+      </Group>
+    </form>
+  );
+}

@@ -1,0 +1,31 @@
+import { useQuery } from '@tanstack/react-query';
+import type { FieldView } from '@/bridge/api.gen';
+import { liveQuery } from '@/bridge/liveQuery';
+
+/** The field that names the team to which a record is restricted. It has controls of its own, in forms and on pages. */
+export const restrictionField = 'restricted_to';
+
+/** Reports whether a page leaves a field out of its properties. A conflict about the restriction is resolved there like any other. */
+export const isShownAsRestriction = (field: FieldView): boolean =>
+  field.name === restrictionField && field.conflicts.length === 0;
+
+/** What decides the default restriction of a new record. */
+export interface NewRecordFacts {
+  kind?: string;
+  category?: string;
+  form?: string;
+}
+
+/** Query options for whether records can be restricted, and for the default restriction of a new record. */
+export const optionsQuery = (facts: NewRecordFacts = {}) => ({
+  ...liveQuery('/restriction', { query: facts }),
+  staleTime: 0, // neither a node's update nor a new configuration edits a record
+});
+
+/** Query options for who can read the records that are restricted to a team. */
+export const readersQuery = (team: string) => liveQuery('/teams/{id}/readers', { path: { id: team } });
+
+/** Returns who can read the records of a team; undefined while loading, and if `team` is empty. */
+export function useReaders(team: string) {
+  return useQuery({ ...readersQuery(team), enabled: team !== '' }).data;
+}
