@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 // RestrictionOptions is what a form needs to offer the restriction of a record.
@@ -47,7 +49,14 @@ func (s *Server) registerRestriction(router huma.API) {
 
 // restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
 func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput) (RestrictionOptions, error) {
-	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode()}, nil
+	for _, form := range r.Config.Published().Forms() {
+		if form.Key == in.Form {
+			in.Category = form.Category
+		}
+	}
+	fields := map[string]record.Value{"category": record.Text(in.Category), trait.FieldForm: record.Text(in.Form)}
+	team, err := r.Desk.DefaultRestriction(r.Store, in.Kind, fields)
+	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
 }
 
 // teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.
@@ -83,9 +92,9 @@ func spaceLabel(v *Services, space record.Space) i18n.Text {
 	if !space.IsRestricted() {
 		return i18n.Verbatim(string(space))
 	}
-	team := v.Ref(space.Team())
+	within, team := cmp.Or(space.Site(), string(record.Organisation)), v.Ref(space.Team())
 	if team == nil || team.Title == "" {
-		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", space.Site())
+		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", within)
 	}
-	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", space.Site(), "team", team.Title)
+	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", within, "team", team.Title)
 }

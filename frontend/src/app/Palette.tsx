@@ -179,7 +179,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const found = hits.map((hit): Item => ({
     id: hit.id,
     group: t.palette.records,
-    icon: hit.placeholder === true ? IconLock : (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
+    icon:
+      hit.placeholder === true
+        ? IconLock
+        : (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
     restrictedTo: hit.restrictedTo,
@@ -472,7 +475,7 @@ function ItemLine({
           <Html html={item.snippet} className={classes.snippet ?? ''} />
         )}
       </div>
-<RestrictionBadge team={item.restrictedTo} short />
+      <RestrictionBadge team={item.restrictedTo} short />
       {item.side !== undefined && item.side !== '' && <span className={classes.itemSide}>{item.side}</span>}
       {item.shortcut?.split(' ').map((key) => (
         <Kbd key={key}>{key}</Kbd>

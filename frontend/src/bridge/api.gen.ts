@@ -3352,6 +3352,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/restriction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether records can be restricted, and a new record's default */
+        get: operations["restriction-options"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/retention-rules/{id}/run": {
         parameters: {
             query?: never;
@@ -4221,6 +4238,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/teams/{id}/readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List who can read the records that are restricted to a team */
+        get: operations["team-readers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets": {
         parameters: {
             query?: never;
@@ -4663,9 +4697,13 @@ export interface components {
              * @description the number of tentative edits to this record
              */
             pending: number;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional: string;
             /** @description reader feedback, oldest first */
             remarks: components["schemas"]["ArticleFeedback"][];
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description the article is due for review */
             reviewDue: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
@@ -4754,6 +4792,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -5161,6 +5201,8 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
@@ -5329,6 +5371,8 @@ export interface components {
             number?: string;
             /** @description the ticket's location, or else its site */
             place?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -5668,6 +5712,8 @@ export interface components {
             number?: string;
             /** @description it has edits that are not synced yet */
             pending: boolean;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -6186,6 +6232,8 @@ export interface components {
             errors?: components["schemas"]["FailureDetail"][];
             /** @description the operation that failed, for troubleshooting */
             op?: string;
+            /** @description for the code restricted: the record's placeholder */
+            record?: components["schemas"]["RecordView"];
             /** Format: int64 */
             status: number;
             title: string;
@@ -6874,6 +6922,8 @@ export interface components {
             pending: boolean;
             /** @description the ticket's location, such as a building or a room */
             place: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             /**
              * Format: date-time
@@ -7223,6 +7273,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -7775,6 +7827,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             title: string;
             /** @description the person is typing */
             writes: boolean;
@@ -7942,9 +7996,13 @@ export interface components {
              * @description the number of tentative edits to this record
              */
             pending: number;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             /** @description absent for a kind without priorities */
             priority?: components["schemas"]["PriorityView"];
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what changed after the last decision on it */
@@ -8007,6 +8065,8 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
@@ -8034,6 +8094,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -8059,7 +8121,11 @@ export interface components {
              * @description the number of tentative edits to this record
              */
             pending: number;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
@@ -8145,6 +8211,8 @@ export interface components {
             id: string;
             kind: string;
             number?: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             title: string;
         };
         RefusedEdit: {
@@ -8312,6 +8380,8 @@ export interface components {
             caller?: string;
             /** @description generated by the client, so that a retry does not create a duplicate */
             id?: string;
+            /** @description the id of the team to restrict the request to */
+            restrictedTo?: string;
             service: string;
         };
         RequirementCoverage: {
@@ -8328,6 +8398,12 @@ export interface components {
             /** @enum {string} */
             tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
             title: string;
+        };
+        RestrictionOptions: {
+            /** @description false while a node runs a release that does not know restricted records */
+            available: boolean;
+            /** @description the team to which a new record is restricted unless it names another */
+            default?: components["schemas"]["Ref"];
         };
         RetentionDryRun: {
             /**
@@ -8506,6 +8582,8 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
@@ -8741,6 +8819,8 @@ export interface components {
             number?: string;
             /** @description the change causes an outage */
             outage: boolean;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             /** Format: date-time */
             start: string;
@@ -8757,7 +8837,11 @@ export interface components {
             id: string;
             kind: string;
             number: string | null;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** Format: double */
             score: number;
             /** @description escaped HTML with <mark> around the matches */
@@ -8839,7 +8923,11 @@ export interface components {
              * @description the number of tentative edits to this record
              */
             pending: number;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
@@ -8935,6 +9023,8 @@ export interface components {
             commit: string;
             digest: string;
             generation: string;
+            /** @description the name to show; a restricted space is named by its site and team */
+            label: string;
             /** Format: int64 */
             pending: number;
             space: string;
@@ -9179,6 +9269,8 @@ export interface components {
             number?: string;
             /** @description it has edits that are not synced yet */
             pending: boolean;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             /** Format: int64 */
             quantity: number;
@@ -9263,6 +9355,8 @@ export interface components {
             part: string;
             /** @description it has edits that are not synced yet */
             pending: boolean;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             provisional?: string;
             status?: string;
             statusLabel?: string;
@@ -9281,6 +9375,13 @@ export interface components {
             live: number;
             /** Format: int64 */
             pipeline: number;
+            team: components["schemas"]["Ref"];
+        };
+        TeamReaders: {
+            /** @description the current user is one of them */
+            isMember: boolean;
+            /** @description its active members by name; a membership counts once it is committed */
+            members: components["schemas"]["Ref"][];
             team: components["schemas"]["Ref"];
         };
         TermsView: {
@@ -9370,8 +9471,12 @@ export interface components {
              * @description the number of tentative edits to this record
              */
             pending: number;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
             priority: components["schemas"]["PriorityView"];
             provisional: string;
+            /** @description the team whose members alone can read the record */
+            restrictedTo?: components["schemas"]["Ref"];
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what was changed since somebody approved or rejected it */
@@ -9981,6 +10086,7 @@ export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
 export type RequirementCoverage = components['schemas']['RequirementCoverage'];
+export type RestrictionOptions = components['schemas']['RestrictionOptions'];
 export type RetentionDryRun = components['schemas']['RetentionDryRun'];
 export type RetentionInputBody = components['schemas']['RetentionInputBody'];
 export type RetryInputBody = components['schemas']['RetryInputBody'];
@@ -10053,6 +10159,7 @@ export type TakeInputBody = components['schemas']['TakeInputBody'];
 export type TaskList = components['schemas']['TaskList'];
 export type TaskView = components['schemas']['TaskView'];
 export type TeamLoad = components['schemas']['TeamLoad'];
+export type TeamReaders = components['schemas']['TeamReaders'];
 export type TermsView = components['schemas']['TermsView'];
 export type TestMessageRequest = components['schemas']['TestMessageRequest'];
 export type TestMessageResult = components['schemas']['TestMessageResult'];
@@ -17165,6 +17272,42 @@ export interface operations {
             };
         };
     };
+    "restriction-options": {
+        parameters: {
+            query?: {
+                /** @description the kind of a new record; without it there is no default */
+                kind?: string;
+                /** @description the new record's category */
+                category?: string;
+                /** @description the key of the request form from which it is created */
+                form?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestrictionOptions"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "retention-dry-run": {
         parameters: {
             query?: {
@@ -18952,6 +19095,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecordDetail"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "team-readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamReaders"];
                 };
             };
             /** @description An error, with a code and a message for users */

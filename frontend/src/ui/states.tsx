@@ -122,7 +122,8 @@ export function Loaded<T>({
   screen?: boolean;
 }) {
   const { code, message } = describeError(query.error);
-  if (code === 'restricted') return screen ? <RestrictedScreen sentence={message} /> : <Empty compact title={message} />;
+  if (code === 'restricted')
+    return screen ? <RestrictedScreen sentence={message} /> : <Empty compact title={message} />;
   if (query.data !== undefined) return <>{children(query.data)}</>;
   if (query.error !== null && query.error !== undefined)
     return <ErrorState error={query.error} retry={() => void query.refetch()} screen={screen} />;

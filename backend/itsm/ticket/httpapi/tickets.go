@@ -150,11 +150,18 @@ func (s routes) addEntry(ctx context.Context, field string, in *entryInput) (*ap
 }
 
 // BuildTicketView returns everything that a ticket's page shows, including SLA clocks, conversation, approval and parked edits. The
-// fields of a moved or merged ticket are read-only.
+// fields of a moved or merged ticket are read-only. A reader outside a restricted ticket's team gets only its placeholder.
 func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) (TicketView, error) {
+	shown := v.RecordView(state)
+	if shown.Placeholder {
+		return TicketView{
+			RecordView: shown, Next: []api.Transition{}, Conversation: []api.ConversationEntry{}, Parked: []api.ParkedEdit{},
+			Clocks: []SLAClock{},
+		}, nil
+	}
 	status := state.Shown(trait.FieldStatus).AsText()
 	view := TicketView{
-		RecordView: v.RecordView(state),
+		RecordView: shown,
 		Status:     api.StatusView{Key: status, Label: v.Label(state.Kind, trait.FieldStatus, status), Phase: v.Desk.PhaseOf(state)},
 		Priority:   v.PriorityView(state),
 		Clocks:     slaClocks(v, state),

@@ -116,7 +116,7 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
           </span>
         )}
         <RestrictionBadge team={row.restrictedTo} short />
-{row.pending && <PendingDot />}
+        {row.pending && <PendingDot />}
         {row.conflicts > 0 && (
           <IconGitMerge
             size={15}

@@ -121,7 +121,10 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         });
         discardDraft();
         void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({ tone: 'good', message: t.requests.sent({ title: created.placeholder === true ? t.term(form.label) : created.title }) });
+        toast({
+          tone: 'good',
+          message: t.requests.sent({ title: created.placeholder === true ? t.term(form.label) : created.title }),
+        });
         await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
     } catch (error) {
@@ -182,7 +185,13 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
             </div>
           );
         })}
-<NewRestriction facts={{ kind: 'request', form: form.key }} chosen={draft.restrictedTo ?? ''} onChange={(team) => { updateDraft({ restrictedTo: team ?? '' }); }} />
+        <NewRestriction
+          facts={{ kind: 'request', form: form.key }}
+          chosen={draft.restrictedTo ?? ''}
+          onChange={(team) => {
+            updateDraft({ restrictedTo: team ?? '' });
+          }}
+        />
         <div className={classes.cost} role="status">
           <span>
             {t.requests.cost}: <strong>{check?.cost === undefined ? noCost : formatCost(check.cost)}</strong>

@@ -71,18 +71,20 @@ function JobPage({ visits }: { visits: JobVisits }) {
     <Page
       title={job.title}
       narrow
-      tools={<>
-<RestrictionBadge team={detail?.restrictedTo} />
-{detail !== undefined && <RestrictButton record={detail} />}
-        <Button
-          component={Link}
-          to="/jobs"
-          variant="subtle"
-          color="gray"
-          leftSection={<IconArrowLeft size={18} stroke={1.5} aria-hidden />}
-        >
-          {t.visits.today}
-        </Button></>
+      tools={
+        <>
+          <RestrictionBadge team={detail?.restrictedTo} />
+          {detail !== undefined && <RestrictButton record={detail} />}
+          <Button
+            component={Link}
+            to="/jobs"
+            variant="subtle"
+            color="gray"
+            leftSection={<IconArrowLeft size={18} stroke={1.5} aria-hidden />}
+          >
+            {t.visits.today}
+          </Button>
+        </>
       }
     >
       <div className={classes.sheet}>

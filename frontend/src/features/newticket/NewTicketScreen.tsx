@@ -432,7 +432,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           ),
         )}
       </div>
-<NewRestriction {...restriction} onChange={(team) => { setValue(restrictionField, team); }} />
+      <NewRestriction
+        {...restriction}
+        onChange={(team) => {
+          setValue(restrictionField, team);
+        }}
+      />
       <Group gap={8} className={classes.actions ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {t.newTicket.create}

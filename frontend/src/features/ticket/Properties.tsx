@@ -91,7 +91,11 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const timers = (ticket.clocks ?? []).filter(({ state }) => !rejected || state !== 'paused');
   const hidesTimers = timers.length < (ticket.clocks ?? []).length;
   const others = ticket.fields.filter(
-    (field) => field.type !== 'link' && !excludedFields.has(field.name) && !belowStatus.includes(field.name) && !isShownAsRestriction(field),
+    (field) =>
+      field.type !== 'link' &&
+      !excludedFields.has(field.name) &&
+      !belowStatus.includes(field.name) &&
+      !isShownAsRestriction(field),
   );
   const filled = others.filter((field) => !isEmpty(field));
   const shown = showEmptyFields ? others : filled;

@@ -297,7 +297,7 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         )}
       </CopyButton>
       {ticket.archived && <span className="muted">{t.common.archived}</span>}
-<RestrictionBadge team={ticket.restrictedTo} />
+      <RestrictionBadge team={ticket.restrictedTo} />
       {conflicts > 0 && (
         <span className={classes.warn}>
           <IconGitMerge size={16} stroke={1.5} aria-hidden />
@@ -308,7 +308,7 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         {mayEdit && !isMovedOrMerged(ticket) && <MacroButton record={ticket} />}
         <MergeButton ticket={ticket} />
         <TransferButton ticket={ticket} />
-{mayEdit && <RestrictButton record={ticket} />}
+        {mayEdit && <RestrictButton record={ticket} />}
         <PdfMenu record={ticket} />
         <RecordPager
           record={ticket}

@@ -83,7 +83,7 @@ function TaskRow({ row }: { row: RecordRow }) {
       />
       <RecordLink record={row} className={classes.decisionTitle ?? ''} />
       <RestrictionBadge team={row.restrictedTo} short />
-{row.pending && <PendingDot />}
+      {row.pending && <PendingDot />}
       {typeof parentId === 'string' && <ParentLink id={parentId} />}
       <span className={late ? classes.bad : 'muted'}>{due !== null && <RelativeTime at={due} />}</span>
     </li>

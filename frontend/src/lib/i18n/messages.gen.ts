@@ -1134,6 +1134,7 @@ export interface Messages {
     changed_since: string;
     conflict: string;
     forbidden: string;
+    restricted: string;
     unavailable: string;
     unreachable: string;
     internal: string;
@@ -3156,6 +3157,33 @@ export interface Messages {
     };
     rejectedHint: string;
     rejectedSlas: string;
+  };
+  restriction: {
+    restrict: string;
+    change: string;
+    toTeam: string;
+    noRestriction: string;
+    lift: string;
+    restrictedTo: (values: { team: string }) => string;
+    placeholder: string;
+    hint: string;
+    byDefault: string;
+    members: (values: { names: string }) => string;
+    manyMembers: (values: { count: number; names: string }) => string;
+    noMembers: (values: { team: string }) => string;
+    youLoseAccess: string;
+    youCannotOpen: string;
+    erasedElsewhere: string;
+    liftEffect: string;
+    liftPending: string;
+    unavailable: string;
+    done: (values: { team: string }) => string;
+    lifted: string;
+    created: (values: { number: string }) => string;
+    removeFiles: string;
+    removeKnownError: string;
+    restrictedIt: string;
+    liftedIt: string;
   };
   revocation: {
     title: (values: { name: string }) => string;

@@ -109,7 +109,9 @@ export function useTitles(ids: readonly string[]): Map<string, string> {
   const found = useQueries({ queries: ids.map((id) => queries.basicRecord(id)) });
   const titleAt = (i: number) => {
     const placeholder = placeholderIn(found[i]?.error);
-    return placeholder === undefined ? (found[i]?.data?.title ?? '…') : `${placeholder.title} ${numberOf(placeholder)}`.trim();
+    return placeholder === undefined
+      ? (found[i]?.data?.title ?? '…')
+      : `${placeholder.title} ${numberOf(placeholder)}`.trim();
   };
   return new Map(ids.map((id, i) => [id, titleAt(i)]));
 }

@@ -162,7 +162,13 @@ export function CreateForm({
       drop();
       setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
-      toast({ tone: 'good', message: record.placeholder === true ? t.restriction.created({ number: numberOf(record) || record.title }) : t.newTicket.created({ number: record.title }) });
+      toast({
+        tone: 'good',
+        message:
+          record.placeholder === true
+            ? t.restriction.created({ number: numberOf(record) || record.title })
+            : t.newTicket.created({ number: record.title }),
+      });
       onCreated(record);
     } catch (error) {
       toastError(error);
@@ -264,8 +270,14 @@ export function CreateForm({
           </Button>
         </div>
       )}
-<NewRestriction className={classes.wide} facts={{ kind, category: rawText(draft.values['category']) }} chosen={rawText({ ...initial, ...draft.values }[restrictionField])}
-onChange={(team) => { setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, [restrictionField]: team } }); }} />
+      <NewRestriction
+        className={classes.wide}
+        facts={{ kind, category: rawText(draft.values['category']) }}
+        chosen={rawText({ ...initial, ...draft.values }[restrictionField])}
+        onChange={(team) => {
+          setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, [restrictionField]: team } });
+        }}
+      />
       <Group gap={8} className={classes.wide ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {submitLabel}

@@ -22,7 +22,9 @@ const customFieldPrefix = 'own_';
  */
 function isFormField(field: FieldMeta): boolean {
   const hasOwnControl =
-    ['entry', 'link'].includes(field.type) || ['number', 'list', 'state', 'counter'].includes(field.rule) || field.name === restrictionField;
+    ['entry', 'link'].includes(field.type) ||
+    ['number', 'list', 'state', 'counter'].includes(field.rule) ||
+    field.name === restrictionField;
   const isSetByTransition = field.name.endsWith('_reason') || field.name === 'held_until';
   return !hasOwnControl && !field.readOnly && !isSetByTransition;
 }

@@ -69,7 +69,8 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const isStatus = field?.rule === 'state';
   const filledValues = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
   const isRestriction = name === restrictionField;
-  const isUnavailable = useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
+  const isUnavailable =
+    useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
   const complete = isStatus || extraFields.every((one) => one.name in filledValues);
   const changes = field === undefined || !complete || isUnavailable ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
@@ -126,8 +127,8 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
         />
       )}
-{isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
-{isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
+      {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
+      {isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}

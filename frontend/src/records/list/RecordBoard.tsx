@@ -314,7 +314,7 @@ function CardFace({ row, hasAssignees }: CardFaceProps) {
         )}
         <span className="muted num">{numberOf(row)}</span>
         <RestrictionBadge team={row.restrictedTo} short />
-{row.pending && <PendingDot />}
+        {row.pending && <PendingDot />}
       </span>
       <span className={classes.cardTitle} dir="auto">
         {row.title === '' ? t.ticket.noTitle : row.title}

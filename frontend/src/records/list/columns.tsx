@@ -144,7 +144,7 @@ function Title({ row }: { row: RecordRow }) {
       <RowLink record={row} className={classes.title ?? ''}>
         {row.title === '' ? t.ticket.noTitle : row.title}
       </RowLink>
-<RestrictionBadge team={row.restrictedTo} short />
+      <RestrictionBadge team={row.restrictedTo} short />
       {row.inactive === true && <span className={classes.tag}>{t.people.inactive}</span>}
       {row.pending && <PendingDot />}
       {row.conflicts > 0 && (

@@ -156,7 +156,11 @@ function LinkedRecord({ other }: { other: RecordSummary }) {
   return (
     <RecordLink record={other} className={classes.line ?? ''}>
       <span className={classes.first}>
-{other.placeholder === true ? <IconLock size={14} stroke={1.5} aria-hidden /> : <RecordIcon name={other.icon} kind={other.kind} size={14} />}
+        {other.placeholder === true ? (
+          <IconLock size={14} stroke={1.5} aria-hidden />
+        ) : (
+          <RecordIcon name={other.icon} kind={other.kind} size={14} />
+        )}
         <span className="num">{numberOf(other)}</span>
         {other.status !== undefined && other.status !== '' && (
           <StatusBadge

@@ -86,7 +86,7 @@ export function RecordPage({
         <span className="num muted">{number}</span>
         {record.pending > 0 && <PendingDot />}
         {record.archived && <span className="muted">{t.common.archived}</span>}
-<RestrictionBadge team={record.restrictedTo} />
+        <RestrictionBadge team={record.restrictedTo} />
         <span className={classes.topRight}>
           <span className="faint">
             <RelativeTime at={record.changedAt} />
@@ -108,7 +108,7 @@ export function RecordPage({
             </Button>
           )}
           {mayEdit && <MacroButton record={record} />}
-{mayEdit && <RestrictButton record={record} />}
+          {mayEdit && <RestrictButton record={record} />}
           <PdfMenu record={record} />
           <RecordPager
             record={record}
