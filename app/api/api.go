@@ -62,7 +62,7 @@ func New(c Config) http.Handler {
 	}
 	completeOpenAPI(operations.OpenAPI())
 	mux.HandleFunc("GET "+Base+"/events", s.streamEvents)
-	return withNoStore(withLocale(mux))
+	return withNoStore(withLocale(s.withComputerLock(mux)))
 }
 
 // withNoStore stops browsers from caching responses on disk, where they would be unencrypted.
@@ -106,6 +106,8 @@ func (s *Server) register(router huma.API) {
 	syncRoutes{s}.registerBundles(router)
 	deviceRoutes{s}.registerDevice(router)
 	deviceRoutes{s}.registerDrafts(router)
+	deviceRoutes{s}.registerLocalSignIn(router)
+	syncRoutes{s}.registerDevicePeople(router)
 }
 
 // Handle registers a JSON operation. path is relative to Base, and id is the OpenAPI operation id.

@@ -15,6 +15,7 @@ type Device struct {
 	NamedID
 	Role        string     `json:"role"`
 	Person      *Ref       `json:"person,omitempty"`
+	SharedWith  []Ref      `json:"sharedWith,omitempty" doc:"further people who may sign in on it"`
 	Site        string     `json:"site,omitempty"`
 	Sites       []string   `json:"sites" doc:"further sites whose data it receives"`
 	Enrolled    time.Time  `json:"enrolled"`

@@ -7,6 +7,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"holdfast/app/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -71,6 +72,8 @@ var httpStatusByCode = map[fault.Code]int{
 	"person_known":   http.StatusConflict,
 	"invite_unknown": http.StatusNotFound,
 	fault.Internal:   http.StatusInternalServerError, fault.Corrupt: http.StatusInternalServerError,
+	pinlock.Locked: http.StatusUnauthorized, pinlock.PINWrong: http.StatusForbidden, pinlock.CodeWrong: http.StatusForbidden,
+	pinlock.Delayed: http.StatusTooManyRequests,
 }
 
 // ProblemFrom converts an error to a Failure with the matching HTTP status.

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/app/emergencypack"
 	"holdfast/app/metriccache"
+	"holdfast/app/pinlock"
 	"holdfast/app/prefs"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -28,6 +29,10 @@ type Program interface {
 	Prefs() *prefs.Prefs
 	// Drafts returns the store of unsaved input.
 	Drafts() *drafts.Drafts
+	// PINLock returns the state of the sign-in at this computer.
+	PINLock() *pinlock.Lock
+	// IsRecoveryKey reports whether text is the cluster's recovery key.
+	IsRecoveryKey(text string) bool
 	// Wiped returns a message if an administrator had this device's data erased, and the empty text otherwise.
 	Wiped() i18n.Text
 	// DataFolder and Version describe the program.

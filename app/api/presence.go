@@ -12,8 +12,8 @@ import (
 
 // Presence tells other devices which records are open on this one. Nothing is stored.
 type Presence interface {
-	// Announce publishes the user's activity on a record and returns the people who have it open elsewhere.
-	Announce(state *record.State, signal presence.Signal) []Viewer
+	// Announce publishes a person's activity on a record and returns the people who have it open elsewhere.
+	Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer
 }
 
 // Viewer is a person who has a record open on another device.
@@ -56,7 +56,7 @@ func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body
 		return nil, err
 	}
 	all := PresentPeople{People: []PresentPerson{}}
-	for _, present := range v.Presence.Announce(state, presenceActivities[in.Body.Says]) {
+	for _, present := range v.Presence.Announce(state, v.Actor.Person, presenceActivities[in.Body.Says]) {
 		if ref := v.Ref(present.Person); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}

@@ -227,6 +227,7 @@ func (se *Services) isReadOnly(kind string, definition record.Definition) bool {
 	}
 	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
 		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
+		kind == identity.Device && (definition.Name == identity.FieldPeople || definition.Name == identity.FieldSignInCodes) ||
 		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted {
 		return true
 	}

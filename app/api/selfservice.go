@@ -6,8 +6,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// As returns a copy of the services that acts for another person, such as a portal visitor. Use it only on a node: the leader rejects
-// edits that other devices make in somebody else's name.
+// As returns a copy of the services that acts for another person, such as a portal visitor. The leader rejects the edits of a desktop
+// unless it is shared with that person.
 func (se *Services) As(person record.ID) *Services {
 	other := *se
 	other.Actor.Person, other.Kinds = person, se.Desk.Kinds()

@@ -44,6 +44,11 @@ func (a Admin) Devices(context.Context) ([]api.Device, error) {
 			Version:     a.versionOf(state),
 		}
 		a.replica.describeAdmission(&device, state)
+		for _, person := range state.Refs(identity.FieldPeople) {
+			if ref := a.replica.PersonRef(person); ref != nil {
+				device.SharedWith = append(device.SharedWith, *ref)
+			}
+		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[identity.FieldSites].Elements {
 			device.Sites = append(device.Sites, element.Value.AsText())

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"maps"
+	"slices"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
@@ -55,11 +56,19 @@ func (r *Replica) operator() desk.Actor {
 	return r.Actor()
 }
 
+// isSharedWithActivePerson reports whether somebody besides the owner may still sign in on this device.
+func (r *Replica) isSharedWithActivePerson() bool {
+	device, err := r.Store.View(identity.DeviceRecord(r.device.ID()))
+	return err == nil && device != nil &&
+		slices.ContainsFunc(device.Refs(identity.FieldPeople), func(person record.ID) bool { return !r.Desk.IsInactive(person) })
+}
+
 // reportInactive updates view if this device's person is inactive: a node gets a notice, and a desktop is marked as no longer syncing.
-// A revoked device's status stays as it is.
+// A revoked device's status stays as it is, and so does that of a computer that is shared with an active person.
 func (s *Service) reportInactive(view *api.SyncStatus) {
 	switch {
 	case view.Revoked || !s.replica.Desk.IsInactive(s.replica.Actor().Person):
+	case s.replica.isSharedWithActivePerson() && !s.replica.isReportedInactive():
 	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name: string(desk.PersonInactive),

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"holdfast/app/api"
@@ -18,6 +19,7 @@ type presenceService struct {
 	service *Service
 	tracker *presence.Tracker
 	number  atomic.Uint64 // of the last message; it starts from the time, so that a later run repeats no number
+	users   sync.Map      // by device, including this one: the person who last announced something there
 }
 
 // newPresenceService returns a service whose message numbers start at the current time, so that they still rise after a restart.
@@ -27,14 +29,15 @@ func newPresenceService(service *Service) *presenceService {
 	return c
 }
 
-// Announce records that the user has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
+// Announce records that a person has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
 // who have the record open.
-func (s *presenceService) Announce(state *record.State, signal presence.Signal) []api.Viewer {
+func (s *presenceService) Announce(state *record.State, user record.ID, signal presence.Signal) []api.Viewer {
 	now := s.service.wall()
+	s.users.Store(s.service.device.ID(), user)
 	s.announce(state.Space, state.ID, s.tracker.HandleLocal(state.ID, signal, now))
 	people := map[record.ID]bool{}
 	for _, viewer := range s.tracker.Others(state.ID, now) {
-		if person := s.personOf(viewer.Device); person != (record.ID{}) && person != s.service.replica.Actor().Person {
+		if person := s.personOf(viewer.Device); person != (record.ID{}) && person != user {
 			people[person] = people[person] || viewer.IsTyping
 		}
 	}
@@ -55,12 +58,16 @@ func (s *presenceService) announce(space record.Space, id record.ID, signal pres
 	}
 	s.service.syncer.Broadcast(session.Ephemeral{
 		Space: space, Record: id, Device: s.service.device.ID(), Number: s.number.Add(1), Signal: uint64(signal),
+		Person: s.personOf(s.service.device.ID()),
 	})
 }
 
 // receive records another device's presence message, replies with this device's presence if needed, and notifies the interface of a
 // change.
 func (s *presenceService) receive(message session.Ephemeral) {
+	if state, err := s.service.replica.Store.View(record.ID(message.Device)); err == nil && state != nil {
+		s.users.Store(message.Device, message.Person)
+	}
 	reply, changed := s.tracker.HandleRemote(message.Record, message.Device, presence.Signal(message.Signal), s.service.wall())
 	if reply != presence.NoSignal {
 		go s.announce(message.Space, message.Record, reply) // the session that brought it must not wait
@@ -70,11 +77,17 @@ func (s *presenceService) receive(message session.Ephemeral) {
 	}
 }
 
-// personOf returns the person who works on a device, or the zero id.
+// personOf returns who works on a device now: the person who last announced something there, if they may, or else its owner. A node serves
+// anybody. It returns the zero id for an unknown device.
 func (s *presenceService) personOf(device record.DeviceID) record.ID {
 	state, err := s.service.replica.Store.View(record.ID(device))
 	if err != nil || state == nil {
 		return record.ID{}
+	}
+	announced, _ := s.users.Load(device)
+	if user, _ := announced.(record.ID); user != (record.ID{}) &&
+		(slices.Contains(identity.PeopleOf(state), user) || state.Text(identity.FieldRole) == identity.RoleNode) {
+		return user
 	}
 	return state.Shown(identity.FieldPerson).AsRef()
 }

@@ -100,14 +100,19 @@ func (r *Roster) statusOf(device record.DeviceID) enrol.DeviceStatus {
 	return enrol.Revoked
 }
 
-// belongsToInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to,
-// and so does a desktop that has recovered the cluster.
+// belongsToInactivePerson reports whether a device is a desktop whose people are all inactive. A node serves the site whoever it
+// belongs to, and so does a desktop that has recovered the cluster.
 func (r *Roster) belongsToInactivePerson(device *record.State) bool {
 	if device.Text(identity.FieldRole) == identity.RoleNode {
 		return false
 	}
-	person, err := r.store.Committed(device.Ref(identity.FieldPerson))
-	return err == nil && person != nil && !identity.IsActive(person) && !r.isLatestFounder(record.DeviceID(device.ID))
+	people := identity.PeopleOf(device)
+	for _, id := range people {
+		if person, err := r.store.Committed(id); err != nil || person == nil || identity.IsActive(person) {
+			return false
+		}
+	}
+	return len(people) > 0 && !r.isLatestFounder(record.DeviceID(device.ID))
 }
 
 // isRevoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.

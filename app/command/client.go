@@ -31,6 +31,8 @@ type client struct {
 	running bool // another process has the folder open
 	close   func() error
 
+	signInToken string // empty unless the command has signed in by itself
+
 	awaitIndex func(context.Context) error // waits for the search index; nil unless the command opened the folder itself
 
 	locale   i18n.Locale // of the responses
@@ -48,7 +50,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	if transport, ok := browser.DialControl(ctx, e.data); ok {
 		conn := e.newClient(transport, func() error { return nil })
 		conn.running = true
-		return conn, nil
+		return signedIn(ctx, conn)
 	}
 	if !allowNew && !hasSite(e.data) {
 		return nil, noSiteError(e.data)
@@ -59,7 +61,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	}
 	conn := e.newClient(inProcessTransport{p.Handler()}, p.Close)
 	conn.awaitIndex = p.AwaitSearchIndex
-	return conn, nil
+	return signedIn(ctx, conn)
 }
 
 // prepareSearch must precede a request that searches. Opening the folder may have started a rebuild of the search index, which misses
@@ -196,6 +198,9 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if c.signInToken != "" {
+		request.Header.Set(api.CommandHeader, c.signInToken)
+	}
 	if !c.locale.IsZero() {
 		request.Header.Set("Accept-Language", c.locale.Tag())
 	}

@@ -12,7 +12,7 @@ import (
 func Calendar(operations http.Handler, path string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		read := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: api.Base + path}, Header: http.Header{}, Body: http.NoBody}
-		operations.ServeHTTP(w, read.WithContext(r.Context()))
+		operations.ServeHTTP(w, read.WithContext(api.Unattended(r.Context())))
 	})
 }
 

@@ -24,6 +24,7 @@ import (
 	"holdfast/app/datafolder"
 	"holdfast/app/drafts"
 	"holdfast/app/logfile"
+	"holdfast/app/pinlock"
 	"holdfast/app/prefs"
 	"holdfast/app/recovery"
 	"holdfast/app/scheduler"
@@ -72,6 +73,7 @@ type Program struct {
 	config  Config
 	prefs   *prefs.Prefs
 	drafts  *drafts.Drafts
+	pinLock *pinlock.Lock
 	folder  *datafolder.Folder
 	handler func() http.Handler // builds the API at its first use
 	changes *broadcast.Hub
@@ -191,7 +193,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 		// The user can work without settings. The unreadable file is left as it is.
 		p.config.Log.Warn("settings could not be applied", "error", err)
 	}
-	p.drafts = p.newDrafts(nil)
+	p.drafts, p.pinLock = p.newDrafts(nil), p.openPINLock()
 	if err := p.resumeWipe(); err != nil {
 		return err
 	}

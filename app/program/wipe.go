@@ -139,6 +139,7 @@ func (p *Program) removeSite() error {
 		)
 	}
 	p.folder.Key = nil
+	p.pinLock.Reload()
 	if err := p.drafts.Reopen(nil); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"context"
+	"slices"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
@@ -62,7 +63,8 @@ func (d *Decider) MayGiveUp(r record.Reader, request, waiting *record.Edit) bool
 }
 
 // Ready reports whether an edit can be decided: everything that it depends on is committed, including the move of a ticket that arrives
-// from another site, and the cluster knows its device. A founding edit or a system device needs no device record.
+// from another site, and the cluster knows its device. A founding edit or a system device needs no device record. The edit
+// that adds its author to a shared computer is decided first.
 func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
 	if !record.Ready(committed, e) {
 		return false
@@ -73,7 +75,10 @@ func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
 		}
 	}
 	device, err := committed.Committed(identity.DeviceRecord(e.ID.Device))
-	return err == nil && (device != nil || isFoundingEdit(committed, e) || d.desk.isSystemDevice(e.ID.Device))
+	if err == nil && device != nil {
+		return !d.desk.Cluster().Sharing().awaitsAuthor(device, e)
+	}
+	return err == nil && (isFoundingEdit(committed, e) || d.desk.isSystemDevice(e.ID.Device))
 }
 
 // Permit returns the reason to refuse an edit because of its device, its author's roles or its content, or nil.
@@ -105,8 +110,9 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	return reason
 }
 
-// permitDevice checks that an edit's device is enrolled, is not revoked, and belongs to the author. A node may write as the system, and
-// for any person, because people sign in to it. The founding edit, and system edits from a system device, need no enrolled device.
+// permitDevice checks that an edit's device is enrolled, is not revoked, and belongs to the author or is shared with them. A node may write
+// as the system, and for any person, because people sign in to it. The founding edit, and system edits from a system device, need no
+// enrolled device.
 func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 	device, err := r.Committed(identity.DeviceRecord(e.ID.Device))
 	if err != nil || device == nil {
@@ -124,7 +130,7 @@ func (d *Decider) permitDevice(r record.Reader, e *record.Edit) *record.Reason {
 		}
 		return record.NewReason("not_system", i18n.T("desk.notSystem", "Only a sync node may make edits on behalf of the system."), nil)
 	}
-	if device.Shown(identity.FieldPerson).AsRef() == e.Author || device.Text(identity.FieldRole) == identity.RoleNode {
+	if slices.Contains(identity.PeopleOf(device), e.Author) || device.Text(identity.FieldRole) == identity.RoleNode {
 		return nil
 	}
 	return record.NewReason(

@@ -270,6 +270,9 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 	if own, err := savedview.TouchesOnlyPersonalViews(r, author, mutations); own || err != nil {
 		return nil, err
 	}
+	if own, err := d.Cluster().Sharing().touchesOnlyOwnSignIn(r, author, mutations); own || err != nil {
+		return nil, err
+	}
 	roles, err := RolesOf(r, author)
 	if err != nil {
 		return nil, err

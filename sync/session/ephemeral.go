@@ -9,6 +9,8 @@ type Ephemeral struct {
 	Device record.DeviceID `cbor:"3,keyasint"` // the originator; a node relays messages of other devices
 	Number uint64          `cbor:"4,keyasint"` // distinguishes the messages of one device
 	Signal uint64          `cbor:"5,keyasint"` // interpreted by the application
+	// Person is who works on the device, if several people can. Earlier releases ignore it.
+	Person record.ID `cbor:"6,keyasint,omitzero"`
 }
 
 // EphemeralQueue carries ephemeral messages to and from one peer. It is called from the session's goroutine.

@@ -64,6 +64,7 @@ type Configuration struct {
 	Forms          []form.Form
 	Restrictions   Restrictions
 	Letterhead     Letterhead
+	SignIn         SignInPolicy
 	Automation     []automation.Rule
 	Recurring      []automation.Recurring
 	Mappings       map[string]Mapping

@@ -27,7 +27,7 @@ func (s *Schema) Load(tree Tree) (*Configuration, []Problem) {
 // Load, it also returns the notices in both cases.
 func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Problem) {
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
-		schema: s, sections: map[string]any{},
+		schema: s, sections: map[string]any{}, SignIn: DefaultSignInPolicy(),
 		Workflows: map[string]*workflow.Machine{}, Lists: map[string][]Choice{},
 		Calendars: map[string]*sla.Calendar{}, Mappings: map[string]Mapping{}, Fields: map[string][]record.Definition{},
 	}}
@@ -59,6 +59,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	l.loadEach(filesApprovals, l.loadApprovals)
 	l.applyDefaultApprovals()
 	l.loadEach(fileLetterhead, l.loadLetterhead)
+	l.loadEach(fileSignIn, l.loadSignIn)
 	l.loadEach(filesAutomation, l.loadAutomationRule)
 	l.loadEach(filesChatRule, l.loadAutomationRule)
 	l.loadEach(filesRecurring, l.loadRecurring)

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -81,7 +82,17 @@ func leaverAccess(s *desk.RecordCache, person record.ID, locale i18n.Locale) (li
 	add := func(item i18n.Text) { lines += "- " + locale.Text(item) + "\n" }
 	for _, device := range s.Find(identity.Device, nil) {
 		switch {
-		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
+		case !slices.Contains(identity.PeopleOf(device), person) || device.Text(identity.FieldRevoked) != "":
+		case device.Ref(identity.FieldPerson) != person:
+			add(i18n.T(
+				"people.leaverShared", "Shared computer: {{.name}} (they can no longer sign in; remove them from it)", "name",
+				device.Text(identity.FieldTitle),
+			))
+		case len(identity.PeopleOf(device)) > 1 && device.Text(identity.FieldRole) != identity.RoleNode:
+			add(i18n.T(
+				"people.leaverSharedOwner", "Shared computer: {{.name}} (still syncs for its other people; revoke it if the leaver has it)",
+				"name", device.Text(identity.FieldTitle),
+			))
 		case device.Text(identity.FieldRole) == identity.RoleNode:
 			add(i18n.T(
 				"people.leaverNode", "Sync node: {{.name}} (still serves the site and holds all its data; replace it)", "name",

@@ -1,0 +1,135 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+
+	"holdfast/app/pinlock"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// The headers of requests to a computer on which people sign in.
+const (
+	// UserHeader names the person whom a page shows. The request is refused if somebody else is signed in by now, so that a forgotten tab
+	// cannot save its edits and drafts in their name.
+	UserHeader = "Holdfast-User"
+	// CommandHeader holds the token of a command that has signed in by itself.
+	CommandHeader = "Holdfast-Command"
+)
+
+// routesWhileLocked are what the sign-in screen needs. They reveal no record, apart from the names of the site and the computer's people.
+var routesWhileLocked = []string{
+	"GET /sign-in", "POST /sign-in", "POST /sign-in/pin", "POST /sign-in/lock", "POST /sign-in/command",
+	"GET /setup", "POST /setup/unlock", "GET /prefs",
+}
+
+type unattendedKey struct{}
+
+// Unattended returns a context for a request that the program makes by itself, such as for a calendar feed. It does not depend on who is
+// signed in at the computer.
+func Unattended(ctx context.Context) context.Context {
+	return context.WithValue(ctx, unattendedKey{}, true)
+}
+
+// withComputerLock makes the person who is signed in at the computer the principal of each request that has none yet. While the computer
+// is locked, it refuses those requests, except for routesWhileLocked.
+func (s *Server) withComputerLock(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, named := PrincipalFrom(r.Context()); named || r.Context().Value(unattendedKey{}) != nil {
+			next.ServeHTTP(w, r)
+			return
+		}
+		route := r.Method + " " + strings.TrimPrefix(r.URL.Path, Base)
+		person, admitted := s.localUser(r, route)
+		if !admitted && !slices.Contains(routesWhileLocked, route) {
+			writeLocked(w, r)
+			return
+		}
+		if route == "GET /events" {
+			w = &sessionStream{ResponseWriter: w, isLive: func() bool {
+				now, admitted := s.localUser(r, route)
+				return admitted && now == person
+			}}
+		}
+		if admitted && person != (record.ID{}) {
+			ServeAs(next, Principal{Person: person}).ServeHTTP(w, r)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// localUser returns for whom a local request is made, and whether it may be. The person is zero if the computer has no sign-in.
+func (s *Server) localUser(r *http.Request, route string) (person record.ID, admitted bool) {
+	lock, expected := s.program.PINLock(), r.Header.Get(UserHeader)
+	isEnabled := lock.IsEnabled()
+	if !isEnabled && expected == "" {
+		return record.ID{}, true
+	}
+	v := s.program.Services()
+	if v == nil {
+		return record.ID{}, !isEnabled
+	}
+	if !isEnabled {
+		return record.ID{}, expected == v.Actor.Person.String()
+	}
+	computer := computerOf(v)
+	if token := r.Header.Get(CommandHeader); token != "" {
+		return lock.CommandUser(computer, token)
+	}
+	if person, admitted = lock.Current(computer); admitted && (expected == "" || expected == person.String()) {
+		return person, true
+	}
+	// A page learns of a lock only afterwards, and must still be able to save the last words that were typed.
+	person, err := ParseID(expected)
+	return person, err == nil && route == "PUT /drafts" && lock.HasJustEnded(person)
+}
+
+// computerOf returns who may sign in on this device, and under which policy. v must be the device's own services. Inactive people may not
+// sign in, except for the owner of an unshared computer, who has to be told why it no longer syncs.
+func computerOf(v *Services) pinlock.Computer {
+	computer := pinlock.Computer{
+		Owner: v.Actor.Person, People: []record.ID{v.Actor.Person}, Policy: v.Config.Published().Configuration().SignIn,
+	}
+	if device, err := v.Store.View(identity.DeviceRecord(v.Device)); err == nil && device != nil {
+		if people := identity.PeopleOf(device); len(people) > 1 {
+			computer.People = slices.DeleteFunc(people, v.Desk.IsInactive)
+		}
+	}
+	return computer
+}
+
+// writeLocked responds that the computer is locked.
+func writeLocked(w http.ResponseWriter, r *http.Request) {
+	failure := FailureFrom(pinlock.LockedError("api.signIn"))
+	w.Header().Set("Content-Type", failure.ContentType(""))
+	w.WriteHeader(failure.Status)
+	// A failure means that the client has disconnected.
+	_ = json.NewEncoder(w).Encode(translated(failure, i18n.For(r.Header.Get("Accept-Language"))))
+}
+
+// sessionStream is an event stream that ends with the session in which it was opened.
+type sessionStream struct {
+	http.ResponseWriter
+	isLive func() bool
+}
+
+// Write sends an event while the session lasts. Afterwards it sends one that only makes the page ask for the status, and fails.
+func (s *sessionStream) Write(event []byte) (int, error) {
+	if s.isLive() {
+		return s.ResponseWriter.Write(event)
+	}
+	if _, err := io.WriteString(s.ResponseWriter, "data: {\"sync\":true}\n\n"); err != nil {
+		return 0, err
+	}
+	return 0, pinlock.LockedError("api.events")
+}
+
+// Unwrap lets http.ResponseController flush the stream.
+func (s *sessionStream) Unwrap() http.ResponseWriter { return s.ResponseWriter }

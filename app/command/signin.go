@@ -1,0 +1,57 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+)
+
+// The variables with which a command signs in by itself on a computer with PINs.
+const (
+	userVariable = "HOLDFAST_USER"
+	pinVariable  = "HOLDFAST_PIN"
+)
+
+// signedIn returns conn, signed in as the person whom the environment names, if it names one. It closes conn if that fails.
+func signedIn(ctx context.Context, conn *client) (*client, error) {
+	user, pin := os.Getenv(userVariable), os.Getenv(pinVariable)
+	if user == "" && pin == "" {
+		return conn, nil
+	}
+	if err := conn.signIn(ctx, user, pin); err != nil {
+		return nil, errors.Join(err, conn.close())
+	}
+	return conn, nil
+}
+
+// signIn makes the client's further requests act as a person of this computer, given by name or id. Without a name it is the owner.
+func (c *client) signIn(ctx context.Context, user, pin string) error {
+	var status api.LocalSignIn
+	if err := c.call(ctx, http.MethodGet, "/sign-in", nil, &status); err != nil {
+		return err
+	}
+	people := slices.DeleteFunc(status.People, func(person api.LocalAccount) bool {
+		return user != "" && person.ID != user && !strings.EqualFold(person.Name, user)
+	})
+	if len(people) != 1 {
+		return fault.New(fault.Invalid, "command.signIn", i18n.T(
+			"command.userUnknown", "Set HOLDFAST_USER to the name or id of exactly one person who works on this computer.",
+		))
+	}
+	if !status.Enabled && people[0].ID == status.User {
+		return nil
+	}
+	attempt := *c // signing in is not a write, for which the command would have to wait
+	attempt.wrote = true
+	var issued api.CommandToken
+	err := attempt.call(ctx, http.MethodPost, "/sign-in/command", api.PINCredentials{Person: people[0].ID, PIN: pin}, &issued)
+	c.signInToken = issued.Token
+	return err
+}

@@ -1,0 +1,161 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+)
+
+// The actions of edits that change who works on a device.
+const (
+	actionShare      = "share"
+	actionUnshare    = "unshare"
+	actionSignInCode = "sign_in_code"
+)
+
+// Sharing decides and records who may work on a device besides its owner.
+type Sharing struct{ desk *Desk }
+
+// Sharing returns the operations on the people of a device.
+func (d Cluster) Sharing() Sharing { return Sharing{d.Desk} }
+
+// Unavailable returns why nobody can be added to a device or get a sign-in code for it, or the empty text.
+func (s Sharing) Unavailable(device *record.State) i18n.Text {
+	switch {
+	case device.Text(identity.FieldRevoked) != "":
+		return i18n.T("desk.shareRevoked", "This device is revoked, so nobody can sign in on it.")
+	case device.Ref(identity.FieldPerson) == (record.ID{}):
+		return i18n.T("desk.shareServer", "This sync node belongs to nobody, so people cannot work on it. Share a desktop instead.")
+	case s.desk.HasOutdatedNode():
+		return i18n.T("desk.shareOutdated", "Computers can be shared once all sync nodes run this version. Update the nodes first.")
+	}
+	return i18n.Text{}
+}
+
+// IssueCode stores a sign-in code on a device in place of the person's earlier ones, and adds the person to the device if necessary.
+func (s Sharing) IssueCode(ctx context.Context, actor Actor, device *record.State, code identity.SignInCode) error {
+	const op = "desk.IssueSignInCode"
+	if why := s.Unavailable(device); !why.IsZero() {
+		return fault.New(fault.Conflict, op, why)
+	}
+	person, err := s.desk.Find(op, code.Person)
+	if err != nil {
+		return err
+	}
+	if person.Kind != identity.Person || !identity.IsActive(person) {
+		return fault.New(fault.Invalid, op, i18n.T("desk.shareInactive", "Only an active person can sign in. Choose another person."))
+	}
+	action := actionSignInCode
+	mutations := append(codeRemovals(device, code.Person), record.Mutation{
+		Op: record.OpAdd, Field: identity.FieldSignInCodes, Value: code.Value(),
+	})
+	if !slices.Contains(identity.PeopleOf(device), code.Person) {
+		action = actionShare
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: identity.FieldPeople, Value: record.Ref(code.Person)})
+	}
+	_, err = s.desk.Edit(ctx, actor, Intent{Record: device.ID, Action: action, Mutations: mutations})
+	return err
+}
+
+// Remove takes a person and their sign-in codes off a device. The owner cannot be removed.
+func (s Sharing) Remove(ctx context.Context, actor Actor, device *record.State, person record.ID) error {
+	if !slices.Contains(device.Refs(identity.FieldPeople), person) {
+		return fault.New(
+			fault.Invalid, "desk.RemoveDevicePerson",
+			i18n.T("desk.unshareUnknown", "This computer is not shared with that person. Its owner cannot be removed."),
+		)
+	}
+	_, err := s.desk.Edit(ctx, actor, Intent{Record: device.ID, Action: actionUnshare, Mutations: append(
+		codeRemovals(device, person), record.Mutation{Op: record.OpRemove, Field: identity.FieldPeople, Value: record.Ref(person)},
+	)})
+	return err
+}
+
+// codeRemovals returns the mutations that withdraw a person's sign-in codes from a device.
+func codeRemovals(device *record.State, person record.ID) (mutations []record.Mutation) {
+	for _, element := range device.Fields[identity.FieldSignInCodes].Elements {
+		if identity.SignInCodeFrom(element.Value).Person == person {
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: identity.FieldSignInCodes, Value: element.Value})
+		}
+	}
+	return mutations
+}
+
+// Codes returns a person's sign-in codes for a device, including expired ones. Peers pass on tentative edits without checking their
+// authors' rights, so a tentative code from another device counts only if the leader would accept its edit.
+func (s Sharing) Codes(device *record.State, person record.ID) (codes []identity.SignInCode) {
+	tentative := s.desk.tentative(device.ID)
+	isTrusted := func(id record.EditID) bool {
+		at := slices.IndexFunc(tentative, func(e *record.Edit) bool { return e.ID == id })
+		return at < 0 || identity.DeviceRecord(id.Device) == device.ID || s.desk.Decider().Permit(s.desk.store, tentative[at]) == nil
+	}
+	for _, element := range device.Fields[identity.FieldSignInCodes].Elements {
+		if code := identity.SignInCodeFrom(element.Value); code.Person == person && slices.ContainsFunc(element.Adds, isTrusted) {
+			codes = append(codes, code)
+		}
+	}
+	return codes
+}
+
+// ExcludingTeams returns the teams with restricted records to which all of a device's people belong, but not the newcomer. A desktop
+// stops holding those records when the newcomer is added.
+func (s Sharing) ExcludingTeams(r record.Reader, device *record.State, newcomer record.ID) (teams []record.ID) {
+	for _, id := range s.desk.Having(identity.Team, nil) {
+		team, err := r.Committed(id)
+		isOutsider := func(person record.ID) bool { return !identity.IsMember(r, person, id) }
+		if err == nil && team != nil && team.Shown(identity.FieldHoldsRestricted).AsFlag() && isOutsider(newcomer) &&
+			!slices.ContainsFunc(identity.PeopleOf(device), isOutsider) {
+			teams = append(teams, id)
+		}
+	}
+	return teams
+}
+
+// MayJoin reports whether a person may add themselves to a device without an administrator. It must be a desktop of their site that is
+// already shared, they must be an agent, and it must not cost the device any restricted records.
+func (s Sharing) MayJoin(r record.Reader, device *record.State, person record.ID) bool {
+	state, err := r.Committed(person)
+	if err != nil || state == nil || device.Text(identity.FieldRole) != identity.RoleDesktop || len(identity.PeopleOf(device)) < 2 {
+		return false
+	}
+	return slices.Contains(identity.SitesOf(device), state.Text(identity.FieldSite)) &&
+		s.desk.Rulebook().Policy.May(state.Texts(identity.FieldRoles), policy.TicketEdit).Allowed &&
+		len(s.ExcludingTeams(r, device, person)) == 0
+}
+
+// touchesOnlyOwnSignIn reports whether an edit only adds or removes its author, or their sign-in codes, on one device on which they work or
+// which they may join. That needs no permission; doing it for somebody else needs the one to invite devices.
+func (s Sharing) touchesOnlyOwnSignIn(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
+	concernsOther := func(m record.Mutation) bool {
+		isOwn := m.Field == identity.FieldPeople && m.Value.AsRef() == author ||
+			m.Field == identity.FieldSignInCodes && identity.SignInCodeFrom(m.Value).Person == author
+		return !isOwn || m.Record != mutations[0].Record || m.Op != record.OpAdd && m.Op != record.OpRemove || len(m.With) > 0
+	}
+	if len(mutations) == 0 || slices.ContainsFunc(mutations, concernsOther) {
+		return false, nil
+	}
+	device, err := r.Committed(mutations[0].Record)
+	if err != nil || device == nil || device.Kind != identity.Device {
+		return false, err
+	}
+	return slices.Contains(identity.PeopleOf(device), author) || s.MayJoin(r, device, author), nil
+}
+
+// awaitsAuthor reports whether an edit must wait, because an earlier edit that adds its author to its device is not decided yet. The two
+// can be in different spaces, which the leader decides independently.
+func (s Sharing) awaitsAuthor(device *record.State, e *record.Edit) bool {
+	if e.Author == (record.ID{}) || slices.Contains(identity.PeopleOf(device), e.Author) {
+		return false
+	}
+	addsAuthor := func(m record.Mutation) bool {
+		return m.Record == device.ID && m.Op == record.OpAdd && m.Field == identity.FieldPeople && m.Value.AsRef() == e.Author
+	}
+	return slices.ContainsFunc(s.desk.tentative(device.ID), func(other *record.Edit) bool {
+		return other.Time < e.Time && slices.ContainsFunc(other.Mutations, addsAuthor)
+	})
+}
