@@ -46,11 +46,12 @@ type Replica struct {
 	// CatchUp waits until Tables shows everything that Store holds now, or until its context ends.
 	CatchUp func(context.Context)
 
-	clock      *correctedClock
-	rebuild    rebuildState
-	renumbered renumberings
-	recovered  chan struct{}               // holds a value after a new recovery has become known
-	inactive   atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
+	clock        *correctedClock
+	rebuild      rebuildState
+	renumbered   renumberings
+	organisation organisationCache
+	recovered    chan struct{}               // holds a value after a new recovery has become known
+	inactive     atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
 }
 
 // ReplicaConfig is what OpenReplica needs.

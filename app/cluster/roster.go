@@ -129,6 +129,9 @@ func (r *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
 		}
 		for _, row := range page.Rows {
 			device := record.DeviceID(row.ID)
+			if space.IsRestricted() && !r.MayHold(device, space) {
+				continue // this is the cheapest check, and it rules out most devices
+			}
 			if key := r.Roster.KeyOf(device); key != nil && r.MayRead(device, space) {
 				keys = append(keys, key)
 			}
@@ -137,10 +140,14 @@ func (r *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
 }
 
 // MayRead reports whether a device may read a space. It is enough that either its committed record (by its role or home site) or its saved
-// certificate allows that. Revoked and unknown devices, and the desktops of inactive people, may read nothing.
+// certificate allows that. Revoked and unknown devices, and the desktops of inactive people, may read nothing. A restricted space also
+// requires MayHold.
 func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
 	if r.Roster.isRevoked(device) {
 		return false
+	}
+	if space.IsRestricted() {
+		return r.MayHold(device, space) && r.MayRead(device, record.SiteSpace(space.Site()))
 	}
 	state, err := r.Store.Committed(identity.DeviceRecord(device))
 	if err == nil && state != nil {

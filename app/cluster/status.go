@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/session"
 	"holdfast/sync/syncer"
 	"holdfast/sync/transport"
 )
@@ -21,7 +22,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	config := syncer.Config{
 		Store: s.replica.Store, Credentials: s.replica.Trust, Dialer: s.dialer, Listener: s.listener.Protocol(transport.Session),
 		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall,
-		Log: s.log,
+		MayHold: s.replica.MayHold, Log: s.log,
 	}
 	config.Version, config.Paused = s.config.Version, config.Paused || s.replica.Store.ReadOnly()
 	config.Generations, config.AbandonedNodes = s.replica.Generations, s.replica.formerNodes
@@ -128,8 +129,13 @@ func (s *Service) knownPeers() []enrol.Peer {
 	return append(known, s.syncer.KnownPeers()...)
 }
 
-// commitHeldBy returns the newest commit of a space that a node has reported holding.
+// commitHeldBy returns the newest commit of a space that a node has reported holding. A session need not carry every restricted
+// space, so the node's progress in the other spaces stands for one that it leaves out.
 func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
+	isCarried := func(item session.SpaceStatus) bool { return item.Space == space }
+	if space.IsRestricted() && !slices.ContainsFunc(s.syncer.Spaces(device), isCarried) {
+		return s.replica.Store.Frontier(space).Commit
+	}
 	return s.syncer.PeerCommit(device, space)
 }
 

@@ -123,7 +123,7 @@ func (p *Program) reopenSite(ctx context.Context) error {
 // snapshot and the report cache. A space with tentative edits stays until they are committed. A read-only store only hides them.
 func (s *site) dropForeignSpaces(ctx context.Context) error {
 	identity := s.replica.Trust.Identity()
-	foreign := slices.DeleteFunc(s.store.Spaces(), identity.MayRead)
+	foreign := slices.DeleteFunc(s.store.Spaces(), func(space record.Space) bool { return space.IsRestricted() || identity.MayRead(space) })
 	if len(foreign) == 0 {
 		return nil
 	}

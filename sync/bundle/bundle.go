@@ -21,13 +21,14 @@ import (
 
 // The codes of this package.
 const (
-	NotABundle       fault.Code = "not_a_bundle"      // the file is something else
-	Truncated        fault.Code = "bundle_truncated"  // the part ends before its end
-	Altered          fault.Code = "bundle_altered"    // the part is not what was signed
-	NotForThisDevice fault.Code = "bundle_not_for_us" // nothing in it is encrypted for this device
-	NoReaders        fault.Code = "bundle_no_readers" // no other device is known that could read it
-	InvalidContent   fault.Code = "bundle_broken"     // correctly signed, but the content breaks the protocol
-	MissingCommits   fault.Code = "bundle_too_new"    // it builds on commits that this device lacks
+	NotABundle       fault.Code = "not_a_bundle"        // the file is something else
+	Truncated        fault.Code = "bundle_truncated"    // the part ends before its end
+	Altered          fault.Code = "bundle_altered"      // the part is not what was signed
+	NotForThisDevice fault.Code = "bundle_not_for_us"   // nothing in it is encrypted for this device
+	NoReaders        fault.Code = "bundle_no_readers"   // no other device is known that could read it
+	InvalidContent   fault.Code = "bundle_broken"       // correctly signed, but the content breaks the protocol
+	MissingCommits   fault.Code = "bundle_too_new"      // it builds on commits that this device lacks
+	NotAMember       fault.Code = "bundle_not_a_member" // a section is restricted to a team that this device's people do not belong to
 )
 
 const (
@@ -85,6 +86,15 @@ func (c *Config) cluster() string { return c.Credentials.Identity().Cluster.Stri
 
 // self returns this device's ID.
 func (c *Config) self() record.DeviceID { return c.Credentials.Identity().Device }
+
+// mayHold reports whether this device may store a space. For a desktop, a restricted space depends on the committed records.
+func (c *Config) mayHold(space record.Space) bool {
+	identity := c.Credentials.Identity()
+	if !space.IsRestricted() || identity.Role == enrol.Node {
+		return identity.MayRead(space)
+	}
+	return identity.MayRead(record.SiteSpace(space.Site())) && c.MayRead(identity.Device, space)
+}
 
 // Part is the unencrypted metadata of one file of a bundle. Its signature is valid, but only the certificate inside proves who the
 // signer is.

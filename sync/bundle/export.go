@@ -2,6 +2,7 @@ package bundle
 
 import (
 	"context"
+	"crypto/ed25519"
 	"io"
 	"slices"
 
@@ -99,7 +100,7 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 	all := slices.Concat(identity.Spaces(), e.cfg.Store.Spaces())
 	slices.Sort(all)
 	all = slices.DeleteFunc(slices.Compact(all), func(space record.Space) bool {
-		return !identity.MayRead(space) || !e.request.For.IsZero() && !e.cfg.MayRead(e.request.For, space)
+		return !e.cfg.mayHold(space) || !e.request.For.IsZero() && !e.cfg.MayRead(e.request.For, space)
 	})
 	readerIDs := map[record.DeviceID]bool{}
 	for _, space := range all {
@@ -108,7 +109,7 @@ func (e *exporter) selectSpaces() ([]record.Space, error) {
 			readerIDs[record.DeviceOf(key)] = true
 		}
 		own := e.cfg.Credentials.Device().PublicKey()
-		if !readerIDs[e.cfg.self()] {
+		if !slices.ContainsFunc(keys, func(key ed25519.PublicKey) bool { return key.Equal(own) }) {
 			keys = append(keys, own) // so that the writer can inspect its own bundle
 		}
 		e.readers[space] = recipientsOf(keys, e.cfg.Log)

@@ -115,7 +115,11 @@ func importSection(ctx context.Context, cfg *Config, o *openSection, author Auth
 	if !isHello {
 		return invalidContentError(errors.New("a section does not begin with a greeting"))
 	}
-	if !cfg.Credentials.Identity().MayRead(o.Space) {
+	// The organisation's section comes first, so a membership that the same bundle brings is known by now.
+	if !cfg.mayHold(o.Space) {
+		if o.Space.IsRestricted() {
+			result.resultFor(o.Space).addReason(fault.New(NotAMember, "bundle.Read", notAMemberMessage))
+		}
 		return nil // the writer encrypted it to this device by mistake; it must not reach this disk
 	}
 	if err := cfg.learnRecoveries(ctx, hello.Generations); err != nil {
@@ -175,6 +179,14 @@ func (im *importer) startSession(hello *session.Hello, author Author) {
 			i18n.T(
 				"syncBundle.authorExpired",
 				"The certificate of the device that exported the bundle had expired. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices.",
+			),
+		)
+	case im.space.IsRestricted() && !im.trusted && !im.cfg.MayRead(author.Device, im.space):
+		im.refuseCommits(
+			"author_not_a_member",
+			i18n.T(
+				"syncBundle.authorNotAMember",
+				"The device that exported the bundle may no longer hold this team's restricted records. The edits in it are signed by their authors and were imported; committed edits are accepted only from other devices.",
 			),
 		)
 	default:
@@ -266,6 +278,11 @@ func (im *importer) importMessage(ctx context.Context, m session.Message) error 
 	}
 	return invalidContentError(errors.New("the file contains a message that is only valid in a live session"))
 }
+
+var notAMemberMessage = i18n.T(
+	"syncBundle.notAMember",
+	"Restricted records were skipped, because this device does not know its users as members of the team. If they joined it recently, export a bundle with all committed edits on the other device.",
+)
 
 var missingCommitsMessage = i18n.T(
 	"syncBundle.missingCommits",

@@ -39,7 +39,13 @@ type blobTransfer struct{ *Session }
 // blobTransfer returns the session's transfer of attached files.
 func (s *Session) blobTransfer() blobTransfer { return blobTransfer{s} }
 
-// requestBlobs asks the peer for blobs that stored edits refer to and that are missing here.
+// isWithheld reports whether the peer must not get a blob, nor learn that it is here.
+func (t blobTransfer) isWithheld(hash record.Hash) bool {
+	return t.cfg.WithholdsBlob != nil && t.cfg.WithholdsBlob(hash)
+}
+
+// requestBlobs asks the peer for blobs that stored edits refer to and that are missing here. A desktop does not name a withheld blob. A
+// node does, because somebody outside a team may have attached it to a record that they logged for that team.
 func (t blobTransfer) requestBlobs() {
 	if t.cfg.Blobs == nil || len(t.downloads) >= concurrentBlobsMax {
 		return
@@ -48,7 +54,14 @@ func (t blobTransfer) requestBlobs() {
 		if len(t.downloads) >= concurrentBlobsMax {
 			return
 		}
-		if t.downloads[hash] != nil || t.peerLacks[hash] || !t.cfg.Claims.tryAcquire(blobClaimKey(hash)) {
+		if t.downloads[hash] != nil || t.peerLacks[hash] {
+			continue
+		}
+		if t.cfg.Role != RoleNode && t.isWithheld(hash) {
+			t.notePeerLacksBlob(hash)
+			continue
+		}
+		if !t.cfg.Claims.tryAcquire(blobClaimKey(hash)) {
 			continue
 		}
 		from := uint64(t.cfg.Blobs.Partial(hash))
@@ -62,7 +75,7 @@ func (t blobTransfer) handleBlobWant(m *BlobWant) error {
 	if len(t.uploads) >= 2*concurrentBlobsMax {
 		return violation("session.BlobWant", "too many files are wanted at once")
 	}
-	if t.cfg.Blobs == nil || !t.cfg.Blobs.Has(m.Hash) {
+	if t.cfg.Blobs == nil || !t.cfg.Blobs.Has(m.Hash) || t.isWithheld(m.Hash) {
 		t.reportBlobMissing(m.Hash)
 		return nil
 	}
@@ -86,7 +99,7 @@ func (t blobTransfer) nextBlobMessages() ([]Message, error) {
 	}
 	var out []Message
 	for _, hash := range slices.SortedFunc(maps.Keys(t.blobsToAnnounce), func(a, b record.Hash) int { return bytes.Compare(a[:], b[:]) }) {
-		if t.cfg.Blobs.Has(hash) {
+		if t.cfg.Blobs.Has(hash) && !t.isWithheld(hash) {
 			delete(t.blobsToAnnounce, hash)
 			out = append(out, &BlobHave{Hash: hash})
 		}

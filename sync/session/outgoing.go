@@ -46,6 +46,9 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 		return s.fail(err)
 	}
 	data = append(data, files...)
+	if s.cfg.IsOutdated != nil && s.cfg.IsOutdated() {
+		return s.End(), nil
+	}
 	s.blobTransfer().requestBlobs()
 	var out []Message
 	if progress := s.nextProgress(tails); progress != nil {

@@ -46,6 +46,9 @@ type Config struct {
 	Role    Role            // of Self
 	Cluster string          // at most ClusterBytesMax; both sides must name the same
 	Spaces  []record.Space  // the spaces that this replica holds and the peer may read
+	// IsOutdated reports whether Spaces no longer holds, which ends the session normally. It is asked after data has been read and before
+	// it is sent, so nothing leaves that was stored after the peer lost a space. It may be nil.
+	IsOutdated func() bool
 	// CommitsFromRaft is true if the replica gets its commits from the Raft cluster. It serves commits and ignores those offered to it.
 	CommitsFromRaft bool
 	Generation      uint64 // of that Raft cluster; 0 if it was never recovered
@@ -58,6 +61,8 @@ type Config struct {
 	SyncFirst     func(record.Space) []record.ID
 	SnapshotAbove uint64 // how many commits an empty peer may lack before it is offered a snapshot; zero means 512
 	Blobs         Blobs  // nil disables file transfer in both directions
+	// WithholdsBlob reports whether a blob is none of the peer's business, so that it counts as missing here. It may be nil.
+	WithholdsBlob func(record.Hash) bool
 	// OnPeerHasBlob is called for each blob that the peer announces or has sent completely. It may be nil.
 	OnPeerHasBlob func(record.Hash)
 	// Ephemeral carries messages that are never stored. Nil disables them.

@@ -76,7 +76,8 @@ func (s *Syncer) Broadcast(w session.Ephemeral) {
 // forwardEphemeral queues a message for every session of its space, except its sender and originator. The caller holds mu.
 func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Ephemeral) {
 	for _, t := range s.sessions {
-		if t != from && t.peer.Device != w.Device && slices.Contains(t.spaces, w.Space) {
+		isShared := slices.Contains(t.spaces, w.Space) || slices.Contains(t.restricted, w.Space)
+		if t != from && t.peer.Device != w.Device && isShared {
 			t.ephemeral.put(w)
 			signal(t.changes)
 		}

@@ -87,7 +87,8 @@ func (s *Syncer) initialBackoff(device record.DeviceID) time.Duration {
 	return min(wait, backoffMax)
 }
 
-// wasSessionProductive reports whether the last session with a peer transferred at least productiveMessages, and resets the count.
+// wasSessionProductive reports whether the last session with a peer transferred at least productiveMessages or brought a change of its
+// restricted spaces, each of which takes a new session. It resets both.
 func (s *Syncer) wasSessionProductive(device record.DeviceID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -95,9 +96,9 @@ func (s *Syncer) wasSessionProductive(device record.DeviceID) bool {
 	if p == nil {
 		return false
 	}
-	transferred := p.transferred
-	p.transferred = 0
-	return transferred >= productiveMessages
+	wasProductive := p.transferred >= productiveMessages || p.hasOtherSpaces
+	p.transferred, p.hasOtherSpaces = 0, false
+	return wasProductive
 }
 
 // dialAndSync runs a session with a peer until it ends, on the link's existing connection or at the first of the peer's addresses that

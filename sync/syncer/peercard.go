@@ -16,8 +16,8 @@ import (
 )
 
 // peerCard is the first frame that each side sends: the sender's addresses and the other devices that it knows. It lets the desktops of
-// a site find each other when no node is there to introduce them. It grants no trust. Spaces lists the spaces that a node holds,
-// because two nodes sync every space that either holds.
+// a site find each other when no node is there to introduce them. It grants no trust. Spaces lists the unrestricted spaces that a
+// node holds, because two nodes sync every space that either holds.
 //
 // The list of other devices is long and rarely changes. A peer that supports digests therefore gets only its digest, and the list
 // follows in a second card if that differs from the digest that the peer says it last received.
@@ -35,6 +35,8 @@ type peerCard struct {
 	Version string `cbor:"7,keyasint,omitempty"`
 	// Inactive is true if the receiver's user is inactive, so the sender accepts edits and sends nothing.
 	Inactive bool `cbor:"8,keyasint,omitempty"`
+	// Restricted is the sender's offer of restricted spaces; see package restricted. Earlier releases neither send nor read it.
+	Restricted []record.Space `cbor:"9,keyasint,omitempty"`
 }
 
 type advertisedPeer struct {
@@ -70,7 +72,7 @@ func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 	c := peerCard{Addresses: e.cfg.Addresses(), Complete: true, Version: e.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
 	if to.Role == enrol.Node && e.cfg.Credentials.Identity().Role == enrol.Node {
-		c.Spaces = e.cfg.Store.Spaces()
+		c.Spaces = slices.DeleteFunc(e.cfg.Store.Spaces(), record.Space.IsRestricted)
 		c.Spaces = c.Spaces[:min(len(c.Spaces), spacesMax)]
 	}
 	e.mu.Lock()

@@ -43,6 +43,9 @@ type peer struct {
 	stalledAt    time.Time    // when edits last waited too long for a decision through it
 	hasMoved     bool         // its own card changed Addresses, which is not announced yet
 	announcement announcement // the latest about it in this run
+
+	restricted     []record.Space // the restricted spaces of the last session
+	hasOtherSpaces bool           // they differ from those of the session before
 }
 
 const (

@@ -20,15 +20,16 @@ import (
 
 // peerSession is a running session with one peer.
 type peerSession struct {
-	peer      enrol.Identity
-	address   string
-	outgoing  bool
-	spaces    []record.Space
-	session   *session.Session
-	changes   chan struct{}
-	ephemeral mailbox
-	cancel    context.CancelFunc
-	done      chan struct{} // closed when nothing is sent or received any more
+	peer       enrol.Identity
+	address    string
+	outgoing   bool
+	spaces     []record.Space // the unrestricted ones
+	restricted []record.Space
+	session    *session.Session
+	changes    chan struct{}
+	ephemeral  mailbox
+	cancel     context.CancelFunc
+	done       chan struct{} // closed when nothing is sent or received any more
 
 	lastAnnouncement uint64 // the number of the last one that the peer was told; used only by the session's goroutine
 
@@ -48,7 +49,8 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 	}
 	uploadsOnly := s.isUploadOnly(conn.Peer().Device)
 	lastAnnouncement := s.lastAnnouncement.Load() // before the card is built, so that none falls between the card and the session
-	theirs, err := s.exchangeCards(ctx, framed, conn.Peer().Identity, uploadsOnly)
+	selection := s.selectRestricted(conn.Peer().Identity)
+	theirs, err := s.exchangeCards(ctx, framed, conn.Peer().Identity, uploadsOnly, selection.Offer())
 	if err != nil {
 		return errors.Join(wrapConnectionError(err), conn.Close())
 	}
@@ -76,12 +78,14 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 	}
 	defer close(t.done)
 	t.ephemeral.onMessage = func(m *session.Ephemeral) { s.handleEphemeral(t, m) }
-	t.spaces = s.sharedSpaces(t.peer, theirs.Spaces)
+	t.spaces, t.restricted = s.sharedSpaces(t.peer, theirs.Spaces), selection.Accept(theirs.Restricted)
 	var replica session.Replica = s.cfg.Store
 	if s.cfg.Raft != nil && t.peer.Role != enrol.Node {
 		replica = relayReplica{s.cfg.Store, &s.relay, &s.tails}
 	}
-	t.session = session.New(s.sessionConfig(t), replica)
+	config := s.sessionConfig(t)
+	s.guardRestricted(&config, selection)
+	t.session = session.New(config, replica)
 	if !s.registerSession(t, conn.Peer()) {
 		return errors.Join(errDuplicateSession, conn.Close())
 	}
@@ -102,7 +106,8 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	self := s.cfg.Credentials.Identity()
 	c := session.Config{
-		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
+		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(),
+		Spaces:          slices.Concat(t.spaces, t.restricted),
 		CommitsFromRaft: s.cfg.Raft != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices,
 		Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(), Trusted: t.peer.Role == enrol.Node, Claims: s.claims,
 		SyncFirst: s.cfg.SyncFirst, Log: s.cfg.Log, Ephemeral: &t.ephemeral,
@@ -131,8 +136,8 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	return c
 }
 
-// sharedSpaces returns the spaces that both sides may read. A node stores whatever others bring, so it also offers the peer's own
-// spaces and, if the peer is a node, theirs: the spaces that its peer card lists as held.
+// sharedSpaces returns the unrestricted spaces that both sides may read. A node stores whatever others bring, so it also offers the peer's
+// own spaces and, if the peer is a node, theirs: the spaces that its peer card lists as held.
 func (s *Syncer) sharedSpaces(peer enrol.Identity, theirs []record.Space) []record.Space {
 	self := s.cfg.Credentials.Identity()
 	spaces := self.Spaces()
@@ -143,7 +148,7 @@ func (s *Syncer) sharedSpaces(peer enrol.Identity, theirs []record.Space) []reco
 		}
 	}
 	slices.Sort(spaces)
-	return slices.DeleteFunc(slices.Compact(spaces), func(space record.Space) bool { return !peer.MayRead(space) })
+	return slices.DeleteFunc(slices.Compact(spaces), func(space record.Space) bool { return space.IsRestricted() || !peer.MayRead(space) })
 }
 
 // lacksNewSpaces reports whether the replica now holds spaces that a session with a node should carry but does not.
@@ -176,6 +181,7 @@ func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) bool {
 		s.cardExchange().announce(p, p.Device)
 	}
 	p.received, p.covered = 0, false
+	p.hasOtherSpaces, p.restricted = !slices.Equal(p.restricted, t.restricted), t.restricted
 	s.wakeSupervisor()
 	return true
 }
@@ -252,8 +258,10 @@ func wrapConnectionError(err error) error {
 }
 
 // exchangeCards exchanges cards with a peer, records the addresses and devices that the peer's card lists, and returns that card.
-// inactive tells the peer that its user is inactive. It must finish within cardTimeout.
-func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.Identity, inactive bool) (peerCard, error) {
+// inactive tells the peer that its user is inactive, and offer lists restricted spaces. It must finish within cardTimeout.
+func (s *Syncer) exchangeCards(
+	ctx context.Context, framed *frameConn, to enrol.Identity, inactive bool, offer []record.Space,
+) (peerCard, error) {
 	stop := context.AfterFunc(ctx, func() { _ = framed.Close() })
 	defer stop()
 	if err := framed.conn.SetDeadline(time.Now().Add(cardTimeout)); err != nil {
@@ -263,7 +271,7 @@ func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.
 	if err != nil {
 		return peerCard{}, err
 	}
-	mine.Inactive = inactive
+	mine.Inactive, mine.Restricted = inactive, offer
 	first := s.cardExchange().abbreviateCard(to.Device, mine)
 	if err := framed.writeCard(first); err != nil {
 		return peerCard{}, err
