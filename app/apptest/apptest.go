@@ -38,6 +38,8 @@ type App struct {
 	*program.Program
 	// Clock is the device's wall clock. Devices that join a site share the clock of its founder.
 	Clock *Clock
+	// Folder is the device's data folder.
+	Folder string
 
 	handler  http.Handler
 	joinable bool
@@ -115,7 +117,7 @@ func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	if err != nil {
 		t.Fatal(err)
 	}
-	app := &App{Program: p, Clock: clock, handler: p.Handler()}
+	app := &App{Program: p, Clock: clock, Folder: folder, handler: p.Handler()}
 	t.Cleanup(func() { app.Stop(t) })
 	return app
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/gob"
+	"errors"
 	"io"
 	"os"
 	"slices"
@@ -17,6 +18,9 @@ import (
 	"holdfast/backend/engine/store"
 	"holdfast/backend/service/metrics"
 )
+
+// FileName is the name of the cache file in a data folder.
+const FileName = "figures"
 
 // cipher returns the cipher for the cache file. In an unencrypted data folder its key is publicly known, and it only serves as a
 // checksum.
@@ -69,6 +73,41 @@ func (c *Cache) write(file io.Writer) error {
 	return nil
 }
 
+// chunkReader returns a function that decrypts and decompresses the next chunk of a cache file. It returns io.EOF after the last one.
+func (c *Cache) chunkReader(file io.Reader) func() ([]byte, error) {
+	chunks := gob.NewDecoder(file)
+	var previousNonce []byte
+	return func() (raw []byte, err error) {
+		if err := chunks.Decode(&raw); err != nil {
+			return nil, err
+		}
+		if len(raw) < chacha20poly1305.NonceSizeX {
+			return nil, io.ErrUnexpectedEOF
+		}
+		nonce := raw[:chacha20poly1305.NonceSizeX]
+		if raw, err = c.cipher().Open(nil, nonce, raw[len(nonce):], previousNonce); err != nil {
+			return nil, err
+		}
+		previousNonce = nonce
+		return s2.Decode(nil, raw)
+	}
+}
+
+// Decode returns the plain chunks of a cache file, one after the other, so that its content can be searched. key is the data folder's.
+func Decode(file, key []byte) (plain []byte, err error) {
+	next := (&Cache{Config: Config{Key: key}}).chunkReader(bytes.NewReader(file))
+	for {
+		chunk, err := next()
+		if errors.Is(err, io.EOF) {
+			return plain, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		plain = append(plain, chunk...)
+	}
+}
+
 // load reads the cache file. The cache starts empty if the file is missing, damaged or encrypted with another key.
 func (c *Cache) load() {
 	c.reset(snapshot{})
@@ -77,19 +116,9 @@ func (c *Cache) load() {
 		return
 	}
 	defer file.Close()
-	chunks := gob.NewDecoder(file)
-	var previousNonce []byte
+	read := c.chunkReader(file)
 	next := func(chunk any) bool {
-		var raw []byte
-		if chunks.Decode(&raw) != nil || len(raw) < chacha20poly1305.NonceSizeX {
-			return false
-		}
-		nonce := raw[:chacha20poly1305.NonceSizeX]
-		raw, err := c.cipher().Open(nil, nonce, raw[len(nonce):], previousNonce)
-		if err == nil {
-			raw, err = s2.Decode(nil, raw)
-		}
-		previousNonce = nonce
+		raw, err := read()
 		return err == nil && gob.NewDecoder(bytes.NewReader(raw)).Decode(chunk) == nil
 	}
 	var head fileHeader

@@ -7,7 +7,7 @@ import (
 	"holdfast/app/metriccache"
 )
 
-const metricCacheFile = "figures"
+const metricCacheFile = metriccache.FileName
 
 // newMetricCache returns the cache of report data, which is saved in the data folder and is valid while metricCacheKey stays the same.
 func (s *site) newMetricCache() *metriccache.Cache {

@@ -107,7 +107,7 @@ func (s *Selection) allowed(spaces []record.Space) []record.Space {
 		}
 		isAllowed, isKnown := s.decided[space]
 		if !isKnown {
-			isAllowed = space.Site() != "" && space == record.RestrictedSpace(space.Site(), space.Team()) && s.mayShare(space)
+			isAllowed = space == record.RestrictedSpace(space.Site(), space.Team()) && s.mayShare(space)
 			s.decided[space] = isAllowed
 		}
 		return !isAllowed
