@@ -17,7 +17,9 @@ func TestARestrictedSpaceReachesOnlyTheDevicesOfMembers(t *testing.T) {
 	holds := func(a *apptest.App) bool { return a.Store().Frontier(space).Commit > 0 }
 
 	ben.GoOffline(t)
-	id := ben.Create(t, "incident", apptest.Fields{"title": "Dismissal", record.FieldRestrictedTo: team})
+	id := ben.Create(t, "incident", apptest.Fields{
+		"title": "Dismissal", "channel": "phone", "caller": ben.Actor().Person.String(), record.FieldRestrictedTo: team,
+	})
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
 	cem.CatchUpWith(t, ana)
