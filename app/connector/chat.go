@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/service/automation"
 )
 
@@ -68,7 +69,8 @@ func (j *job) runChannel(ctx context.Context) error {
 
 // sendToChannel sends one queued test message, or a rule's post about the record about, through the job's notification channel and records
 // the result. A refused post is retried later, after waiting here as long as the provider asks; a failed test message is not. A post about
-// a missing or archived record is dropped. It only returns an error if the other deliveries should wait as well.
+// a missing or archived record is dropped, and one about a restricted record gives only its number. It only returns an error if the
+// other deliveries should wait as well.
 func (j *job) sendToChannel(ctx context.Context, secret string, delivery, about *record.State) error {
 	c, deliveries, topic := channel.ConfigOf(j.connection), []*record.State{delivery}, delivery.Shown(connection.FieldTopic).AsText()
 	var message channel.Message
@@ -79,6 +81,9 @@ func (j *job) sendToChannel(ctx context.Context, secret string, delivery, about 
 		message = channel.TestMessage(c, delivery.ID, strings.TrimPrefix(topic, channel.TestTopic), author)
 	case about == nil || about.Archived:
 		return j.recordAttempt(ctx, deliveries, connection.Dropped, nil, time.Time{})
+	case about.RestrictedTo() != record.ID{}:
+		text := j.desk.Locale().Text(integrationservice.RestrictedTitle)
+		message = channel.Message{ID: delivery.ID, Title: about.Text(trait.FieldNumber), Text: text}
 	default:
 		text := automation.ExpandPlaceholders(template, j.desk.Automation().Placeholders(about))
 		message = channel.Message{ID: delivery.ID, Title: about.Text(trait.FieldNumber), Text: text}

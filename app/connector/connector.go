@@ -91,6 +91,7 @@ func (c *Connector) runAsLeader(ctx context.Context) {
 		c.issueReports,
 		c.whenChanged(c.applyAccessRules, governance.KindGrant, governance.KindCampaign, identity.Person),
 		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
+		c.whenChanged(c.unassignOutsiders, identity.Person, identity.Team),
 		c.whenChanged(c.recordControlResults, governance.KindControl, governance.KindEvidence),
 	} {
 		running.Go(func() { c.repeat(ctx, task) })

@@ -119,7 +119,8 @@ func (b *deliveryBatch) addCommit(commit *store.Commit) {
 			continue
 		}
 		for _, hook := range connections {
-			if hook.Kind == connection.KindWebhook && integrationservice.IsSubscribed(b.desk, hook, state.Kind) {
+			if hook.Kind == connection.KindWebhook && integrationservice.IsSubscribed(b.desk, hook, state.Kind) &&
+				integrationservice.MayReport(hook, state) {
 				b.addDelivery(
 					hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{},
 					webhookPayload(state, edit, &outcome),
@@ -150,16 +151,22 @@ func (b *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 	}
 }
 
-// mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else its team's, its site's, or the
-// oldest. It returns nil if there is none.
+// mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else one that restricts to its
+// team, its team's, its site's, or the oldest. Mailboxes that restrict to another team come last, because replies arrive there. It returns
+// nil if there is none.
 func (b *deliveryBatch) mailboxFor(about *record.State, connections []*record.State) *record.State {
 	first := cmp.Or(b.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
+	isGeneral := func(one *record.State) bool { return one.Ref(connection.FieldRestrictTo) == record.ID{} }
 	for _, fits := range []func(*record.State) bool{
 		func(one *record.State) bool { return first != nil && first.Ref(connection.FieldConnection) == one.ID },
 		func(one *record.State) bool {
+			return !isGeneral(one) && one.Ref(connection.FieldRestrictTo) == about.RestrictedTo()
+		},
+		func(one *record.State) bool {
 			return one.Ref(trait.FieldTeam) != (record.ID{}) && one.Ref(trait.FieldTeam) == about.Ref(trait.FieldTeam)
 		},
-		func(one *record.State) bool { return b.SiteFor(b.records, one) == about.Space.Site() },
+		func(one *record.State) bool { return isGeneral(one) && b.SiteFor(b.records, one) == about.Space.Site() },
+		isGeneral,
 		func(*record.State) bool { return true },
 	} {
 		if at := slices.IndexFunc(connections, func(one *record.State) bool {

@@ -129,7 +129,7 @@ func (s *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pen
 
 // dueEnvelopes groups notices into the mails that are due, oldest first, one for each person and record. A mail that pages someone is due
 // at once, and the others after batchDelay. An agent gets routine mail about a record at most once per agentMailInterval, and as one digest
-// if at least digestRecordsMin records are due. It also drops the expired entries of s.lastMail.
+// if at least digestRecordsMin unrestricted records are due. It also drops the expired entries of s.lastMail.
 func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	now := s.Services.Now()
 	maps.DeleteFunc(s.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
@@ -147,7 +147,10 @@ func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 		case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notification.IsForRequester(notice.Occasion) }),
 			!s.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport, e[0].Occasion == notification.Status:
 			due = append(due, e)
-		case s.lastMail[key].IsZero():
+		case !s.lastMail[key].IsZero():
+		case e[0].about.RestrictedTo() != record.ID{}: // a reply to a digest, or its bounce, would quote it in an unrestricted record
+			due = append(due, e)
+		default:
 			routine[key[0]] = append(routine[key[0]], e)
 		}
 	}

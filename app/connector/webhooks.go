@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
 // webhookEvent is the body of a webhook call. It contains no text that people typed, so erased content never remains in a delivery.
@@ -77,12 +78,19 @@ func (j *job) runWebhook(ctx context.Context) error {
 	return err
 }
 
-// sendWebhook sends one delivery and records the result, scheduling a retry if the endpoint rejects it. It only returns an error if the
-// other deliveries should wait as well.
+// sendWebhook sends one delivery and records the result, scheduling a retry if the endpoint rejects it. It drops the delivery if its
+// record has since been restricted. It only returns an error if the other deliveries should wait as well.
 func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *record.State) error {
 	graceCtx, cancel := remote.WithShutdownGrace(ctx)
 	defer cancel()
-	deliveries := []*record.State{delivery}
+	deliveries, records := []*record.State{delivery}, j.desk.Records()
+	about, settings := records.Get(delivery.Ref(connection.FieldAbout)), records.Get(j.connection.ID)
+	if records.Err() != nil {
+		return records.Err()
+	}
+	if about != nil && !integrationservice.MayReport(cmp.Or(settings, j.connection), about) {
+		return j.recordAttempt(ctx, deliveries, connection.Dropped, nil, time.Time{})
+	}
 	response, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTopic)), j.Services.Now())
 	if callErr == nil {
 		return cmp.Or(j.recordAttempt(ctx, deliveries, connection.Sent, response, time.Time{}), j.reportSuccess(ctx, nil))

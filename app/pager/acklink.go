@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/outbound"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/paging"
 )
 
@@ -83,9 +83,10 @@ func (p *Pager) answerLink(r *http.Request, isConfirmed bool) ackResponse {
 			text:    i18n.T("pager.linkInvalid", "The link is incomplete or has expired. Acknowledge the page in Holdfast or by replying."),
 		}
 	}
+	locale := p.desk.LocaleFor(records.Get(sent.Person))
 	response := ackResponse{
-		status: http.StatusOK, locale: p.desk.LocaleFor(records.Get(sent.Person)),
-		heading: strings.TrimSpace(p.desk.NumberOf(incident) + " " + incident.Text(trait.FieldTitle)),
+		status: http.StatusOK, locale: locale,
+		heading: strings.TrimSpace(p.desk.NumberOf(incident) + " " + integrationservice.PageTitle(incident, locale)),
 	}
 	isOpen, err := p.isPaged(records, incident, sent.Person), records.Err()
 	if isOpen && isConfirmed {

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
+	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -38,6 +39,9 @@ func (v *visit) newListRow(state *record.State) listRow {
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		row.Caller = v.services.Desk.NameOf(requester)
+	}
+	if !v.mayRead(state) && !v.followsDirectly(state) { // the title of somebody else's case, into which the visitor's was merged
+		row.Title = v.Localize(integrationservice.RestrictedTitle)
 	}
 	return row
 }
@@ -78,6 +82,7 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 		}
 		request.Only = append(request.Only, targets...)
 	}
+	request.Only = v.withoutHidden(table, request.Only)
 	for _, phase := range phases {
 		request.Filters[query.FacetPhase] = append(request.Filters[query.FacetPhase], string(phase))
 	}
@@ -86,11 +91,26 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 		return nil, false, err
 	}
 	for _, row := range page.Rows {
-		if state := v.records.Get(row.ID); state != nil {
+		if state := v.records.Get(row.ID); state != nil && (v.mayRead(state) || v.follows(state)) { // the list may lag behind
 			lines = append(lines, v.newListRow(state))
 		}
 	}
 	return lines, offset+pageSize < page.Total, nil
+}
+
+// withoutHidden removes from tickets, in place, the restricted ones that the visitor does not follow, so that no page counts them.
+func (v *visit) withoutHidden(table *query.Table, tickets []record.ID) []record.ID {
+	teams := slices.DeleteFunc(table.Keys(record.FieldRestrictedTo), func(key string) bool { return key == query.None })
+	if len(teams) == 0 {
+		return tickets
+	}
+	restricted := map[record.ID]bool{}
+	for _, id := range table.Matching(map[string][]string{record.FieldRestrictedTo: teams}) {
+		restricted[id] = true
+	}
+	return slices.DeleteFunc(tickets, func(id record.ID) bool {
+		return restricted[id] && (v.records.Get(id) == nil || !v.follows(v.records.Get(id)))
+	})
 }
 
 // homePage shows the visitor's pending approvals and their newest unclosed tickets, up to pageSize. Members also see the current outages.

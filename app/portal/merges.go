@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -35,10 +36,16 @@ func (v *visit) visibleThreads(page *record.State) (threads []thread) {
 		}
 		since[member.ID] = 0
 		for _, target := range ticketservice.MergeTargets(v.records, member) {
+			if !desk.KeepsRestriction(target.Ticket, member) && !v.mayRead(target.Ticket) { // it was restricted after the merge
+				break
+			}
 			if earlier, known := since[target.Ticket.ID]; !known || target.Since < earlier {
 				since[target.Ticket.ID] = target.Since
 			}
 		}
+	}
+	if _, reads := since[page.ID]; !reads {
+		return nil
 	}
 	for _, member := range family {
 		if from, reads := since[member.ID]; reads {
@@ -64,9 +71,18 @@ func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
 		(t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
 }
 
-// followsDirectly reports whether the visitor takes part in a ticket, or a colleague requested it.
+// followsDirectly reports whether the visitor takes part in a ticket, or a colleague requested it. Outside a restricted ticket's team, only
+// its requester follows it.
 func (v *visit) followsDirectly(state *record.State) bool {
+	if !v.mayRead(state) {
+		return state.Ref(trait.FieldCaller) == v.person.ID
+	}
 	return ticketservice.IsParticipant(state, v.person.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
+}
+
+// mayRead reports whether a record is unrestricted or the visitor belongs to its team, according to committed data.
+func (v *visit) mayRead(state *record.State) bool {
+	return identity.MayRead(v.node.Services.Desk.Store(), v.person.ID, state)
 }
 
 // follows reports whether the visitor follows a ticket, directly or through a merge.

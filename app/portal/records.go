@@ -68,6 +68,9 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	}
 	threads := v.visibleThreads(state)
 	asked := s.Asked != nil || slices.ContainsFunc(approval.VotesOn(state), func(vote approval.Vote) bool { return vote.By == v.person.ID })
+	if !v.mayRead(state) {
+		asked, s.Asked = false, nil
+	}
 	if asked && (len(threads) == 0 || threads[0].since != 0) {
 		s.Messages = []message{v.description(state)}
 	}

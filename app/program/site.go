@@ -276,7 +276,7 @@ func (s *site) prepareJobs(context.Context) error {
 		Site:           func() string { return s.actor().Site },
 		ConnectedNodes: func() []record.DeviceID { return s.cluster.ConnectedNodes() },
 	}
-	jobs := []scheduler.Job{scheduler.TimedTransitions(), s.alertRefreshJob()}
+	jobs := []scheduler.Job{scheduler.TimedTransitions(), scheduler.RestrictedKinds(), s.alertRefreshJob()}
 	for _, module := range itsm.Areas() {
 		jobs = append(jobs, module.Jobs...)
 	}

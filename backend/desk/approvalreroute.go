@@ -22,7 +22,7 @@ const (
 )
 
 // RerouteEdits returns the system edits that pass the pending approvals of inactive people on to others, and that route approvals
-// without an approver once somebody is eligible.
+// without an approver once somebody is eligible. They also report approvals that wait for people outside a restricted record's team.
 func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 	var drafts []record.Draft
 	records := d.CommittedRecords()
@@ -34,6 +34,8 @@ func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 		for _, state := range records.Find(kind, map[string][]string{trait.FieldStatus: states}) {
 			if m, needed := d.Decider().reroute(d.store, state); needed {
 				drafts = append(drafts, SystemDraft(state.Space, ActionReroute, []record.Mutation{m}))
+			} else {
+				drafts = append(drafts, d.reportOutsiders(d.store, state)...)
 			}
 		}
 	}
@@ -176,6 +178,9 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	}
 	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.IsActive(person) {
 		return refuse(fault.Invalid, i18n.T("desk.approverInactive", "The new approver must be an active person."))
+	}
+	if !identity.MayRead(r, to, state) {
+		return refuse(fault.Invalid, i18n.T("desk.approverNotMember", "The record is restricted to a team. Choose a member of that team."))
 	}
 	if round.IsOwnRequest(to) {
 		return refuse(fault.Invalid, i18n.T("desk.approverIsRequester", "Nobody can approve their own request. Choose another person."))

@@ -154,7 +154,7 @@ func New(c Config) (*Desk, error) {
 	if c.Tables == nil {
 		c.Tables = func() *query.Tables { return nil }
 	}
-	modules := append([]Module{BuiltIn()}, c.Modules...)
+	modules := append([]Module{BuiltIn(), defaultRestrictionModule()}, c.Modules...)
 	machines, err := machinesOf(modules)
 	if err != nil {
 		return nil, err
@@ -385,6 +385,10 @@ func (d *Desk) PrepareMutations(
 	if err := d.validator().checkMutations(state, mutations); err != nil {
 		return nil, err
 	}
+	mutations, err := d.withDefaultRestriction(state, mutations)
+	if err != nil {
+		return nil, err
+	}
 	if err := d.Permissions().checkAssignee(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
@@ -394,7 +398,7 @@ func (d *Desk) PrepareMutations(
 	if missing := d.Transitions().TransitionProblem(state, mutations, action == ActionUndo); !missing.IsZero() {
 		return nil, fault.New(workflow.FieldMissing, "desk.Change", missing)
 	}
-	mutations, err := d.derivation().withPriority(state, mutations)
+	mutations, err = d.derivation().withPriority(state, mutations)
 	if err != nil {
 		return nil, err
 	}

@@ -157,11 +157,12 @@ func setsField(m *record.Mutation, field string) bool {
 	return m.Field == field || slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
 }
 
-// checkAssignee refuses to assign a record to an inactive person, in whose queue nobody would see it. An existing assignment may stay.
+// checkAssignee refuses to assign a record to an inactive person, in whose queue nobody would see it, or to one who may not read it. An
+// existing assignment may stay.
 func (d Permissions) checkAssignee(state *record.State, mutations []record.Mutation) error {
 	assignee := ValuesSetBy(mutations)[state.ID][trait.FieldAssignee].AsRef()
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) || !d.IsInactive(assignee) {
-		return nil
+		return d.checkAssigneeIsMember(state, mutations)
 	}
 	return fault.New(fault.Invalid, "desk.Change", i18n.T("desk.assigneeInactive", "The assignee is inactive. Choose an active person."))
 }

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"maps"
 	"slices"
 
 	"holdfast/backend/core/fault"
@@ -59,4 +60,129 @@ func (d *Desk) restrictionTeam(r record.Reader, name string) (record.ID, error) 
 		))
 	}
 	return teams[0], nil
+}
+
+// defaultRestrictionModule returns the rules that apply default restrictions to existing records, and that keep assignees and approvers
+// within a restricted record's team.
+func defaultRestrictionModule() Module {
+	return Module{
+		Guards:  []Guard{{Stage: WholeEdit, Check: guardDefaultRestrictions}},
+		Effects: []Effect{{Stage: BeforeDerivedFields, Derive: deriveDefaultRestriction}},
+		Jobs:    []Job{outsideAssigneeJob(), outsideApproversJob()},
+		Actions: map[string]SystemAction{
+			actionRestrictKind: {IsObsolete: func(c *ProposalContext) (bool, error) {
+				return c.State == nil || c.State.RestrictedTo() != record.ID{} || c.Desk.restrictions().Kinds[c.State.Kind] == "", nil
+			}},
+			actionUnassignOutsider: {IsObsolete: func(c *ProposalContext) (bool, error) {
+				return c.State == nil || !c.Desk.hasOutsideAssignee(c.Reader, c.State), nil
+			}},
+			actionReportApprovers: {IsObsolete: func(c *ProposalContext) (bool, error) {
+				return c.State == nil || isSuperseded(c.State, c.Edit), nil
+			}},
+		},
+	}
+}
+
+// defaultAfterEdit returns the team to which an edit restricts a record by default, for example by choosing a category, or zero. before
+// is nil for a new record. Only changed values count, so that a restriction which a member has lifted does not come back.
+func (d *Desk) defaultAfterEdit(r record.Reader, kind string, before *record.State, edited map[string]record.Value) (record.ID, error) {
+	if edited[record.FieldRestrictedTo].AsRef() != (record.ID{}) || before != nil && before.RestrictedTo() != (record.ID{}) {
+		return record.ID{}, nil
+	}
+	if before != nil {
+		edited = maps.Clone(edited)
+		maps.DeleteFunc(edited, func(field string, value record.Value) bool { return before.Shown(field).Equal(value) })
+	}
+	return d.DefaultRestriction(r, kind, edited)
+}
+
+// withDefaultRestriction adds to an edit of a record the restriction that its new values call for, so that it applies offline too.
+func (d *Desk) withDefaultRestriction(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
+	if d.RulesOf(state.Kind).DefaultRestriction == nil {
+		return mutations, nil
+	}
+	team, err := d.defaultAfterEdit(d.Views(), state.Kind, state, ValuesSetBy(mutations)[state.ID])
+	if team == (record.ID{}) {
+		return mutations, err
+	}
+	return append(mutations, state.SetMutation(record.FieldRestrictedTo, record.Ref(team))), nil
+}
+
+// deriveDefaultRestriction applies the default restriction that an edit lacks, because its device has an earlier release or configuration,
+// or because it is an import.
+func deriveDefaultRestriction(c *EffectContext) []record.Mutation {
+	before, err := c.Reader.Committed(c.State.ID)
+	if err != nil || c.State.RestrictedTo() != (record.ID{}) || c.State.IsPlaceholder() {
+		return nil
+	}
+	team, _ := c.Desk.defaultAfterEdit(c.Reader, c.State.Kind, before, c.Edited) // guardDefaultRestrictions reports an unknown team
+	if team == (record.ID{}) {
+		return nil
+	}
+	return []record.Mutation{c.State.SetMutation(record.FieldRestrictedTo, record.Ref(team))}
+}
+
+// guardDefaultRestrictions refuses an edit whose default restriction names an unknown team, and one that lifts or changes the restriction
+// of a record whose whole kind is restricted.
+func guardDefaultRestrictions(c *GuardContext) (*record.Reason, error) {
+	if all := c.Desk.restrictions(); len(all.Kinds)+len(all.Forms)+len(all.Categories) == 0 {
+		return nil, nil
+	}
+	values := ValuesSetBy(c.Mutations)
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		edited, isFirst := values[m.Record]
+		if !isFirst {
+			continue
+		}
+		delete(values, m.Record)
+		before, err := c.Reader.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		kind := m.Kind
+		if before != nil {
+			kind = before.Kind
+		}
+		if _, err := c.Desk.defaultAfterEdit(c.Reader, kind, before, edited); fault.Is(err, RestrictionTeamUnknown) {
+			return refusalFor(RestrictionTeamUnknown, fault.MessageOf(err)), nil
+		}
+		if team, isSet := edited[record.FieldRestrictedTo]; isSet && before != nil && c.Desk.leavesKindRestriction(c.Reader, before, team) {
+			return Forbidden(i18n.T(
+				"desk.kindIsRestricted",
+				"The configuration restricts all records of this type to one team. Ask an administrator to change the default restrictions.",
+			)), nil
+		}
+	}
+	return nil, nil
+}
+
+// leavesKindRestriction reports whether a record's whole kind is restricted and a new value of its restriction names another team, or none.
+func (d *Desk) leavesKindRestriction(r record.Reader, state *record.State, team record.Value) bool {
+	name := d.restrictions().Kinds[state.Kind]
+	if name == "" || team.AsRef() == state.RestrictedTo() {
+		return false
+	}
+	configured, err := d.restrictionTeam(r, name)
+	return err != nil || configured != team.AsRef()
+}
+
+// actionRestrictKind is the action of the system edits that restrict the existing records of a kind.
+const actionRestrictKind = "restrict_kind"
+
+// RestrictedKinds returns the team for each kind that the configuration restricts as a whole. A kind whose team cannot be found is left
+// out; whoever saves one of its records is told so.
+func (d *Desk) RestrictedKinds() map[string]record.ID {
+	teams := map[string]record.ID{}
+	for kind, name := range d.restrictions().Kinds {
+		if team, err := d.restrictionTeam(d.store, name); err == nil {
+			teams[kind] = team
+		}
+	}
+	return teams
+}
+
+// KindRestrictionEdit returns the system edit that restricts an existing record because its whole kind is restricted to team.
+func KindRestrictionEdit(state *record.State, team record.ID) record.Draft {
+	return SystemDraft(state.Space, actionRestrictKind, []record.Mutation{state.SetMutation(record.FieldRestrictedTo, record.Ref(team))})
 }

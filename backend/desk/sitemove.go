@@ -212,7 +212,7 @@ func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
 
 // WasMovedTo reports whether a ticket was moved to the site of a space.
 func WasMovedTo(old *record.State, space record.Space) bool {
-	return old != nil && space == record.SiteSpace(sitemove.MovedTo(old))
+	return old != nil && sitemove.MovedTo(old) != "" && space.Site() == sitemove.MovedTo(old)
 }
 
 // arrivesBeforeMove reports whether a ticket's arrival is up for decision while the edit that moved it is still tentative. That happens

@@ -12,6 +12,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -149,6 +150,12 @@ func (s routes) addMinute(ctx context.Context, in *minuteInput) (*api.Body[api.R
 	_, about, err := s.loadChange(ctx, op, in.Body.Change)
 	if err != nil {
 		return nil, err
+	}
+	if !desk.KeepsRestriction(about, cab) {
+		return nil, fault.New(fault.Invalid, op, i18n.T(
+			"change.minuteRestricted",
+			"This change is restricted, but the minutes are not. Write a note on the change, or restrict the meeting to the same team.",
+		))
 	}
 	if _, err := v.Desk.Link(ctx, v.Actor, cab.ID, link.RelatesTo, about.ID); err != nil {
 		return nil, err

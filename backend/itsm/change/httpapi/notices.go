@@ -109,7 +109,7 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 }
 
 // noticeRecipients returns the people to notify of a change: its watchers, and the users, owners and deputies of the impacted assets and
-// services. The actor and inactive people are left out.
+// services. The actor, inactive people and those who may not read the change are left out.
 func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, error) {
 	ids := state.Refs(trait.FieldWatchers)
 	for _, id := range impactedRecords(v, state) {
@@ -135,7 +135,7 @@ func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, er
 		if err != nil {
 			return nil, err
 		}
-		if person != nil && identity.IsActive(person) {
+		if person != nil && identity.IsActive(person) && identity.MayRead(v.Desk.Views(), id, state) {
 			affected = append(affected, person)
 		}
 	}

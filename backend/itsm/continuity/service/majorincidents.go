@@ -118,13 +118,13 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return tickets, nil
 }
 
-// requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident.
+// requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident that keeps its restriction.
 func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
 	tickets, err := MajorTickets(d, state)
 	if err != nil {
 		return nil, err
 	}
-	for _, related := range tickets {
+	for _, related := range d.CascadeTargets(actor.Person, state, tickets) {
 		if !d.IsActive(related) {
 			continue
 		}

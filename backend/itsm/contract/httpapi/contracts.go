@@ -180,7 +180,7 @@ func linkedContract(v *api.Services, state *record.State, linkType string) (*rec
 var renewalFields = []string{
 	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice,
 	contract.FieldNoticeUnit, contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
-	contract.FieldCurrency,
+	contract.FieldCurrency, record.FieldRestrictedTo,
 }
 
 // renewContract creates the contract for the next term, copying renewalFields, tags and covered records, and links it as the renewal.

@@ -42,7 +42,9 @@ const (
 	FieldFilter         = "search_filter"
 	FieldApplyUpdates   = "applies" // if false, a directory sync is a dry run
 	FieldMaxLeavers     = "leavers_allowed"
-	FieldKinds          = "hook_kinds" // empty means tickets
+	FieldKinds          = "hook_kinds"          // empty means tickets
+	FieldHookTeams      = "hook_teams"          // the teams whose restricted records a webhook reports too
+	FieldRestrictTo     = "restrict_tickets_to" // the team to which a mailbox restricts its mail and new tickets
 	FieldColour         = "house_colour"
 	FieldDomains        = "house_domains"
 	FieldNoLinks        = "no_mail_links"
@@ -92,6 +94,7 @@ func Kinds() []record.Kind {
 			{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(Microsoft)},
 			{Name: FieldFolder, Label: "Folder", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
+			{Name: FieldRestrictTo, Label: "Restrict tickets to", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
 			{Name: FieldMachineSenders, Label: "Automated senders that may create tickets", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldNoSurveys, Label: "Disable satisfaction surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
@@ -108,6 +111,7 @@ func Kinds() []record.Kind {
 		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldKinds, Label: "Record types", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldHookTeams, Label: "Include records restricted to", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
 		}),
 		connectionKind(KindPortal, "Portal", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText},

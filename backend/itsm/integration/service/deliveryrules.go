@@ -29,6 +29,12 @@ func IsSubscribed(d *desk.Desk, hook *record.State, kindName string) bool {
 		known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
 }
 
+// MayReport reports whether a webhook may be told about a record: it is unrestricted, or the webhook lists its team.
+func MayReport(hook, state *record.State) bool {
+	team := state.RestrictedTo()
+	return !state.IsPlaceholder() && (team == record.ID{} || slices.Contains(hook.Refs(connection.FieldHookTeams), team))
+}
+
 // ShouldMail reports whether a notice about a record is sent by mail. The recipient must have an address and want that type of notice. No
 // receipt is sent if the mail that opened the ticket is marked as wanting none, and only agents are mailed about mentions and about
 // entries that arrived by mail, which the external participants already have.

@@ -66,7 +66,7 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID),
 		connection.FieldSender:    record.Text(a.From.Email),
 		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome),
-		connection.FieldNoReceipt: record.Flag(a.NoReceipt),
+		connection.FieldNoReceipt: record.Flag(a.NoReceipt), record.FieldRestrictedTo: record.Ref(drafts[0].Space.Team()),
 	}}
 	if outcome != connection.SetAside {
 		mailRecord.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
@@ -89,14 +89,14 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 // The rest becomes a reply, a rating or, if automatic or internal, a note, and an agent's verified internal answer to a page assigns them
 // an unassigned ticket.
 func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
-	t := r.findThread()
+	t := r.withinRestriction(r.findThread())
 	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
 		return strings.EqualFold(one, r.From.Email)
 	})
 	recorded := t.about != nil && slices.ContainsFunc(r.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
 	case r.isLoop(), recorded, t.about == nil && r.Reaction && !machine:
-		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(r.Site)}}
+		return connection.SetAside, []record.Draft{{Space: record.RestrictedSpace(r.Site, r.restrictionFor(cmp.Or(t.about, t.related)))}}
 	case t.about == nil:
 		return connection.Opened, r.newTicketDrafts(t.related)
 	case r.Automatic:
@@ -228,7 +228,7 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	c := desk.Creation{Kind: ticket.Incident, Site: r.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
 		trait.FieldCaller: record.Ref(r.personID(requester)), ticket.FieldChannel: record.Text("email"),
-		trait.FieldTeam: r.Mailbox.Shown(trait.FieldTeam),
+		trait.FieldTeam: r.Mailbox.Shown(trait.FieldTeam), record.FieldRestrictedTo: record.Ref(r.restrictionFor(related)),
 	}}
 	linked := map[record.ID]bool{}
 	for _, one := range append(r.ticketsOfCopies(), related) {

@@ -48,12 +48,13 @@ func (r *mailRouter) copiesOf(messageID string) []*record.State {
 }
 
 // cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or the same
-// team and site. It is also true if that mailbox is unknown.
+// team, site and restriction. It is also true if that mailbox is unknown.
 func (r *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
 	other := r.records.Get(mailRecord.Ref(connection.FieldConnection))
 	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), r.Mailbox.Text(identity.FieldEmail)) ||
 		other.Ref(trait.FieldTeam) == r.Mailbox.Ref(trait.FieldTeam) &&
-			other.Ref(connection.FieldSite) == r.Mailbox.Ref(connection.FieldSite)
+			other.Ref(connection.FieldSite) == r.Mailbox.Ref(connection.FieldSite) &&
+			other.Ref(connection.FieldRestrictTo) == r.Mailbox.Ref(connection.FieldRestrictTo)
 }
 
 // handledByOtherMailbox reports whether an incoming mail continues a conversation of another team's active mailbox and is addressed to

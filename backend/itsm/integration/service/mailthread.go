@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
@@ -60,8 +61,12 @@ func (r *mailRouter) findThread() thread {
 	return thread{related: named.about}
 }
 
-// mayWriteOn reports whether a person is an agent, or the requester or a watcher of a ticket or of one that was merged into it.
+// mayWriteOn reports whether a person is an agent, or the requester or a watcher of a ticket or of one that was merged into it. Outside a
+// restricted ticket's team, only requesters may.
 func (r *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
+	if !identity.MayRead(r.records.Reader(), person, state) {
+		return ticketservice.IsRequester(r.records, state, person)
+	}
 	return r.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(r.records, state), func(one *record.State) bool {
 		return ticketservice.IsParticipant(one, person)
 	})

@@ -49,7 +49,7 @@ func pageCandidate(records *desk.RecordCache, page paging.Page, routes []channel
 	c := outbound.Candidate{
 		Alert: notice.AlertID(), Ticket: incident.ID, Person: person.ID, Due: page.Due, IsPage: true, IsTentative: !page.Recorded,
 		Changed: incident.Changed.At.Time(), Language: locale.Tag(),
-		Title: "P" + incident.Text(trait.FieldPriority) + " " + records.Desk().NumberOf(incident) + ": " + incident.Text(trait.FieldTitle),
+		Title: "P" + incident.Text(trait.FieldPriority) + " " + records.Desk().NumberOf(incident) + ": " + PageTitle(incident, locale),
 		Text:  locale.Text(pageText(person, records.Get(page.EscalatedFrom))),
 	}
 	for _, route := range routes {
@@ -60,6 +60,17 @@ func pageCandidate(records *desk.RecordCache, page paging.Page, routes []channel
 		})
 	}
 	return c
+}
+
+// RestrictedTitle replaces the title of a restricted record in messages that pass through a provider or appear in a chat room.
+var RestrictedTitle = i18n.T("integration.restrictedRecord", "Restricted record")
+
+// PageTitle returns an incident's title for a notification channel, or RestrictedTitle.
+func PageTitle(incident *record.State, locale i18n.Locale) string {
+	if incident.RestrictedTo() != (record.ID{}) {
+		return locale.Text(RestrictedTitle)
+	}
+	return incident.Text(trait.FieldTitle)
 }
 
 // pageText tells a person why they are paged. It names them for a chat room, where everybody reads the page. escalatedFrom is the person

@@ -109,7 +109,7 @@ func ChannelsSentThrough(records *desk.RecordCache, majorIncident *record.State)
 
 // UpdateCandidates returns the recent major incident updates for the active channels that carry them, oldest first. Each goes to a
 // channel's chat room or default recipient, under the time at which it was written. A channel gets no update from before it was set to
-// carry them. Read errors are kept for records.Err.
+// carry them, and none of a restricted incident. Read errors are kept for records.Err.
 func UpdateCandidates(records *desk.RecordCache, active []channel.Config, now time.Time) (all []outbound.Candidate) {
 	carrying := UpdateChannels(active)
 	if len(carrying) == 0 {
@@ -117,6 +117,9 @@ func UpdateCandidates(records *desk.RecordCache, active []channel.Config, now ti
 	}
 	locale := records.Desk().Locale()
 	for _, u := range recentUpdates(records, now) {
+		if u.major.RestrictedTo() != (record.ID{}) || u.incident.RestrictedTo() != (record.ID{}) || u.incident.IsPlaceholder() {
+			continue
+		}
 		at := u.When().Time()
 		c := outbound.Candidate{
 			Alert: u.alertID(), Ticket: u.incident.ID, Due: at, IsTentative: u.isTentative(records), Changed: at, Language: locale.Tag(),

@@ -101,7 +101,9 @@ func (c *correlationPass) assignNewAlerts() error {
 			c.propose(state.Space, setHandling(state, alert.Silenced), state.SetMutation(alert.FieldSilencedBy, record.Ref(change)))
 			continue
 		}
-		group, isInformational := state.Shown(alert.FieldGroup).AsText(), state.Shown(alert.FieldSeverity).AsText() == alert.Info
+		// A restricted alert must not share an incident with others.
+		group := state.RestrictedTo().String() + state.Shown(alert.FieldGroup).AsText()
+		isInformational := state.Shown(alert.FieldSeverity).AsText() == alert.Info
 		if groups[group] == nil {
 			groups[group] = c.groupFor(state, alert.IsFiring(state) && !isInformational)
 		}

@@ -127,6 +127,7 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	if origin := c.records.Get(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
 		fields[trait.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
+	fields[record.FieldRestrictedTo] = record.Ref(first.RestrictedTo())
 	if g.storm {
 		fields[trait.FieldTitle] = record.Text(c.desk.Locale().Text(i18n.T("monitoring.alertStorm", "Alert storm")))
 		fields[trait.FieldUrgency] = record.Text(c.desk.Rulebook().Priorities.Urgencies()[0].Key)

@@ -1,10 +1,12 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/people/notification"
@@ -14,17 +16,31 @@ import (
 )
 
 // CurrentNotices returns the notifications for the people of a record that are still worth giving at now, with its open pages last. It
-// leaves out SLA warnings that have been overtaken. It includes the approval requests that tentative edits call for, and pages that are
-// not recorded yet, which have a zero Edit.
+// leaves out SLA warnings that have been overtaken, and notices for people outside a restricted record's team. It includes the approval
+// requests that tentative edits call for, and pages that are not recorded yet, which have a zero Edit.
 func CurrentNotices(s *desk.RecordCache, state *record.State, now time.Time) []notification.Notice {
 	all := slices.DeleteFunc(noticesWithMerges(s, s.Desk().Approvals().Predicted(state)), func(n notification.Notice) bool {
-		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now)
+		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n)
 	})
 	pages, _ := openPagesOf(s, state, now)
 	for i := range pages {
 		all = append(all, notification.ForPage(state, &pages[i]))
 	}
 	return all
+}
+
+// mayReceive reports whether a notice's person may learn what it says. A mail names the record about and quotes the notice's source, which
+// differs after a merge. Outside a restricted record's team, only its requester is notified, and only of what is meant for requesters.
+func mayReceive(s *desk.RecordCache, about *record.State, n *notification.Notice) bool {
+	source := about
+	if n.Source != about.ID {
+		source = cmp.Or(s.Get(n.Source), about)
+	}
+	if identity.MayRead(s.Reader(), n.Person, about) && identity.MayRead(s.Reader(), n.Person, source) {
+		return true
+	}
+	return ticket.IsTicket(about.Kind) && n.Person == about.Ref(trait.FieldCaller) && notification.IsForRequester(n.Occasion) &&
+		desk.KeepsRestriction(source, about)
 }
 
 // isWarningStale reports whether the SLA clock of a warning is no longer running, or has passed the deadline that it warns of.

@@ -54,9 +54,11 @@ func pageDraft(s *desk.RecordCache, pages []paging.Page) record.Draft {
 	mutations := backdatedNotes(s, pages)
 	mutations[len(mutations)-1].On = 0 // desktops of earlier releases do not announce a backdated note
 	for _, page := range paging.NewestPerPerson(pages) {
-		mutations = append(mutations, record.Mutation{
-			Op: record.OpAdd, Record: page.Incident, Field: trait.FieldMentioned, Value: record.Ref(page.Person),
-		})
+		if identity.MayRead(s.Reader(), page.Person, s.Get(page.Incident)) {
+			mutations = append(mutations, record.Mutation{
+				Op: record.OpAdd, Record: page.Incident, Field: trait.FieldMentioned, Value: record.Ref(page.Person),
+			})
+		}
 	}
 	return desk.SystemDraft(s.Get(pages[0].Incident).Space, desk.ActionPage, mutations)
 }
@@ -65,10 +67,15 @@ func pageDraft(s *desk.RecordCache, pages []paging.Page) record.Draft {
 // organisation's language, because all agents read them.
 func backdatedNotes(s *desk.RecordCache, pages []paging.Page) (notes []record.Mutation) {
 	for _, page := range pages {
-		note := page.Note(s.Desk().Locale().Text(i18n.T(
-			"people.paged", "{{.name}} has been paged ({{.schedule}}).",
-			"name", titleOf(s.Get(page.Person)), "schedule", titleOf(s.Get(page.Rota)),
-		)))
+		name, schedule := titleOf(s.Get(page.Person)), titleOf(s.Get(page.Rota))
+		text := i18n.T("people.paged", "{{.name}} has been paged ({{.schedule}}).", "name", name, "schedule", schedule)
+		if incident := s.Get(page.Incident); incident != nil && !identity.MayRead(s.Reader(), page.Person, incident) {
+			text = i18n.T(
+				"people.notPagedOutsider", "{{.name}} has not been paged ({{.schedule}}), because they cannot read this restricted incident.",
+				"name", name, "schedule", schedule,
+			)
+		}
+		note := page.Note(s.Desk().Locale().Text(text))
 		note.On = clock.At(page.Due)
 		notes = append(notes, note)
 	}

@@ -55,6 +55,7 @@ func openPagesOf(s *desk.RecordCache, incident *record.State, now time.Time) (op
 }
 
 // unansweredPagesOf returns all pages of active people in a record's unanswered escalation, oldest first, and when another may fall due.
+// People who may not read the incident are not paged.
 func unansweredPagesOf(s *desk.RecordCache, incident *record.State, now time.Time) (unanswered []paging.Page, next time.Time) {
 	escalation := unansweredEscalation(s, incident, now)
 	if escalation == nil {
@@ -62,7 +63,7 @@ func unansweredPagesOf(s *desk.RecordCache, incident *record.State, now time.Tim
 	}
 	pages, next := escalation.Pages(now)
 	for _, page := range pages {
-		if person := s.Get(page.Person); person != nil && identity.IsActive(person) {
+		if person := s.Get(page.Person); person != nil && identity.IsActive(person) && identity.MayRead(s.Reader(), person.ID, incident) {
 			page.Due = paging.Earlier(page.Due, now)
 			unanswered = append(unanswered, page)
 		}

@@ -314,7 +314,7 @@ func (s routes) previewWorkaround(ctx context.Context, in *api.ByID) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	recipients, err := problemservice.RecipientsOfWorkaround(v.Desk, state.ID, "")
+	recipients, err := problemservice.RecipientsOfWorkaround(v.Desk, v.Actor.Person, state.ID, "")
 	if err != nil {
 		return nil, err
 	}

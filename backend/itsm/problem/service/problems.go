@@ -50,8 +50,9 @@ type WorkaroundRecipients struct {
 }
 
 // RecipientsOfWorkaround splits the open and paused incidents of the problem with the given id into those that would receive a workaround
-// as a reply and those that already have the same text. An empty text means the problem's own workaround.
-func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*WorkaroundRecipients, error) {
+// as a reply and those that already have the same text. An empty text means the problem's own workaround. person would send it; see
+// Desk.CascadeTargets for the incidents that restrictions rule out.
+func RecipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*WorkaroundRecipients, error) {
 	const op = "desk.Sending"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -64,7 +65,7 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 		Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText())),
 	}
 	incidents, err := OpenIncidents(d, state)
-	for _, incident := range incidents {
+	for _, incident := range d.CascadeTargets(person, state, incidents) {
 		if hasReply(incident, recipients.Text) {
 			recipients.AlreadySent = append(recipients.AlreadySent, incident)
 		} else {
@@ -86,7 +87,7 @@ func hasReply(state *record.State, text string) bool {
 // there is no text or no incident to send it to.
 func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, text string, only ...record.ID) (int, error) {
 	const op = "desk.SendWorkaround"
-	recipients, err := RecipientsOfWorkaround(d, id, text)
+	recipients, err := RecipientsOfWorkaround(d, actor.Person, id, text)
 	if err == nil && len(only) > 0 {
 		omit := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
 		recipients.To, recipients.AlreadySent = slices.DeleteFunc(recipients.To, omit), slices.DeleteFunc(recipients.AlreadySent, omit)
@@ -128,7 +129,7 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 
 // cascadeStatus returns the edits of a problem's incidents that follow from its new status. A fix resolves those on hold and informs
 // their requesters, an accepted risk is noted on all, and those of a duplicate are linked to the original. An incident that the author
-// may not edit, or that lacks required fields, stays as it is.
+// may not edit, that lacks required fields, or that lacks the problem's restriction, stays as it is.
 func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	edited := desk.ValuesSetBy(mutations)[state.ID]
 	to := edited[trait.FieldStatus].AsText()
@@ -146,7 +147,7 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 		return state.Shown(field).AsText()
 	}
 	var drafts []record.Draft
-	for _, incident := range incidents {
+	for _, incident := range d.CascadeTargets(actor.Person, state, incidents) {
 		var consequences []record.Mutation
 		switch {
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&
@@ -194,7 +195,7 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.OfferedTran
 	step.Incidents = &desk.IncidentOutcomes{}
 	for _, incident := range incidents {
 		var solving []record.Mutation
-		if d.PhaseOf(incident) == string(workflow.Paused) {
+		if d.PhaseOf(incident) == string(workflow.Paused) && desk.KeepsRestriction(state, incident) {
 			if solving, err = resolveByFix(d, desk.Actor{Person: person}, incident, state, "x"); err != nil {
 				return err
 			}
@@ -263,7 +264,8 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 }
 
 // CreateFromIncidents creates a problem and links the incidents to it, in one edit. Its title, description, service, impact and urgency
-// come from the first incident unless fields has them.
+// come from the first incident unless fields has them. If any incident is restricted, so is the problem; incidents of different teams
+// are refused.
 func CreateFromIncidents(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, incidents []record.ID, fields map[string]record.Value,
 ) (*record.State, error) {
@@ -272,10 +274,16 @@ func CreateFromIncidents(
 		return nil, fault.New(fault.Invalid, op, i18n.T("problem.incidentsMissing", "Select the incidents to create the problem from."))
 	}
 	creation := desk.Creation{Kind: problem.Problem, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
+	var team record.ID
 	for i, id := range incidents {
 		state, err := d.Find(op, id)
 		if err != nil {
 			return nil, err
+		}
+		if team = cmp.Or(team, state.RestrictedTo()); state.RestrictedTo() != (record.ID{}) && state.RestrictedTo() != team {
+			return nil, fault.New(fault.Invalid, op, i18n.T(
+				"problem.mixedRestrictions", "These incidents are restricted to different teams. Create a problem for each team.",
+			))
 		}
 		if i == 0 {
 			creation.Site = state.Space.Site()
@@ -289,6 +297,9 @@ func CreateFromIncidents(
 	}
 	for field, value := range fields {
 		creation.Fields[field] = value
+	}
+	if team != (record.ID{}) {
+		creation.Fields[record.FieldRestrictedTo] = record.Ref(team)
 	}
 	return d.Create(ctx, actor, creation)
 }

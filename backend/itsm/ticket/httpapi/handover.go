@@ -107,7 +107,7 @@ func (s routes) listHandovers(ctx context.Context, _ *struct{}) (*api.Body[Hando
 }
 
 // listAttention returns the unresolved tickets that are overdue, fall due or come off hold within the next in.Hours, optionally for one
-// team. Those that do not fit in a handover note are only counted.
+// team. Those that do not fit in a handover note are only counted. Restricted tickets are left out, because everybody reads the note.
 func (s routes) listAttention(ctx context.Context, in *attentionInput) (*api.Body[AttentionList], error) {
 	v, err := s.Services(ctx, "api.listAttention")
 	if err != nil {
@@ -116,6 +116,7 @@ func (s routes) listAttention(ctx context.Context, in *attentionInput) (*api.Bod
 	end := clock.At(v.Now().Add(time.Duration(in.Hours) * time.Hour))
 	table := v.Tables.For(ticket.Incident)
 	wanted := map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
+	wanted[record.FieldRestrictedTo] = []string{query.None}
 	if in.Team != "" {
 		wanted[trait.FieldTeam] = []string{in.Team}
 	}

@@ -45,7 +45,7 @@ type ChildReply struct {
 
 // ReplyToChildren replies in one batch on all open or paused child tickets of a ticket, and resolves them if the reply says so. With
 // answer.IncludeParent, the ticket itself is treated as one of them. It fails if the reply is empty or no such ticket exists. With dry,
-// nothing is saved.
+// nothing is saved. A restricted ticket's reply goes only to children with the same restriction.
 func ReplyToChildren(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer ChildReply, dry bool,
 ) (*desk.BulkResult, error) {
@@ -61,6 +61,7 @@ func ReplyToChildren(
 	if err != nil {
 		return nil, err
 	}
+	children = d.CascadeTargets(actor.Person, parent, children)
 	if answer.IncludeParent {
 		children = append(children, parent)
 	}

@@ -100,12 +100,17 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 			return refuse(i18n.T(
 				"ticket.mergeTargetNotTicket", "A ticket can only be merged into another ticket. Link the two records instead.",
 			))
-		case other.Archived:
+		case other.Archived && !other.IsPlaceholder():
 			return refuse(i18n.T("ticket.mergeTargetArchived", "The target ticket is archived. Restore it first."))
 		case sitemove.MovedTo(other) != "":
 			return refuse(i18n.T(
 				"ticket.mergeTargetMoved",
 				"The target ticket was moved to another site. Move this ticket to that site, then merge the tickets.",
+			))
+		case other.IsPlaceholder() || other.RestrictedTo() != state.RestrictedTo():
+			return refuse(i18n.T(
+				"ticket.mergeAcrossRestrictions",
+				"The two tickets are not restricted to the same team. Give both the same restriction, or link them instead.",
 			))
 		case other.Space != state.Space:
 			return refuse(i18n.T(
