@@ -40,6 +40,9 @@ func Unattended(ctx context.Context) context.Context {
 // withComputerLock makes the person who is signed in at the computer the principal of each request that has none yet. While the computer
 // is locked, it refuses those requests, except for routesWhileLocked.
 func (s *Server) withComputerLock(next http.Handler) http.Handler {
+	if s.program == nil { // the server only describes the API
+		return next
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, named := PrincipalFrom(r.Context()); named || r.Context().Value(unattendedKey{}) != nil {
 			next.ServeHTTP(w, r)
