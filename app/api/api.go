@@ -43,16 +43,17 @@ type (
 	syncRoutes       struct{ *Server }
 )
 
-// New returns the handler of all operations under Base. The host is responsible for authentication.
+// New returns the handler of all operations under Base. The host authenticates each request and names its principal; the handler checks
+// the route's class and filters what the principal reads.
 func New(c Config) http.Handler {
-	mux := http.NewServeMux()
+	s := &Server{program: c.Program, log: c.Log}
+	mux := &gatedMux{ServeMux: http.NewServeMux(), server: s}
 	settings := huma.DefaultConfig("Holdfast", c.Version)
 	settings.OpenAPIPath = Base + "/openapi"
 	settings.DocsPath, settings.SchemasPath = "", ""
 	settings.CreateHooks = nil // omit the "$schema" member from responses
 	settings.Transformers = append(settings.Transformers, convertHumaError, translateResponse)
 	settings.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())
-	s := &Server{program: c.Program, log: c.Log}
 	operations := humago.New(mux, settings)
 	s.register(operations)
 	for _, module := range c.Modules {
@@ -61,6 +62,7 @@ func New(c Config) http.Handler {
 		}
 	}
 	completeOpenAPI(operations.OpenAPI())
+	mux.classify(operations.OpenAPI(), c.Modules)
 	mux.HandleFunc("GET "+Base+"/events", s.streamEvents)
 	return withNoStore(withLocale(s.withComputerLock(mux)))
 }
@@ -150,8 +152,8 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 	return &Body[T]{value}, nil
 }
 
-// Services returns the site's services on behalf of the request's principal. It fails if the device has no site yet, was wiped, or has a
-// locked data folder. op only names the calling operation in that error.
+// Services returns the site's services on behalf of the request's principal, filtered to what they may read. It fails if the device has
+// no site yet, was wiped or has a locked data folder, or if the principal is inactive. op only names the calling operation in that error.
 func (s *Server) Services(ctx context.Context, op string) (*Services, error) {
 	services := s.program.Services()
 	if wiped := s.program.Wiped(); services == nil && !wiped.IsZero() {
@@ -171,8 +173,5 @@ func (s *Server) Services(ctx context.Context, op string) (*Services, error) {
 		)
 	}
 	services = inRequestLanguage(ctx, services)
-	if principal, named := PrincipalFrom(ctx); named {
-		return services.As(principal.Person), nil
-	}
-	return services, nil
+	return services.forRequest(ctx, op)
 }

@@ -1,10 +1,15 @@
 package api
 
 import (
+	"context"
 	"encoding/json"
 	"net/http"
+	"slices"
 	"time"
 )
+
+// AllKinds in an event's kinds means every kind of record.
+const AllKinds = "*"
 
 // keepAliveInterval is how often an idle event stream sends a comment, so that proxies and browsers keep it open.
 const keepAliveInterval = 20 * time.Second
@@ -31,6 +36,9 @@ func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request) {
 			if !open {
 				return
 			}
+			if change, open = s.visibleEvent(r.Context(), change); !open {
+				return
+			}
 			data, err := json.Marshal(change)
 			if err != nil {
 				s.log.Error("an update event could not be written", "error", err)
@@ -42,4 +50,25 @@ func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
+}
+
+// visibleEvent returns a change event as the request's principal may see it. An event that names a hidden record becomes one that tells
+// the client to reload everything, since the record may have been visible until now. It returns false if the stream must end, because
+// the principal is no longer admitted.
+func (s *Server) visibleEvent(ctx context.Context, change ChangeEvent) (ChangeEvent, bool) {
+	v, err := s.Services(ctx, "api.events")
+	if err != nil {
+		principal, _ := PrincipalFrom(ctx)
+		change.IDs, change.Present = []string{}, nil
+		return change, principal.Channel == Local // the device's own window waits for setup or unlocking
+	}
+	isHidden := func(text string) bool {
+		id, err := ParseID(text)
+		return err == nil && v.Tables.Hides(id)
+	}
+	if slices.ContainsFunc(change.IDs, isHidden) {
+		change.IDs, change.Kinds = []string{}, []string{AllKinds}
+	}
+	change.Present = slices.DeleteFunc(slices.Clone(change.Present), isHidden)
+	return change, true
 }

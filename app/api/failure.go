@@ -64,6 +64,7 @@ var httpStatusByCode = map[fault.Code]int{
 	desk.OnHold:         http.StatusConflict,
 	desk.ApprovalOpen:   http.StatusConflict,
 	CodeRestricted:      http.StatusForbidden,
+	CodeLocalOnly:       http.StatusForbidden,
 	desk.PersonInactive: http.StatusForbidden,
 	desk.NotAChoice:     http.StatusUnprocessableEntity,
 	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict,

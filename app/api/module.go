@@ -18,6 +18,9 @@ type Module struct {
 	// Routes registers the area's operations, using Handle, HandleDownload and their like.
 	Routes func(router huma.API, s *Server)
 
+	// Classes says which of the operations may be called from a browser or with an API token. The others are local only.
+	Classes RouteClasses
+
 	// Kinds holds a presenter for each of the area's kinds that needs one.
 	Kinds map[string]Presenter
 

@@ -7,13 +7,14 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 )
 
 // CodeRestricted means that a record is restricted to a team, and that the reader or this device is outside it.
-const CodeRestricted fault.Code = "restricted"
+const CodeRestricted = desk.RecordHidden
 
 // placeholderTitle stands in for the title of a record that the reader may not see.
 var placeholderTitle = i18n.T("api.restrictedRecord", "Restricted record")

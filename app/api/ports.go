@@ -23,7 +23,8 @@ import (
 
 // Program is the running program as the API sees it.
 type Program interface {
-	// Services returns the services of this device's site, or nil before the first run is complete.
+	// Services returns the unfiltered services of this device's site, or nil before the first run is complete. Handlers use
+	// Server.Services instead.
 	Services() *Services
 	// Prefs returns this device's local preferences.
 	Prefs() *prefs.Prefs
@@ -85,13 +86,14 @@ type UnlockOptions struct {
 	RecoveryCode string
 }
 
-// Services gives handlers access to the components of a site, on behalf of Actor.
+// Services gives handlers access to the components of a site, on behalf of Actor. Those that a handler gets show only what the request's
+// principal may read; see As.
 type Services struct {
 	Desk     *desk.Desk
 	Kinds    record.Catalogue
 	Store    Store
 	Tables   *query.Tables
-	Search   *search.Index
+	Search   Search
 	Config   Configuration
 	Sync     Sync
 	Exchange Exchange
@@ -103,7 +105,7 @@ type Services struct {
 	Unseal func(of *record.State) (string, error)
 	// Seal encrypts a connection's secret so that only nodes can read it.
 	Seal          func(of *record.State, secret string) (record.Value, error)
-	MetricCache   *metriccache.Cache
+	MetricCache   metriccache.Source
 	EmergencyPack *emergencypack.Writer
 	Actor         desk.Actor
 	Device        record.DeviceID
@@ -120,6 +122,14 @@ type Services struct {
 	Refresh    *RefreshTimer
 
 	locale i18n.Locale // the language of placeholders' titles
+
+	unfiltered *Services // what these services were filtered from; nil if they are unfiltered themselves
+}
+
+// Search is the full-text index.
+type Search interface {
+	Search(ctx context.Context, q search.Request) ([]search.Hit, error)
+	All(ctx context.Context, q search.Request) ([]record.ID, error)
 }
 
 // Store is what the API reads from the replica's store.

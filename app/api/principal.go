@@ -1,9 +1,12 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
+	"slices"
 
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
 
@@ -21,7 +24,27 @@ const (
 type Principal struct {
 	Person  record.ID
 	Channel Channel
+	// Scope limits a request with an API token. It is ignored for other channels, and nil means the zero Scope.
+	Scope *Scope
 }
+
+// Scope is what an API token may do, within the rights of its person.
+type Scope struct {
+	Write      bool
+	Kinds      []string // the record types that it may list, open and edit; all if empty
+	Restricted bool     // whether it sees the restricted records of its person's teams
+}
+
+// tokenScope returns the scope of a request with an API token, and nil for any other.
+func (p Principal) tokenScope() *Scope {
+	if p.Channel != Token {
+		return nil
+	}
+	return cmp.Or(p.Scope, &Scope{})
+}
+
+// covers reports whether the scope includes a record type.
+func (s *Scope) covers(kind string) bool { return len(s.Kinds) == 0 || slices.Contains(s.Kinds, kind) }
 
 type principalKey struct{}
 
@@ -34,6 +57,14 @@ func WithPrincipal(ctx context.Context, principal Principal) context.Context {
 func PrincipalFrom(ctx context.Context) (Principal, bool) {
 	principal, named := ctx.Value(principalKey{}).(Principal)
 	return principal, named
+}
+
+// ActorFrom returns who acts in a request: its principal or, if no host has named one, own, which is the device's own actor.
+func ActorFrom(ctx context.Context, own desk.Actor) desk.Actor {
+	if principal, named := PrincipalFrom(ctx); named {
+		own.Person = principal.Person
+	}
+	return own
 }
 
 // ServeAs returns a handler that passes every request to operations in the name of principal.

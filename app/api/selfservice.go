@@ -6,14 +6,6 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// As returns a copy of the services that acts for another person, such as a portal visitor. The leader rejects the edits of a desktop
-// unless it is shared with that person.
-func (se *Services) As(person record.ID) *Services {
-	other := *se
-	other.Actor.Person, other.Kinds = person, se.Desk.Kinds()
-	return &other
-}
-
 // RecordByNumber returns the record with a number, or nil if it is not on this device.
 func (se *Services) RecordByNumber(number string) *record.State {
 	row, _ := se.RowByNumber(number)

@@ -98,8 +98,21 @@ func (s deviceRoutes) registerSetup(router huma.API) {
 }
 
 // getSetup responds with the first-run status, such as whether this device has a site yet and whether its data folder is locked.
-func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error) {
-	return Respond(s.currentSetup())
+// Somebody in a browser at the gateway learns nothing about the computer.
+func (s deviceRoutes) getSetup(ctx context.Context, _ *None) (*Body[Setup], error) {
+	setup, err := s.currentSetup()
+	principal, named := PrincipalFrom(ctx)
+	if !named || !setup.Ready || err != nil {
+		return Respond(setup, err)
+	}
+	v, err := s.Services(ctx, "api.setup")
+	if err != nil {
+		return nil, err
+	}
+	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != Local {
+		setup.DataFolder, setup.UnconfirmedSecrets = "", false
+	}
+	return Respond(setup, nil)
 }
 
 // currentSetup returns the first-run status: whether the data folder is locked or was wiped, whether secrets are yet to be written

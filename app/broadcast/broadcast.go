@@ -30,7 +30,7 @@ func New() *Hub { return &Hub{listeners: map[*listener]struct{}{}} }
 const MaxIDs = 100
 
 // AllKinds in an event's kinds means every kind of record.
-const AllKinds = "*"
+const AllKinds = api.AllKinds
 
 // Send numbers an event and queues it for every subscriber, merged with one that the subscriber has not received yet. It never blocks.
 func (h *Hub) Send(event api.ChangeEvent) {

@@ -45,6 +45,7 @@ type snapshot struct {
 	RulesVersion string
 	Position     store.Position
 	Facts        metrics.Facts
+	Restricted   map[record.ID]record.ID // the team of each restricted record that has a fact
 }
 
 // saveAfter is the number of changed records after which the file is rewritten. It bounds how many the next start has to read again.
@@ -52,6 +53,11 @@ const saveAfter = 2000
 
 // WithFacts brings the facts up to date and calls use with them. use must not modify or retain them, and must not call WithFacts.
 func (c *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
+	return c.withFacts(ctx, func() { use(&c.Facts) })
+}
+
+// withFacts brings the facts up to date and calls use under the read lock.
+func (c *Cache) withFacts(ctx context.Context, use func()) error {
 	rules := c.Rules()
 	c.mu.RLock()
 	if c.indexes == nil || c.revision != c.Store.Revision() || c.RulesVersion != rules {
@@ -63,7 +69,7 @@ func (c *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
 		c.mu.RLock()
 	}
 	defer c.mu.RUnlock()
-	use(&c.Facts)
+	use()
 	return nil
 }
 
@@ -116,6 +122,9 @@ func (c *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, 
 
 // reset replaces the cached report data with from, which must hold no facts yet, and empties the index by record id.
 func (c *Cache) reset(from snapshot) {
+	if from.Restricted == nil {
+		from.Restricted = map[record.ID]record.ID{}
+	}
 	c.snapshot, c.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
@@ -127,6 +136,10 @@ func (c *Cache) put(f metrics.Fact) {
 		return
 	}
 	c.unsaved++
+	delete(c.Restricted, f.ID)
+	if f.RestrictedTo != (record.ID{}) {
+		c.Restricted[f.ID] = f.RestrictedTo
+	}
 	if known {
 		c.Facts.Packed[at] = c.Facts.Pack(&f)
 	} else {
@@ -166,9 +179,15 @@ func (c *Cache) readAll(ctx context.Context) error {
 	return cmp.Or(err, failed)
 }
 
+// Records is what facts are computed from.
+type Records interface {
+	View(id record.ID) (*record.State, error)
+	History(ctx context.Context, id record.ID) ([]record.Change, error)
+}
+
 // ReadFact computes a record's fact, which is the data that reports need about it, from the store and by the rules of the desk at. It does
 // not use the cache. A record that does not exist has a fact without data points.
-func ReadFact(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
+func ReadFact(ctx context.Context, from Records, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
 	state, err := from.View(id)
 	if err != nil || state == nil {
 		return metrics.Fact{ID: id}, err
@@ -176,7 +195,12 @@ func ReadFact(ctx context.Context, from *store.Store, at *desk.Desk, id record.I
 	return factOf(ctx, from, at.FactReader(), state, now)
 }
 
-// factOf computes a record's fact, giving reader access to the record's history in the store.
-func factOf(ctx context.Context, from *store.Store, reader *desk.FactReader, state *record.State, now time.Time) (metrics.Fact, error) {
-	return reader.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
+// factOf computes a record's fact, giving reader access to the record's history in the store. A placeholder counts in no metric.
+func factOf(ctx context.Context, from Records, reader *desk.FactReader, state *record.State, now time.Time) (metrics.Fact, error) {
+	if state.IsPlaceholder() {
+		return metrics.Fact{ID: state.ID}, nil
+	}
+	fact, err := reader.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
+	fact.RestrictedTo = state.RestrictedTo()
+	return fact, err
 }

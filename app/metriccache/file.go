@@ -15,6 +15,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/service/metrics"
 )
@@ -41,6 +42,8 @@ type fileHeader struct {
 	Position store.Position
 	Count    int
 	Words    []string
+
+	Restricted map[record.ID]record.ID
 }
 
 // save replaces the cache file with the current facts.
@@ -62,7 +65,7 @@ func (c *Cache) write(file io.Writer) error {
 		previousNonce = nonce
 		return chunks.Encode(sealed)
 	}
-	if err := add(fileHeader{c.RulesVersion, c.Position, len(c.Facts.Packed), c.Facts.Strings}); err != nil {
+	if err := add(fileHeader{c.RulesVersion, c.Position, len(c.Facts.Packed), c.Facts.Strings, c.Restricted}); err != nil {
 		return err
 	}
 	for facts := range slices.Chunk(c.Facts.Packed, factsPerChunk) {
@@ -126,7 +129,10 @@ func (c *Cache) load() {
 		return
 	}
 	room := make([]metrics.Packed, 0, head.Count+saveAfter)
-	c.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Strings: head.Words}})
+	c.reset(snapshot{
+		RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Strings: head.Words},
+		Restricted: head.Restricted,
+	})
 	for len(c.Facts.Packed) < head.Count {
 		var facts []metrics.Packed
 		if !next(&facts) {

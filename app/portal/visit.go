@@ -72,7 +72,7 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	}
 	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
 	if person := cmp.Or(committed.Get(id), v.records.Get(id)); person != nil && identity.IsActive(person) {
-		v.person, v.services = person, v.services.As(id)
+		v.person, v.services = person, v.services.AsRequester(id)
 	}
 	v.chooseLanguage()
 	return v, committed.Err()

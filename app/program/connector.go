@@ -5,7 +5,6 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/connector"
-	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -37,18 +36,19 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	return p.site.connector, nil
 }
 
-// AuthenticateScript checks an API token and returns the API acting as the token's person, and whether the token may write. Only
+// AuthenticateScript checks an API token and returns the API acting as the token's person, within the token's scope. Only
 // committed tokens count. It fails with fault.Forbidden for an invalid token, and with fault.Unavailable if this is no running node.
-func (p *Program) AuthenticateScript(token string) (gateway.Script, error) {
+func (p *Program) AuthenticateScript(token string) (http.Handler, error) {
 	node, err := p.Connector()
 	if err != nil {
-		return gateway.Script{}, err
+		return nil, err
 	}
-	person, canWrite, err := integrationservice.AuthorizeToken(node.Services.Desk, token, p.config.Wall())
+	access, err := integrationservice.AuthorizeToken(node.Services.Desk, token, p.config.Wall())
 	if err != nil {
-		return gateway.Script{}, err
+		return nil, err
 	}
-	return gateway.Script{Operations: api.ServeAs(p.Handler(), api.Principal{Person: person, Channel: api.Token}), CanWrite: canWrite}, nil
+	scope := &api.Scope{Write: access.Write, Kinds: access.Kinds, Restricted: access.Restricted}
+	return api.ServeAs(p.Handler(), api.Principal{Person: access.Person, Channel: api.Token, Scope: scope}), nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.

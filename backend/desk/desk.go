@@ -105,11 +105,11 @@ type Config struct {
 	Log *slog.Logger
 }
 
-// Desk is the service desk of one replica. It is safe for concurrent use.
+// Desk is the service desk of one replica. It is safe for concurrent use. ForReader copies it, so mutable state is held by pointer.
 type Desk struct {
 	store            Store
 	kinds            record.Catalogue // without the organisation's own fields
-	extended         atomic.Pointer[extendedKinds]
+	extended         *atomic.Pointer[extendedKinds]
 	rulebook         func() *Rulebook
 	newID            func() (uuid.UUID, error)
 	defaultWorkflows map[string]*workflow.Machine
@@ -126,7 +126,7 @@ type Desk struct {
 	history          func(ctx context.Context, id record.ID) ([]record.Change, error)
 	tables           func() *query.Tables
 	now              func() time.Time
-	creating         recordLocks // a double click creates the same record twice at once
+	creating         *recordLocks // a double click creates the same record twice at once
 
 }
 
@@ -161,7 +161,7 @@ func New(c Config) (*Desk, error) {
 	}
 	d := &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules),
-		log: c.Log, verifyAdmission: c.VerifyAdmission,
+		log: c.Log, verifyAdmission: c.VerifyAdmission, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
 		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, hasOutdatedNode: c.HasOutdatedNode,
 	}

@@ -15,14 +15,15 @@ func (t *Table) Duplicates(facet string) [][]record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var shared [][]record.ID
+	visible := t.visibleRows()
 	for code, key := range t.facets[i].keys {
 		rows := t.facets[i].bitmaps[code]
-		if key == None || rows.GetCardinality() < 2 || rows.AndCardinality(t.live) < 2 {
+		if key == None || rows.GetCardinality() < 2 || rows.AndCardinality(visible) < 2 {
 			continue
 		}
 		var ids []record.ID
 		rows.Iterate(func(at uint32) bool {
-			if t.live.Contains(at) {
+			if visible.Contains(at) {
 				ids = append(ids, t.rows.at(at).id())
 			}
 			return true
@@ -44,7 +45,7 @@ func (t *Table) DatesOutOfOrder(date, follows string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var ids []record.ID
-	for rows := t.live.Iterator(); rows.HasNext(); {
+	for rows := t.visibleRows().Iterator(); rows.HasNext(); {
 		row := t.unpack(*t.rows.at(rows.Next()))
 		if at := row.stampColumn(late); at != 0 && at < row.stampColumn(early) {
 			ids = append(ids, row.ID)

@@ -28,8 +28,9 @@ func (t *Table) Keys(facet string) []string {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var keys []string
+	visible := t.visibleRows()
 	for code, key := range t.facets[i].keys {
-		if t.isKeyInUse(i, code) {
+		if t.facets[i].bitmaps[code].Intersects(visible) {
 			keys = append(keys, key)
 		}
 	}
@@ -55,11 +56,11 @@ func (t *Table) Board(q Request, facet string, keys []string) ([]Group, error) {
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	matching := intersect(t.filterByRanges(t.baseRows(q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
-	groups := make([]Group, 0, len(keys))
+	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
+	groups, order := make([]Group, 0, len(keys)), t.readersOrder(by, matching)
 	for _, key := range keys {
 		having := t.matchingWithKey(facet, key, matching)
-		groups = append(groups, Group{Key: key, Count: int(having.GetCardinality()), Rows: t.pageRows(&t.orders[by], having, q)})
+		groups = append(groups, Group{Key: key, Count: int(having.GetCardinality()), Rows: t.pageRows(order, having, q)})
 	}
 	return groups, nil
 }
@@ -88,7 +89,7 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	matching := intersect(t.filterByRanges(t.baseRows(q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
+	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
 	order := &t.orders[by]
 	days := make([]Group, 0, len(bounds))
 	for i := range len(bounds) - 1 {

@@ -14,7 +14,7 @@ func (t *Table) CountLinked(of record.ID, counted *record.Counted) int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	at, known := t.index[of]
-	if !known {
+	if !known || t.hidesRow(at) {
 		return 0
 	}
 	return t.countLinkedAt(at, counted)
@@ -37,7 +37,7 @@ func (t *Table) countLinkedAt(at uint32, counted *record.Counted) int {
 			linked = append(linked, id)
 		}
 	}
-	return other.countLinking(linked, linkKey(counted.From, row.id()), counted.Kind)
+	return other.seenBy(t.view).countLinking(linked, linkKey(counted.From, row.id()), counted.Kind)
 }
 
 // countLinking counts this table's records of a kind that are linked with one other record, in either direction. linked lists the targets
@@ -64,7 +64,29 @@ func (t *Table) countLinking(linked []record.ID, key, kind string) int {
 	if !known {
 		return 0
 	}
-	return int(found.AndCardinality(kinds.bitmaps[code]))
+	found.And(kinds.bitmaps[code])
+	count := 0
+	for rows := found.Iterator(); rows.HasNext(); {
+		if !t.hidesRow(rows.Next()) {
+			count++
+		}
+	}
+	return count
+}
+
+// readersOrder returns the sort order with the index by. An order by link count would reveal hidden records, so if the counted table has
+// any, the matching rows are sorted anew for this reader. The caller holds the table's lock.
+func (t *Table) readersOrder(by int, matching *roaring.Bitmap) *sortIndex {
+	counted := t.spec.Orders[by].Counted
+	if counted == nil || t.view == nil || t.tableOf == nil || t.Holds(counted.Kind) {
+		return &t.orders[by]
+	}
+	if other := t.tableOf(counted.Kind); other == nil || other.seenBy(t.view).Len() == other.Len() {
+		return &t.orders[by]
+	}
+	own := &sortIndex{key: t.sortKeyFunc(by), invalid: true}
+	own.refresh(matching)
+	return own
 }
 
 // invalidateLinkCountOrders resets those of the given orders that sort by a link count, if the counted table has changed since they

@@ -55,10 +55,11 @@ func (t *Table) List(q Request) (*Page, error) {
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	base := t.filterByRanges(t.baseRows(q.Only), q.Ranges)
+	listed := t.listedRows()
+	base := t.filterByRanges(t.among(listed, q.Only), q.Ranges)
 	filters := t.filterBitmaps(q.Filters)
 	matching := intersect(base, filters, -1)
-	order := &t.orders[by]
+	order := t.readersOrder(by, matching)
 	if at, known := t.index[q.Around]; known && matching.Contains(at) {
 		place := 0
 		if q.GroupBy == "" {
@@ -69,7 +70,7 @@ func (t *Table) List(q Request) (*Page, error) {
 		q.Offset = max(0, place-q.Limit/2)
 	}
 	page := &Page{
-		Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(base, matching, filters, q.Filters),
+		Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(listed, base, matching, filters, q.Filters),
 		Revision: t.revision,
 	}
 	if q.GroupBy == "" {
@@ -146,7 +147,7 @@ func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
 func (t *Table) Matching(wanted map[string][]string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	matching := intersect(t.live, t.filterBitmaps(wanted), -1)
+	matching := intersect(t.visibleRows(), t.filterBitmaps(wanted), -1)
 	ids := make([]record.ID, 0, matching.GetCardinality())
 	for rows := matching.Iterator(); rows.HasNext(); {
 		ids = append(ids, t.rows.at(rows.Next()).id())
@@ -159,7 +160,7 @@ func (t *Table) FindByTitle(title string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var ids []record.ID
-	for rows := t.live.Iterator(); rows.HasNext(); {
+	for rows := t.visibleRows().Iterator(); rows.HasNext(); {
 		if row := t.unpack(*t.rows.at(rows.Next())); strings.EqualFold(row.Title, title) {
 			ids = append(ids, row.ID)
 		}
@@ -246,9 +247,12 @@ func (t *Table) sparsePageRows(o *sortIndex, matching *roaring.Bitmap, q Request
 	return rows
 }
 
-// facetCounts returns, by facet name, how many rows have each key. base holds the rows before facet filters, filters each facet's filter,
-// and matching the rows that pass them all. A facet's counts ignore its own filter, and a filter-only facet counts only its wanted keys.
-func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string) map[string][]Count {
+// facetCounts returns, by facet name, how many rows have each key. listed holds the rows that the reader can list, base the rows before
+// facet filters, filters each facet's filter, and matching the rows that pass them all. A facet's counts ignore its own filter, and a
+// filter-only facet counts only its wanted keys.
+func (t *Table) facetCounts(
+	listed, base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string,
+) map[string][]Count {
 	tallies := make([][]int, len(t.facets))
 	needsScan := make([]bool, len(t.facets))
 	for i := range t.facets {
@@ -261,6 +265,9 @@ func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.B
 		}
 		tallies[i] = make([]int, len(t.facets[i].keys))
 		switch {
+		case within == listed && t.view.hidesWholeTeamsOnly():
+			t.countByBitmaps(i, t.live, tallies[i])
+			t.subtractHidden(i, tallies[i])
 		case within.GetCardinality() >= uint64(len(t.facets[i].keys))*rowsPerBitmap || within == t.live:
 			t.countByBitmaps(i, within, tallies[i])
 		case within == matching:

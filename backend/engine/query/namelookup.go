@@ -23,7 +23,7 @@ func (t *Table) FindByName(matches func(name string) bool, facets ...string) []r
 		}
 	}
 	var ids []record.ID
-	for rows := t.live.Iterator(); rows.HasNext(); {
+	for rows := t.visibleRows().Iterator(); rows.HasNext(); {
 		at := rows.Next()
 		if row := t.unpack(*t.rows.at(at)); keyed.Contains(at) || matches(row.Title) {
 			ids = append(ids, row.ID)

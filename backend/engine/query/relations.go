@@ -106,9 +106,16 @@ func (r *relationGraph) remove(id record.ID) {
 }
 
 // Relations returns a record's relations of the given link types, whichever side stores them, in a stable order. Relations to records
-// that are archived, not on this device, or of a kind without trait.HasDependencies are left out.
+// that are archived, hidden, not on this device, or of a kind without trait.HasDependencies are left out.
 func (t *Tables) Relations(of record.ID, linkTypes []string) []impact.Relation {
-	r := &t.relations
+	if t.Hides(of) {
+		return nil
+	}
+	return slices.DeleteFunc(t.relations.find(of, linkTypes), func(relation impact.Relation) bool { return t.Hides(relation.To) })
+}
+
+// find is Tables.Relations without regard to the reader.
+func (r *relationGraph) find(of record.ID, linkTypes []string) []impact.Relation {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
 	outgoing := r.outgoing[of]

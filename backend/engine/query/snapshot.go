@@ -81,6 +81,9 @@ func (t *Tables) Restore(from io.Reader, key []byte, accept func(note string) bo
 			table.clearWithLock()
 		}
 	}
+	for _, table := range t.tables() {
+		t.teams.addRowsOf(table)
+	}
 	return err
 }
 

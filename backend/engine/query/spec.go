@@ -221,6 +221,9 @@ func titleKey(row *Row) Key { return Key{Text: strings.ToLower(row.Title)} }
 
 // facetValuesFunc returns the function that computes a row's facet keys for a field.
 func facetValuesFunc(field record.Definition) func(*Source) []string {
+	if field.Name == record.FieldRestrictedTo {
+		return teamOf
+	}
 	if field.Rule == record.RuleSet {
 		return func(s *Source) []string {
 			members := s.State.Fields[field.Name].Elements

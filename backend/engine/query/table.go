@@ -88,6 +88,12 @@ type Row struct {
 
 // Table holds the rows of one or more kinds. It is safe for concurrent use, and readers do not block each other.
 type Table struct {
+	*tableData
+	view *view // nil if the table shows every row
+}
+
+// tableData is what all readers' views of a table share.
+type tableData struct {
 	spec     Spec
 	titles   map[string]string // kind -> title field
 	mu       sync.RWMutex
@@ -101,6 +107,9 @@ type Table struct {
 	orders   []sortIndex
 	revision uint64
 	tableOf  func(kind string) *Table // returns the table that holds a kind; nil for a standalone table
+
+	teamFacet   int                // the index of the facet record.FieldRestrictedTo, or -1
+	teamTallies map[uint32][][]int // the facet counts of each team's restricted rows, by the codes of team, facet and key
 }
 
 // dictionary assigns a code to each string that many rows share. Codes are never reused.
@@ -140,7 +149,8 @@ func (c *column) code(key string) uint32 {
 
 // NewTable returns an empty table. kinds supplies the title field of each kind.
 func NewTable(spec Spec, kinds record.Catalogue) *Table {
-	t := &Table{spec: spec, titles: map[string]string{}, orders: make([]sortIndex, len(spec.Orders))}
+	t := &Table{tableData: &tableData{spec: spec, titles: map[string]string{}, orders: make([]sortIndex, len(spec.Orders))}}
+	t.teamFacet = t.facetIndex(record.FieldRestrictedTo)
 	for _, kind := range kinds {
 		t.titles[kind.Name] = kind.Title
 	}
@@ -155,6 +165,7 @@ func NewTable(spec Spec, kinds record.Catalogue) *Table {
 func (t *Table) clear() {
 	t.rows, t.index, t.free, t.live = chunkedSlice[packedRow]{}, map[record.ID]uint32{}, nil, roaring.New()
 	t.kinds, t.spaces, t.facets = dictionary{}, dictionary{}, make([]column, len(t.spec.Facets))
+	t.teamTallies = map[uint32][][]int{}
 	for i := range t.orders {
 		t.orders[i].invalidate()
 	}
@@ -355,7 +366,7 @@ func (t *Table) unindexRow(at uint32, bulk bool) {
 	for i := range t.orders {
 		t.orders[i].remove(at, bulk)
 	}
-	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Remove(at) })
+	t.updateFacets(at, -1, (*roaring.Bitmap).Remove)
 }
 
 // insert stores a packed row under the row number at and indexes it. bulk defers updating the sort indexes to their next use.
@@ -368,10 +379,21 @@ func (t *Table) insert(at uint32, row packedRow, bulk bool) {
 // the sort indexes to their next use.
 func (t *Table) indexRow(at uint32, bulk bool) {
 	t.live.Add(at)
-	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })
+	t.updateFacets(at, 1, (*roaring.Bitmap).Add)
 	for i := range t.orders {
 		t.orders[i].insert(at, bulk)
 	}
+}
+
+// updateFacets applies update to the bitmap of each of a row's facet keys. For a restricted row it also adds delta to its team's tallies.
+func (t *Table) updateFacets(at uint32, delta int, update func(*roaring.Bitmap, uint32)) {
+	facets := t.unpack(*t.rows.at(at)).facets
+	eachCode(facets, func(facet int, code uint32) {
+		update(t.facets[facet].bitmaps[code], at)
+		if facet == t.teamFacet && t.facets[facet].keys[code] != None {
+			t.tallyRestricted(code, facets, delta)
+		}
+	})
 }
 
 // Values returns a row's keys in a facet.
@@ -390,7 +412,7 @@ func (t *Table) Values(row *Row, facet string) []string {
 	return keys
 }
 
-// Has reports whether any row has a key in a facet, or has had it since the table was loaded.
+// Has reports whether any row has a key in a facet, or, unless rows are hidden, has had it since the table was loaded.
 func (t *Table) Has(facet, key string) bool {
 	i := t.facetIndex(facet)
 	if i < 0 {
@@ -398,7 +420,10 @@ func (t *Table) Has(facet, key string) bool {
 	}
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	_, known := t.facets[i].codes[key]
+	code, known := t.facets[i].codes[key]
+	if visible := t.visibleRows(); known && visible != t.live {
+		return t.facets[i].bitmaps[code].Intersects(visible)
+	}
 	return known
 }
 
@@ -412,7 +437,7 @@ func (t *Table) Row(id record.ID) (Row, bool) {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	at, ok := t.index[id]
-	if !ok {
+	if !ok || t.hidesRow(at) {
 		return Row{}, false
 	}
 	return t.unpack(*t.rows.at(at)), true
@@ -422,7 +447,7 @@ func (t *Table) Row(id record.ID) (Row, bool) {
 func (t *Table) Len() int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	return len(t.index)
+	return int(t.visibleRows().GetCardinality())
 }
 
 // countByKind returns the number of rows of each kind.
@@ -431,8 +456,12 @@ func (t *Table) countByKind() map[string]int {
 	defer t.mu.RUnlock()
 	column := &t.facets[t.facetIndex(FacetKind)]
 	counts := make(map[string]int, len(column.keys))
+	tally := make([]int, len(column.keys))
+	t.countByBitmaps(t.facetIndex(FacetKind), t.visibleRows(), tally)
 	for code, key := range column.keys {
-		counts[key] = int(column.bitmaps[code].GetCardinality())
+		if tally[code] > 0 || column.bitmaps[code].IsEmpty() { // a kind whose rows are all hidden is not named
+			counts[key] = tally[code]
+		}
 	}
 	return counts
 }
@@ -445,11 +474,11 @@ func (t *Table) Revision() uint64 {
 }
 
 // Version compares equal to an earlier one for as long as the table is unchanged. It identifies the table as well, because tables are
-// rebuilt when the configuration changes their fields.
+// rebuilt when the configuration changes their fields, and the reader's view of it.
 type Version struct {
-	table    *Table
+	table    Table
 	revision uint64
 }
 
 // Version returns a comparable value that changes whenever the table is updated or rebuilt, for use as a cache key.
-func (t *Table) Version() Version { return Version{t, t.Revision()} }
+func (t *Table) Version() Version { return Version{*t, t.Revision()} }

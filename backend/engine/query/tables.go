@@ -22,10 +22,17 @@ type Store interface {
 
 // Tables holds the tables of all kinds, one for each group of kinds that are listed together.
 type Tables struct {
+	*tablesData
+	view *view // nil if the tables show every record
+}
+
+// tablesData is what all readers' views of the tables share.
+type tablesData struct {
 	config     TablesConfig
 	current    atomic.Pointer[tableSet]
 	former     formerNumbers
 	restricted restrictedNumbers
+	teams      restrictedTeams
 	relations  relationGraph
 }
 
@@ -35,8 +42,23 @@ type tableSet struct {
 	tables []*Table
 }
 
-// tables returns the current tables, which Redefine may replace at any time.
-func (t *Tables) tables() []*Table { return t.current.Load().tables }
+// tables returns the current tables as the reader sees them. Redefine may replace them at any time.
+func (t *Tables) tables() []*Table {
+	all := t.current.Load().tables
+	if t.view == nil || len(all) == 0 {
+		return all
+	}
+	if seen := t.view.tables.Load(); seen != nil && (*seen)[0].tableData == all[0].tableData {
+		return *seen
+	}
+	views, seen := make([]Table, len(all)), make([]*Table, len(all))
+	for i, table := range all {
+		views[i] = Table{table.tableData, t.view}
+		seen[i] = &views[i]
+	}
+	t.view.tables.Store(&seen)
+	return seen
+}
 
 // TablesConfig configures NewTables.
 type TablesConfig struct {
@@ -53,7 +75,7 @@ type TablesConfig struct {
 
 // NewTables returns empty tables. Call Load once, and then Refresh after every write.
 func NewTables(c TablesConfig) *Tables {
-	t := &Tables{config: c}
+	t := &Tables{tablesData: &tablesData{config: c}}
 	t.current.Store(newTableSet(c, c.Kinds))
 	return t
 }
@@ -61,7 +83,7 @@ func NewTables(c TablesConfig) *Tables {
 // Redefine rebuilds the tables if the fields of the kinds have changed, and reports whether it did. Readers see the old tables until
 // the new ones are complete. The caller must not update the tables meanwhile.
 func (t *Tables) Redefine(ctx context.Context, kinds record.Catalogue) (bool, error) {
-	next := &Tables{config: t.config}
+	next := &Tables{tablesData: &tablesData{config: t.config}}
 	next.current.Store(newTableSet(t.config, kinds))
 	if next.layoutFingerprint() == t.layoutFingerprint() {
 		t.current.Store(&tableSet{kinds, t.tables()}) // labels and similar details may have changed
@@ -118,7 +140,7 @@ func (s *tableSet) tableOf(kind string) *Table {
 func (t *Tables) All() []*Table { return slices.Clone(t.tables()) }
 
 // For returns the table that holds a kind, or nil.
-func (t *Tables) For(kind string) *Table { return t.current.Load().tableOf(kind) }
+func (t *Tables) For(kind string) *Table { return (&tableSet{tables: t.tables()}).tableOf(kind) }
 
 // loadBatch is the number of records that Load adds at once.
 const loadBatch = 4096
@@ -165,6 +187,7 @@ func (t *Tables) Remove(ids ...record.ID) []string {
 	for _, id := range ids {
 		t.former.set(id, nil)
 		t.restricted.remove(id)
+		t.teams.set(id, record.ID{})
 		t.relations.remove(id)
 	}
 	return kinds
@@ -201,8 +224,11 @@ func (t *Tables) Refresh(states ...*record.State) {
 	t.put(sources)
 }
 
-// put applies changed records to the tables, the indexes of former and restricted numbers, and the relation graph.
+// put applies changed records to the tables, the indexes of restrictions and of former and restricted numbers, and the relation graph.
 func (t *Tables) put(sources []Source) {
+	for i := range sources {
+		t.teams.set(sources[i].State.ID, sources[i].State.RestrictedTo())
+	}
 	for _, table := range t.tables() {
 		table.Put(sources...)
 	}

@@ -282,7 +282,7 @@ func wrapSearchError(err error) error {
 func (in *Index) runQuery(
 	ctx context.Context, clauses []clause, q Request, typos bool, collect func(*topHits) []scoredHit,
 ) ([]scoredHit, error) {
-	top := topHits{limit: q.Limit}
+	top := topHits{limit: q.Limit, hides: q.Hides}
 	if bad, err := in.matchAll(ctx, clauses, q.Kinds, typos, &top); err != nil {
 		if errors.Is(err, errDamaged) {
 			in.resetIfCurrent(bad, err)

@@ -14,6 +14,8 @@ type Request struct {
 	Limit int
 	// Exact leaves out hits that match only with a typo.
 	Exact bool
+	// Hides, if not nil, names the records to leave out. They count neither towards Limit nor as exact hits.
+	Hides func(record.ID) bool
 }
 
 // Hit is one record that a search found.

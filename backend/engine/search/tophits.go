@@ -22,6 +22,7 @@ func compareHits(a, b scoredHit) int {
 // topHits keeps the best limit hits of those added to it.
 type topHits struct {
 	limit int
+	hides func(record.ID) bool // may be nil
 	hits  []scoredHit
 	worst scoredHit // the last hit kept at the previous sort; anything that ranks below it is ignored
 	full  bool
@@ -30,9 +31,9 @@ type topHits struct {
 // sortSlack is how many hits beyond the limit are collected before they are sorted and trimmed.
 const sortSlack = 256
 
-// add collects a hit unless it ranks below those already kept, and sorts and trims the hits once enough have gathered.
+// add collects a hit unless it is hidden or ranks below those already kept, and sorts and trims the hits once enough have gathered.
 func (h *topHits) add(f scoredHit) {
-	if h.full && compareHits(f, h.worst) >= 0 {
+	if h.full && compareHits(f, h.worst) >= 0 || h.hides != nil && h.hides(f.id) {
 		return
 	}
 	if h.hits = append(h.hits, f); len(h.hits) >= h.limit+sortSlack {

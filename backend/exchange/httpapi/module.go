@@ -12,6 +12,7 @@ import (
 func Module() api.Module {
 	return api.Module{
 		Routes:     register,
+		Classes:    routeClasses,
 		Importable: exchange.IsImportable,
 	}
 }
@@ -23,4 +24,9 @@ type routes struct{ *api.Server }
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerImportsAndExport(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"begin-import", "cancel-import", "export", "get-import", "import-chunk", "plan-import", "run-import"},
 }

@@ -21,7 +21,7 @@ func Module() area.Module {
 			Actions:   map[string]desk.SystemAction{actionOverdue: {IsObsolete: isOverdueTagObsolete}},
 			Facts:     map[string]func(*desk.FactContext, *metrics.Fact) error{Kind: loanFact},
 		},
-		API:     api.Module{Routes: registerRoutes},
+		API:     api.Module{Routes: registerRoutes, Classes: api.RouteClasses{api.ForBrowser: {"overdue-loans"}}},
 		Jobs:    []scheduler.Job{{Name: "overdue loans", On: scheduler.OnLeader, Run: tagOverdueLoans}},
 		Metrics: []*metrics.Metric{loansMetric},
 	}

@@ -182,6 +182,8 @@ type Fact struct {
 	Points      []Point
 	ID          record.ID
 	Keys        [Customer]string // the record's current value in each stored dimension
+	// RestrictedTo is the team whose members alone may count the record, or zero. It is not packed.
+	RestrictedTo record.ID
 }
 
 // Add appends a data point, widens the fact's time range (First to Last) to cover it, and notes its event type in the bit set EventMask.

@@ -37,6 +37,19 @@ func PackFacts(all ...Fact) *Facts {
 	return facts
 }
 
+// Without returns the facts except those at the given indexes, which must be in ascending order. The result shares its strings with fa
+// and must not be modified.
+func (fa *Facts) Without(indexes []int32) *Facts {
+	rest := *fa
+	rest.Packed = make([]Packed, 0, len(fa.Packed)-len(indexes))
+	from := int32(0)
+	for _, at := range indexes {
+		rest.Packed, from = append(rest.Packed, fa.Packed[from:at]...), at+1
+	}
+	rest.Packed = append(rest.Packed, fa.Packed[from:]...)
+	return &rest
+}
+
 // Pack returns a fact in its compact encoding, adding its strings to the collection's shared string table. It does not add the fact itself
 // to the collection.
 func (fa *Facts) Pack(f *Fact) Packed {

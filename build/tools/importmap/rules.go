@@ -27,7 +27,7 @@ var purePackages = []string{
 	"./backend/engine/attachment", "./backend/engine/audit", "./backend/engine/clusterrecovery", "./backend/engine/entryfile",
 	"./backend/engine/identity", "./backend/engine/impact", "./backend/engine/link", "./backend/engine/policy",
 	"./backend/engine/priority", "./backend/engine/record/...", "./backend/engine/reference", "./backend/engine/savedview",
-	"./backend/engine/sitemove", "./backend/engine/trait", "./backend/engine/workflow",
+	"./backend/engine/sitemove", "./backend/engine/trait", "./backend/engine/visibility", "./backend/engine/workflow",
 	"./backend/format/icalendar", "./backend/format/mail", "./backend/format/sms", "./backend/format/tabular",
 	"./backend/exchange/dates", "./backend/exchange/markup", "./backend/exchange/vocabulary",
 	"./backend/service/...", "./backend/itsm/...", "./sync/session",

@@ -11,8 +11,9 @@ import (
 // Module returns what the asset area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Kinds:  map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
+		Routes:  register,
+		Classes: routeClasses,
+		Kinds:   map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
 		Fields: map[string]api.FieldOptions{
 			asset.FieldSeenIn:     api.Computed,
 			asset.FieldLentBy:     api.Computed,
@@ -34,4 +35,12 @@ func register(router huma.API, server *api.Server) {
 	s.registerReceipts(router)
 	s.registerStocktake(router)
 	s.registerSupplies(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"asset-labels", "book-supply", "export-stocktake", "export-values", "get-value", "hand-over", "impact", "list-stocktakes",
+		"list-supplies", "list-values", "merge-asset", "receipt-paper", "scan-asset", "see-stocktake", "untidy-assets",
+	},
 }

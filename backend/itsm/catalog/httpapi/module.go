@@ -11,8 +11,9 @@ import (
 // Module returns what the catalog area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Kinds:  map[string]api.Presenter{catalog.Service: {ExportedByTitle: true}},
+		Routes:  register,
+		Classes: routeClasses,
+		Kinds:   map[string]api.Presenter{catalog.Service: {ExportedByTitle: true}},
 	}
 }
 
@@ -25,4 +26,9 @@ func register(router huma.API, server *api.Server) {
 	s.registerForms(router)
 	s.registerPortfolio(router)
 	s.registerServices(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"check-form", "get-service", "list-forms", "list-services", "portfolio", "request-form"},
 }

@@ -12,7 +12,8 @@ import (
 // Module returns what the change area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
+		Routes:  register,
+		Classes: routeClasses,
 		Kinds: map[string]api.Presenter{
 			change.Change: {
 				TemplateField:   change.FieldProcedure,
@@ -35,4 +36,13 @@ func register(router huma.API, server *api.Server) {
 	s.registerMeetings(router)
 	s.registerNotices(router)
 	s.registerReleases(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"add-minute", "answer-risk", "attend", "change-calendar", "change-schedule", "change-success", "draft-notice",
+		"draft-release-notes", "get-aftermath", "get-agenda", "get-risk", "list-clashes", "list-clashing-changes", "list-due-reviews",
+		"list-recent-changes", "read-period-times", "send-notice",
+	},
 }

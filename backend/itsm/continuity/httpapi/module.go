@@ -11,8 +11,9 @@ import (
 // Module returns what the continuity area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Delays: listDelays,
+		Routes:  register,
+		Classes: routeClasses,
+		Delays:  listDelays,
 		Kinds: map[string]api.Presenter{
 			plan.KindEvent: {PDF: eventPDF},
 			plan.KindPlan:  {PDFSection: printPlan},
@@ -36,4 +37,15 @@ func register(router huma.API, server *api.Server) {
 	s.registerPlans(router)
 	s.registerReadiness(router)
 	s.registerServiceStatus(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.LocalOnly: {"get-pack-order", "order-pack"},
+	api.ForBrowser: {
+		"call-tree", "confirm-contact", "emergencies", "event-report", "get-analysis", "get-event", "get-major", "major-candidates",
+		"number-keeper", "pack-page", "pack-paper", "paper-numbers", "plan-course", "plan-from-runbook", "plan-runbooks",
+		"propose-major", "readiness", "start-event", "status-feed", "status-page", "status-paper", "tell", "tick", "ticket-major",
+	},
+	api.ForUnscopedToken: {"service-status"},
 }

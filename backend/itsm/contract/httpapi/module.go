@@ -11,7 +11,8 @@ import (
 // Module returns what the contract area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
+		Routes:  register,
+		Classes: routeClasses,
 		Kinds: map[string]api.Presenter{
 			contract.Contract: {ComputedFields: []string{contract.FieldNoticeDeadline, contract.FieldAnnualCost, contract.FieldReminded}},
 		},
@@ -28,4 +29,12 @@ func register(router huma.API, server *api.Server) {
 	s.registerExpiries(router)
 	s.registerLicences(router)
 	s.registerSuppliers(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"export-endings", "get-licence-position", "get-score", "get-terms", "list-contract-reminders", "list-endings",
+		"list-licence-positions", "note-reminder", "renew-contract",
+	},
 }

@@ -9,7 +9,7 @@ import (
 
 // Module returns what the finance area adds to the API.
 func Module() api.Module {
-	return api.Module{Routes: register}
+	return api.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
@@ -20,4 +20,9 @@ func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerBillingHistory(router)
 	s.registerBudgets(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"get-billing-history", "list-budgets"},
 }

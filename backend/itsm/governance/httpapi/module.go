@@ -11,8 +11,9 @@ import (
 // Module returns what the governance area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Kinds:  map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
+		Routes:  register,
+		Classes: routeClasses,
+		Kinds:   map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
 	}
 }
 
@@ -31,4 +32,13 @@ func register(router huma.API, server *api.Server) {
 	s.registerPrivacy(router)
 	s.registerRetention(router)
 	s.registerRisks(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"access-review", "answer-review", "audit-pack", "coverage", "get-audit", "get-control", "get-policy", "heat-map",
+		"list-controls", "list-due", "personal-data", "personal-data-file", "propose-risks", "publish-policy", "rated-risk",
+		"read-policy", "remove-places", "retention-dry-run", "retention-run",
+	},
 }

@@ -52,6 +52,8 @@ const (
 	FieldIssuer         = "oidc_issuer"
 	FieldActsAs         = "acts_as"
 	FieldRights         = "token_rights"
+	FieldTokenKinds     = "token_kinds" // empty means all
+	FieldSeesRestricted = "token_restricted"
 	FieldChannelType    = "channel_type"
 	FieldBodyTemplate   = "body_template"
 )
@@ -132,6 +134,8 @@ func Kinds() []record.Kind {
 					{Key: ReadWrite, Label: "Read and write"},
 				},
 			},
+			{Name: FieldTokenKinds, Label: "Record types", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldSeesRestricted, Label: "Includes restricted records", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),

@@ -9,7 +9,7 @@ import (
 
 // Module returns what the integration area adds to the API.
 func Module() api.Module {
-	return api.Module{Routes: register, Delays: listDelays, Capabilities: listCapabilities}
+	return api.Module{Routes: register, Classes: routeClasses, Delays: listDelays, Capabilities: listCapabilities}
 }
 
 // routes carries the handlers of this package.
@@ -21,4 +21,12 @@ func register(router huma.API, server *api.Server) {
 	s.registerConnections(router)
 	s.registerChannels(router)
 	s.registerAlertLog(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"alert-log", "list-channels", "list-connections", "paging-order", "save-channel", "set-paging-order", "set-secret",
+		"test-channel", "traffic",
+	},
 }

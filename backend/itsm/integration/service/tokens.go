@@ -12,14 +12,22 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// AuthorizeToken returns the person as whom an API token acts, and whether it may write. Only committed records count. It fails with
+// TokenAccess is what an API token grants.
+type TokenAccess struct {
+	Person     record.ID // as whom it acts
+	Write      bool
+	Kinds      []string // the record types that it covers; all if empty
+	Restricted bool     // whether it sees the restricted records of the person's teams
+}
+
+// AuthorizeToken returns the person as whom an API token acts, and its scope. Only committed records count. It fails with
 // fault.Forbidden if the token is unknown or has expired, or if the person is inactive.
-func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID, writes bool, err error) {
+func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, error) {
 	const op = "program.ScriptOf"
 	records := d.CommittedRecords()
 	state := records.Get(connection.TokenRecord(token))
 	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
-		return actsAs, false, fault.New(
+		return TokenAccess{}, fault.New(
 			fault.Forbidden, op,
 			i18n.T(
 				"integration.invalidToken",
@@ -29,7 +37,7 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID
 	}
 	person := records.Get(state.Ref(connection.FieldActsAs))
 	if person == nil || !identity.IsActive(person) {
-		return actsAs, false, fault.New(
+		return TokenAccess{}, fault.New(
 			fault.Forbidden, op,
 			i18n.T(
 				"integration.tokenUserInactive",
@@ -37,5 +45,8 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID
 			),
 		)
 	}
-	return person.ID, state.Text(connection.FieldRights) == connection.ReadWrite, nil
+	return TokenAccess{
+		Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite,
+		Kinds: state.Texts(connection.FieldTokenKinds), Restricted: state.Shown(connection.FieldSeesRestricted).AsFlag(),
+	}, nil
 }

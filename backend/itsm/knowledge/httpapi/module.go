@@ -9,7 +9,7 @@ import (
 
 // Module returns what the knowledge area adds to the API.
 func Module() api.Module {
-	return api.Module{Routes: register}
+	return api.Module{Routes: register, Classes: routeClasses}
 }
 
 // routes carries the handlers of this package.
@@ -21,4 +21,9 @@ func register(router huma.API, server *api.Server) {
 	s.registerArticles(router)
 	s.registerFeedback(router)
 	s.registerSuggestions(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"fitting-articles", "get-article", "list-articles", "waiting-articles"},
 }

@@ -15,8 +15,9 @@ import (
 // Module returns what the monitoring area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Delays: listDelays,
+		Routes:  register,
+		Classes: routeClasses,
+		Delays:  listDelays,
 		Kinds: map[string]api.Presenter{
 			// An alert storm would bury everything else. Searches find the incidents that the alerts opened.
 			alert.Kind: {MachineWritten: true, HiddenFromActivity: true, HiddenFromSearch: true},
@@ -40,4 +41,9 @@ func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerAlerts(router)
 	s.registerChecks(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"check-board", "incident-alerts", "make-source-token"},
 }

@@ -15,6 +15,7 @@ import (
 func Module() api.Module {
 	return api.Module{
 		Routes:            register,
+		Classes:           routeClasses,
 		Kinds:             map[string]api.Presenter{rota.Kind: {ComputedFields: []string{rota.FieldSchedule}}},
 		DescribeEntry:     describeEntry,
 		IsMentionAnswered: paging.IsMentionAnswered,
@@ -39,4 +40,12 @@ func describeEntry(v *api.Services, field string, value record.Value) (i18n.Text
 		return text, true
 	}
 	return describeRotationOrder(v, field, value)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"acknowledge-page", "list-notifications", "on-call-calendar", "page-answers", "set-rota-order", "set-wishes",
+	},
+	api.ForUnscopedToken: {"on-call"},
 }

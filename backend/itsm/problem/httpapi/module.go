@@ -11,7 +11,8 @@ import (
 // Module returns what the problem area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
+		Routes:  register,
+		Classes: routeClasses,
 		Kinds: map[string]api.Presenter{
 			problem.Problem: {ComputedFields: []string{problem.FieldKnownError}, DescribeTransition: describeTransition},
 		},
@@ -25,4 +26,9 @@ type routes struct{ *api.Server }
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerProblems(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {"known-errors", "make-problem", "problem-candidates", "see-workaround", "send-workaround"},
 }

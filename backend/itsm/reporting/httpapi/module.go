@@ -11,8 +11,9 @@ import (
 // Module returns what the reporting area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes: register,
-		Kinds:  map[string]api.Presenter{reporting.KindMeasurement: {HiddenFromActivity: true}},
+		Routes:  register,
+		Classes: routeClasses,
+		Kinds:   map[string]api.Presenter{reporting.KindMeasurement: {HiddenFromActivity: true}},
 	}
 }
 
@@ -27,4 +28,12 @@ func register(router huma.API, server *api.Server) {
 	s.registerReportFiles(router)
 	s.registerReports(router)
 	s.registerTargets(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"gauge", "list-dashboards", "list-targets", "measure", "propose-improvements", "report-file", "save-dashboard",
+	},
+	api.ForUnscopedToken: {"list-figures", "report"},
 }

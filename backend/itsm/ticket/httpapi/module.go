@@ -14,9 +14,10 @@ import (
 func Module() api.Module {
 	presenter := api.Presenter{PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}}
 	return api.Module{
-		Routes: register,
-		Delays: listDelays,
-		Kinds:  map[string]api.Presenter{ticket.Incident: presenter, ticket.Request: presenter},
+		Routes:  register,
+		Classes: routeClasses,
+		Delays:  listDelays,
+		Kinds:   map[string]api.Presenter{ticket.Incident: presenter, ticket.Request: presenter},
 		Fields: map[string]api.FieldOptions{
 			ticket.FieldChannel:     api.Internal,
 			ticket.FieldDueReason:   api.Internal,
@@ -46,4 +47,14 @@ func register(router huma.API, server *api.Server) {
 	s.registerTickets(router)
 	s.registerVisitReport(router)
 	s.registerVisits(router)
+}
+
+// routeClasses says who may call each of these routes.
+var routeClasses = api.RouteClasses{
+	api.ForBrowser: {
+		"answer-parts", "answer-survey", "config-effects", "list-attention", "list-clock-notices", "list-handovers", "list-jobs",
+		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "survey", "take-ticket",
+		"visit-report",
+	},
+	api.ForToken: {"get-ticket", "list-tickets", "ticket-form"},
 }

@@ -152,7 +152,7 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 		}
 		for _, row := range page.Rows {
 			for at := range facts {
-				fact, err := metriccache.ReadFact(ctx, v.MetricCache.Store, at, row.ID, now)
+				fact, err := metriccache.ReadFact(ctx, v.Store, at, row.ID, now)
 				if err != nil {
 					return past, err
 				}

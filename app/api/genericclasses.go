@@ -1,0 +1,29 @@
+package api
+
+// genericRouteClasses says who may call the routes that belong to no ITSM area.
+var genericRouteClasses = RouteClasses{
+	LocalOnly: {
+		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "diagnostics", "doctor", "forget-bundle",
+		"found-site", "get-bundle-job", "get-file-policy", "give-up-changes", "join-site", "make-backup", "make-recovery-key",
+		"put-file-policy", "read-bundle", "secrets-written", "sync-pause", "sync-resume", "unlock", "unwritten-secrets",
+		"waiting-bundles", "write-bundle",
+	},
+	ForBrowser: {
+		"attach", "begin-upload", "cancel-upload", "config-diff", "config-form", "config-log", "config-rehearsal", "config-shape",
+		"config-status", "create-invite", "device-people", "discard-config", "drafts", "edit-mark", "events", "export-history", "fetch-attachment",
+		"get-config-file", "get-person", "get-prefs", "get-site", "get-team", "history", "keep-draft", "let-device-in",
+		"list-approvals", "list-attachments", "list-conflicts", "list-invites", "list-macros", "list-mentions", "list-people",
+		"list-runbooks", "list-sites", "list-tasks", "list-teams", "manual", "manual-page", "manual-picture", "me", "merge-config",
+		"meta", "move-task", "note-opened", "numbered", "opened", "preview-markdown", "promote-member", "publish-config",
+		"put-config-file", "put-prefs", "read-holidays", "ready-replies", "reassign-approval", "record-paper", "remove-content",
+		"remove-link", "remove-member", "rename-device", "restriction-options", "retry-change", "revert-config", "runbook-paper",
+		"say-presence", "set-device-may-admit", "set-device-sites", "set-member-address", "settle", "setup", "shut-out-device",
+		"starter-news", "status", "sync-care", "sync-delays", "sync-devices", "sync-members", "sync-renumbered", "sync-status",
+		"sync-waiting", "take-starter-news", "team-readers", "undo-changes", "upload-bytes", "vote", "withdraw-invite",
+	},
+	ForUnscopedToken: {"change-records"},
+	ForToken: {
+		"add-link", "attachment-content", "change-record", "create-record", "export-records", "get-board", "get-calendar", "get-record",
+		"list-kinds", "list-links", "list-records", "record-history", "search",
+	},
+}

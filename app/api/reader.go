@@ -1,0 +1,146 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"holdfast/app/presence"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/search"
+	"holdfast/backend/engine/visibility"
+)
+
+// As returns services that act for a person and show only what that person may read: the restricted records of other teams are
+// placeholders, and in no list, search or metric. Use them for one request or message, because they remember team memberships. The
+// leader accepts edits in another person's name only from a node, or from a computer that the person shares.
+func (se *Services) As(person record.ID) *Services {
+	return se.filtered(person, visibility.For(se.all().Store, person), &Scope{})
+}
+
+// AsRequester is like As, but also shows the restricted records of which the person is the requester. It is for the portal, whose pages
+// show requesters only the public part of a ticket.
+func (se *Services) AsRequester(person record.ID) *Services {
+	return se.filtered(person, visibility.ForRequester(se.all().Store, person), &Scope{})
+}
+
+// WithoutRestricted returns services that hide every restricted record, for output whose readers are unknown. The actor stays the same.
+func (se *Services) WithoutRestricted() *Services {
+	return se.filtered(se.Actor.Person, visibility.For(se.all().Store, record.ID{}), &Scope{})
+}
+
+// all returns the unfiltered services.
+func (se *Services) all() *Services { return cmp.Or(se.unfiltered, se) }
+
+// forRequest returns the services of a request's principal, or of the device's own person if there is none. It refuses a principal who is
+// unknown or inactive. The device's own person is always admitted locally, so that they can read why they cannot work.
+func (se *Services) forRequest(ctx context.Context, op string) (*Services, error) {
+	principal, named := PrincipalFrom(ctx)
+	if !named || principal.Channel == Local && principal.Person == se.Actor.Person {
+		return se.As(se.Actor.Person), nil
+	}
+	isUnknown := principal.Channel != Local && storedKind(se, principal.Person) != identity.Person
+	if principal.Person == (record.ID{}) || isUnknown || se.Desk.IsInactive(principal.Person) {
+		return nil, fault.New(
+			desk.PersonInactive, op, i18n.T("api.principalInactive", "Your account is inactive. Contact an administrator."),
+		)
+	}
+	scope := principal.tokenScope()
+	if scope == nil {
+		return se.As(principal.Person), nil
+	}
+	member := record.ID{}
+	if scope.Restricted {
+		member = principal.Person
+	}
+	return se.filtered(principal.Person, visibility.For(se.Store, member), scope), nil
+}
+
+// filtered returns a copy of the unfiltered services that acts for a person, and shows only what filter and scope.Kinds allow.
+func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope *Scope) *Services {
+	all := se.all()
+	own := *all
+	own.unfiltered, own.locale, own.Actor.Person, own.Kinds = all, se.locale, person, all.Desk.Kinds()
+	own.Store = readersStore{all.Store, filter}
+	own.Tables = all.Tables.ForReader(filter, scope.Kinds...)
+	own.Search = readersSearch{all.Search, own.Tables.Hides, scope}
+	own.MetricCache = all.MetricCache.ForReader(filter)
+	own.Presence = readersPresence{all.Presence, person == all.Actor.Person}
+	reader := desk.Reader{Filter: filter, Tables: own.Tables}
+	if len(scope.Kinds) > 0 {
+		reader.CheckDrafts = func(drafts []record.Draft) error { return scope.checkDrafts(&own, drafts) }
+	}
+	own.Desk = all.Desk.ForReader(reader)
+	own.Config = readersConfiguration{all.Config, reader}
+	return &own
+}
+
+// readersSearch leaves hidden records, and kinds outside a token's scope, out of every search.
+type readersSearch struct {
+	index Search
+	hides func(record.ID) bool
+	scope *Scope
+}
+
+// Search returns the best hits among the visible records.
+func (s readersSearch) Search(ctx context.Context, q search.Request) ([]search.Hit, error) {
+	if !s.narrow(&q) {
+		return nil, nil
+	}
+	return s.index.Search(ctx, q)
+}
+
+// All returns every visible record that matches.
+func (s readersSearch) All(ctx context.Context, q search.Request) ([]record.ID, error) {
+	if !s.narrow(&q) {
+		return nil, nil
+	}
+	return s.index.All(ctx, q)
+}
+
+// narrow limits a request to what the reader may see. It returns false if the request asks only for kinds outside the scope.
+func (s readersSearch) narrow(q *search.Request) bool {
+	q.Hides = s.hides
+	if len(q.Kinds) == 0 {
+		q.Kinds = s.scope.Kinds
+		return true
+	}
+	q.Kinds = slices.DeleteFunc(slices.Clone(q.Kinds), func(kind string) bool { return !s.scope.covers(kind) })
+	return len(q.Kinds) > 0
+}
+
+// readersPresence does not tell who has a hidden record open. Only the device's own person takes part, because other devices show a
+// signal under that person's name.
+type readersPresence struct {
+	all             Presence
+	isDevicesPerson bool
+}
+
+// Announce implements Presence.
+func (p readersPresence) Announce(state *record.State, signal presence.Signal) []Viewer {
+	if state.IsPlaceholder() || !p.isDevicesPerson {
+		return nil
+	}
+	return p.all.Announce(state, signal)
+}
+
+// readersConfiguration previews the configuration's draft only on the records that the reader may see.
+type readersConfiguration struct {
+	Configuration
+	reader desk.Reader
+}
+
+// DraftDesks implements Configuration.
+func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error) {
+	if draft, retroactive, err = c.Configuration.DraftDesks(ctx, path, text); err != nil {
+		return nil, nil, err
+	}
+	if retroactive != nil {
+		retroactive = retroactive.ForReader(c.reader)
+	}
+	return draft.ForReader(c.reader), retroactive, nil
+}

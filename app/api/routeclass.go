@@ -1,0 +1,158 @@
+package api
+
+import (
+	"encoding/json"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+)
+
+// RouteClass says through which channels a route may be called. Each class includes the channels of those before it.
+type RouteClass int
+
+// The classes. A route that is given none is LocalOnly.
+const (
+	LocalOnly        RouteClass = iota // concerns the device's own computer: its files, keys, setup and settings
+	ForBrowser                         // also for people who signed in at a gateway
+	ForUnscopedToken                   // also for API tokens that cover every record type
+	ForToken                           // also for API tokens that are limited to some record types
+)
+
+// RouteClasses lists operation ids by class.
+type RouteClasses map[RouteClass][]string
+
+// routeClassNames are the values of the extension "x-access" in the OpenAPI description.
+var routeClassNames = map[RouteClass]string{
+	LocalOnly: "local", ForBrowser: "browser", ForUnscopedToken: "unscoped-token", ForToken: "token",
+}
+
+// CodeLocalOnly means that an operation concerns the device's own computer and cannot be called from a browser at its gateway.
+const CodeLocalOnly fault.Code = "local_only"
+
+// gatedMux is the router of the API. Every handler that is registered with it first passes the check of its route's class.
+type gatedMux struct {
+	*http.ServeMux
+	server  *Server
+	classes map[string]RouteClass // by pattern
+}
+
+// HandleFunc registers a handler behind the check.
+func (m *gatedMux) HandleFunc(pattern string, handle func(http.ResponseWriter, *http.Request)) {
+	m.ServeMux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		if err := m.server.admit(r, m.classes[pattern]); err != nil {
+			writeFailure(w, r, err)
+			return
+		}
+		handle(w, r)
+	})
+}
+
+// classify gives the described operations their classes, and notes each in the description.
+func (m *gatedMux) classify(description *huma.OpenAPI, modules []Module) {
+	byID := map[string]RouteClass{}
+	for _, module := range append([]Module{{Classes: genericRouteClasses}}, modules...) {
+		for class, ids := range module.Classes {
+			for _, id := range ids {
+				byID[id] = class
+			}
+		}
+	}
+	m.classes = map[string]RouteClass{"GET " + Base + "/openapi.json": ForToken}
+	for _, operation := range operationsOf(description) {
+		if class, listed := byID[operation.OperationID]; listed {
+			m.classes[operation.Method+" "+operation.Path] = class
+			operation.Extensions = map[string]any{"x-access": routeClassNames[class]}
+		}
+	}
+}
+
+// admit returns why a request may not call a route of a class, or nil.
+func (s *Server) admit(r *http.Request, class RouteClass) error {
+	const op = "api.admit"
+	principal, _ := PrincipalFrom(r.Context())
+	scope := principal.tokenScope()
+	switch {
+	case principal.Channel == Local:
+		return nil
+	case scope != nil && class < ForUnscopedToken:
+		return fault.New(fault.NotFound, op, i18n.T(
+			"gateway.operationNotServed",
+			"The gateway serves only the operations on records. Other operations are available on the device itself.",
+		))
+	case class == LocalOnly:
+		return fault.New(CodeLocalOnly, op, i18n.T(
+			"api.localOnly", "This is not available in a browser. Use Holdfast on the computer itself.",
+		))
+	}
+	v, err := s.Services(r.Context(), op)
+	if err != nil || scope == nil {
+		return err
+	}
+	return scope.checkRequest(v, r, class)
+}
+
+// checkRequest refuses a request that writes with a read-only token, or that names a record or a record type outside the scope.
+func (s *Scope) checkRequest(v *Services, r *http.Request, class RouteClass) error {
+	if !s.Write && r.Method != http.MethodGet && r.Method != http.MethodHead {
+		return fault.New(fault.Forbidden, "api.admit", i18n.T(
+			"gateway.readOnlyToken", "This API token is read-only. Change its permissions on the token's page.",
+		))
+	}
+	if len(s.Kinds) == 0 {
+		return nil
+	}
+	kinds := r.URL.Query()["kind"]
+	if id, err := ParseID(r.PathValue("id")); err == nil {
+		kinds = append(kinds, storedKind(v, id))
+	}
+	if class < ForToken || slices.ContainsFunc(kinds, func(kind string) bool { return kind != "" && !s.covers(kind) }) {
+		return errOutOfScope()
+	}
+	return nil
+}
+
+// checkDrafts refuses drafts whose subject, the first record that they touch, is of a type outside the scope. What follows from the edit,
+// such as a new ticket's tasks, is not checked.
+func (s *Scope) checkDrafts(v *Services, drafts []record.Draft) error {
+	if len(drafts) == 0 || len(drafts[0].Mutations) == 0 {
+		return nil
+	}
+	first := &drafts[0].Mutations[0]
+	kind := first.Kind
+	if first.Op != record.OpCreate {
+		kind = storedKind(v, first.Record)
+	}
+	if !s.covers(kind) {
+		return errOutOfScope()
+	}
+	return nil
+}
+
+// storedKind returns the kind of a record, archived or not, or "" if it cannot be read.
+func storedKind(v *Services, id record.ID) string {
+	if state, err := v.Store.View(id); err == nil && state != nil {
+		return state.Kind
+	}
+	return ""
+}
+
+// errOutOfScope is the error for a request that concerns a record type outside its token's scope.
+func errOutOfScope() error {
+	return fault.New(fault.Forbidden, "api.admit", i18n.T(
+		"api.outOfScope", "This API token is limited to other record types. Change its record types on the token's page.",
+	))
+}
+
+// writeFailure responds with an error in the request's language, for code that runs outside an operation.
+func writeFailure(w http.ResponseWriter, r *http.Request, err error) {
+	failure := FailureFrom(err)
+	failure.Detail = i18n.For(r.Header.Get("Accept-Language")).Text(failure.message)
+	w.Header().Set("Content-Type", problemMedia)
+	w.WriteHeader(failure.Status)
+	_ = json.NewEncoder(w).Encode(failure) // the client has gone
+}

@@ -1,0 +1,44 @@
+package metriccache
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/engine/visibility"
+	"holdfast/backend/service/metrics"
+)
+
+// Source provides metric facts, either all of them or those that one reader may count.
+type Source interface {
+	// WithFacts brings the facts up to date and calls use with them. use must not modify or retain them, and must not call WithFacts.
+	WithFacts(ctx context.Context, use func(*metrics.Facts)) error
+	// ForReader returns the facts of the records that filter does not hide.
+	ForReader(filter *visibility.Filter) Source
+}
+
+// readersFacts is a Source without the facts of other teams' restricted records.
+type readersFacts struct {
+	*Cache
+	filter *visibility.Filter
+}
+
+// ForReader implements Source. Only facts are cached, never results, so nothing that one reader computed reaches another.
+func (c *Cache) ForReader(filter *visibility.Filter) Source { return readersFacts{c, filter} }
+
+// WithFacts implements Source. It copies the visible facts, unless none is hidden.
+func (r readersFacts) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
+	return r.withFacts(ctx, func() {
+		var hidden []int32
+		for id, team := range r.Restricted {
+			if r.filter.HidesTeam(team) {
+				hidden = append(hidden, r.indexes[id])
+			}
+		}
+		if len(hidden) == 0 {
+			use(&r.Facts)
+			return
+		}
+		slices.Sort(hidden)
+		use(r.Facts.Without(hidden))
+	})
+}
