@@ -69,7 +69,7 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 	own.Tables = all.Tables.ForReader(filter, scope.Kinds...)
 	own.Search = readersSearch{all.Search, own.Tables.Hides, scope}
 	own.MetricCache = all.MetricCache.ForReader(filter)
-	own.Presence = readersPresence{all.Presence, person == all.Actor.Person}
+	own.Presence = readersPresence{all.Presence}
 	reader := desk.Reader{Filter: filter, Tables: own.Tables}
 	if len(scope.Kinds) > 0 {
 		reader.CheckDrafts = func(drafts []record.Draft) error { return scope.checkDrafts(&own, drafts) }
@@ -113,19 +113,15 @@ func (s readersSearch) narrow(q *search.Request) bool {
 	return len(q.Kinds) > 0
 }
 
-// readersPresence does not tell who has a hidden record open. Only the device's own person takes part, because other devices show a
-// signal under that person's name.
-type readersPresence struct {
-	all             Presence
-	isDevicesPerson bool
-}
+// readersPresence does not tell who has a hidden record open.
+type readersPresence struct{ all Presence }
 
 // Announce implements Presence.
-func (p readersPresence) Announce(state *record.State, signal presence.Signal) []Viewer {
-	if state.IsPlaceholder() || !p.isDevicesPerson {
+func (p readersPresence) Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer {
+	if state.IsPlaceholder() {
 		return nil
 	}
-	return p.all.Announce(state, signal)
+	return p.all.Announce(state, person, signal)
 }
 
 // readersConfiguration previews the configuration's draft only on the records that the reader may see.
