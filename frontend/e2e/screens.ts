@@ -111,6 +111,15 @@ for (const language of ['en', 'de'] as const) {
     const pictures = [
       ...Object.entries(paths).map(([name, path]) => ({ name, show: showPath(path) })),
       {
+        name: 'restriction',
+        show: showPath(paths.ticket, async (shown) => {
+          await shown.getByRole('button', { name: /^(Restrict record|Datensatz beschränken)$/ }).click();
+          await shown.getByRole('dialog').getByRole('combobox').click();
+          await shown.getByRole('option').first().click();
+          await shown.getByRole('dialog').getByText(/^(Members|Mitglieder):/).waitFor();
+        }),
+      },
+      {
         name: 'shortcuts',
         show: showPath('/tickets', async (shown) => {
           await shown.keyboard.press('?');

@@ -1,0 +1,34 @@
+package command_test
+
+import (
+	"strings"
+	"testing"
+
+	"holdfast/app/command"
+)
+
+func TestRecordCommandsRestrictByTeamName(t *testing.T) {
+	_, data := useTempHome(t)
+	must(t, createSite(t, data).Close())
+	newIncident := func(want, title string, more ...string) string {
+		return expectOutput(t, command.ExitDone, want,
+			append([]string{"new", "incident", "title=" + title, "caller_name=Eva", "channel=phone"}, more...)...)
+	}
+	expectOutput(t, command.ExitDone, "Hanna", "new", "person", "title=Hanna")
+	expectOutput(t, command.ExitDone, "Hanna", "new", "team", "title=HR", "members+=Hanna")
+	expectOutput(t, command.ExitDone, "Ana", "new", "team", "title=Security", "members+=me")
+	newIncident("INC-LYO-00001", "Printer jams")
+	columns, _, _ := strings.Cut(expectOutput(t, command.ExitDone, "Printer jams", "list", "incident", "--csv"), "\n")
+
+	newIncident("Security", "Phishing", "restricted_to=Security")
+	expectOutput(t, command.ExitDone, columns+",restricted_to\n", "list", "incident", "--csv")
+	expectOutput(t, command.ExitDone, "Phishing", "list", "incident", "--filter", "restricted_to:Security")
+
+	newIncident("Restricted record", "Dismissal", "restricted_to=HR")
+	expectOutput(t, command.ExitDone, "INC-LYO-00001  Restricted record", "change", "INC-LYO-00001", "restricted_to=HR")
+	expectOutput(t, command.ExitFailed, "INC-LYO-00001 is a restricted record", "show", "INC-LYO-00001")
+	expectOutput(t, command.ExitDone, "INC-LYO-00001 Restricted record", "change", "Phishing", "links+=INC-LYO-00001")
+	if shown := expectOutput(t, command.ExitDone, "Phishing", "change", "Phishing", "links-=INC-LYO-00001"); strings.Contains(shown, "00001") {
+		t.Errorf("the link was not removed:\n%s", shown)
+	}
+}
