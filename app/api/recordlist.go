@@ -405,6 +405,9 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 	if len(keys) == 0 {
 		keys = keysByTranslatedLabel(choices[:own], word)
 	}
+	if named := se.refByTitle(definition.Target, word); len(keys) == 0 && refers && named != nil {
+		return []string{named.ID}, nil // fields that lists do not count, such as the restriction, offer no labels above
+	}
 	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
 		return nil, fault.New(fault.Invalid, "api.keysOf", importedSiteHint(word))
 	}

@@ -101,7 +101,7 @@ func TestAnOutsiderCanCreateARestrictedRecord(t *testing.T) {
 	if !created.Placeholder || created.Title != "Restricted record" || created.Provisional == "" || created.RestrictedTo != nil {
 		t.Errorf("creating responds with %+v", created)
 	}
-	waittest.Until(t, "the member has the record", func() bool {
+	waittest.True(t, "the member has the record", func() bool {
 		status, _ := member.Fetch(t, "/records/"+created.ID)
 		return status == http.StatusOK
 	})
