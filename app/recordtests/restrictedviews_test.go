@@ -111,7 +111,7 @@ func TestAnOutsiderCanCreateARestrictedRecord(t *testing.T) {
 
 func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 	p, _, team := withTeamHR(t)
-	p.PublishFile(t, "restrictions.yaml", "kinds:\n  problem: HR\n")
+	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: problem, team: HR}\n")
 	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=problem"); !options.Available || options.Default.ID != team {
 		t.Errorf("the options of a problem are %+v", options)
 	}
