@@ -116,7 +116,10 @@ for (const language of ['en', 'de'] as const) {
           await shown.getByRole('button', { name: /^(Restrict record|Datensatz beschränken)$/ }).click();
           await shown.getByRole('dialog').getByRole('combobox').click();
           await shown.getByRole('option').first().click();
-          await shown.getByRole('dialog').getByText(/^(Members|Mitglieder):/).waitFor();
+          await shown
+            .getByRole('dialog')
+            .getByText(/^(Members|Mitglieder):/)
+            .waitFor();
         }),
       },
       {

@@ -4,6 +4,7 @@ import { api } from '@/bridge/api';
 import type { ConfigForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { type Catalogue, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';
@@ -36,7 +37,13 @@ interface FormDefinition {
   show: ComponentType<FormProps>;
   /** Set if the file can affect the due dates of tickets. */
   due?: true;
+  /** The form's labels for the keys of the file, which replace those keys in validation problems. */
+  keyLabels?: (t: Catalogue) => Record<string, string>;
 }
+
+/** Replaces the quoted keys in a validation problem with their labels. */
+const withKeyLabels = (problem: string, labels: Record<string, string>): string =>
+  problem.replaceAll(/(?<=[“„])\w+(?=[”“])/g, (key) => lookUp(labels, key) ?? key);
 
 /** The frequently edited files, each with the form that is shown beside its text. */
 const forms: readonly FormDefinition[] = [
@@ -85,6 +92,11 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^(automation|chat-rules)\/[^/]+\.yaml$/,
+    keyLabels: ({ automation: labels }) =>
+      Object.fromEntries([
+        ['label', labels.name],
+        ...(['when', 'after', 'if', 'unless', 'then'] as const).map((key) => [key, labels[key]] as const),
+      ]),
     show: ({ path, form, change }) => (
       <>
         <AutomationForm value={form.value} change={change} />
@@ -186,7 +198,9 @@ export function FileForm({ ref, onTyping, path, text, write, open }: FileFormPro
       {readable && definition.due === undefined && problems.length > 0 && text.trim() !== '' && (
         <ul className={classes.wrong} aria-label={t.editors.errors}>
           {problems.map((problem) => (
-            <li key={`${String(problem.line)} ${problem.what}`}>{problem.what}</li>
+            <li key={`${String(problem.line)} ${problem.what}`}>
+              {withKeyLabels(problem.what, definition.keyLabels?.(t) ?? {})}
+            </li>
           ))}
         </ul>
       )}

@@ -46,7 +46,7 @@ export function RunbookImport() {
                   createPlan({ path });
                 }}
               >
-                {title}
+                {t.term(title)}
               </Menu.Item>
             ))}
           </Menu.Dropdown>

@@ -4,6 +4,7 @@ export interface Messages {
   actions: {
     create: string;
     starter: string;
+    start_visit: string;
     edit: string;
     link: string;
     unlink: string;
@@ -2538,6 +2539,7 @@ export interface Messages {
   pastActions: {
     create: string;
     starter: string;
+    start_visit: string;
     edit: string;
     link: string;
     unlink: string;

@@ -139,9 +139,9 @@ export function ActivityLine({ rows }: Pick<EditLineProps, 'rows'>) {
   return <EditLine rows={rows} withRecord meta={meta} historyOf={historyOf} />;
 }
 
-/** Reports whether a history row comes from creating a record, by hand, from the starter pack or in an import. */
+/** Reports whether a history row comes from creating a record, by hand, from the starter pack, in an import or as a visit. */
 const createsRecord = (row: HistoryEntry | undefined): boolean =>
-  ['create', 'starter', 'import'].includes(row?.action ?? '');
+  ['create', 'starter', 'import', 'start_visit'].includes(row?.action ?? '');
 
 /** Returns the field changes of an edit that are worth showing, one for each field. */
 const partsOf = (rows: readonly HistoryEntry[]) => joinFieldValues(withoutRepeatedReasons(rows.filter(isDisplayable)));
@@ -262,6 +262,11 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
       return text
         .split(', ')
         .map((source) => describeSampleSource(t, meta, source))
+        .join(', ');
+    if (row.field === 'hook_kinds')
+      return text
+        .split(', ')
+        .map((kind) => t.term(meta?.kinds.find(({ name }) => name === kind)?.label ?? kind))
         .join(', ');
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);

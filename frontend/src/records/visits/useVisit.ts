@@ -37,6 +37,7 @@ export function useVisitStep(job: JobRecord, visit: VisitView | null): (step: Vi
       } else {
         await api.create(visitKind, {
           id: newId(),
+          action: 'start_visit',
           ...(job.site === undefined || job.site === '' ? {} : { site: job.site }),
           fields: { title: job.title, visit_for: job.id, technician: me?.id ?? null, [step]: now },
         });
