@@ -36,6 +36,10 @@ export interface Messages {
     give_up: string;
     comment: string;
     advance: string;
+    reserve_number: string;
+    seal: string;
+    transfer: string;
+    inherit_restriction: string;
   };
   admission: {
     provisional: string;
@@ -2612,6 +2616,10 @@ export interface Messages {
     settle_copy: string;
     alert_log: string;
     advance: string;
+    reserve_number: string;
+    seal: string;
+    transfer: string;
+    inherit_restriction: string;
   };
   pdf: {
     title: string;

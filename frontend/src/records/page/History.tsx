@@ -36,6 +36,7 @@ function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'replies') return t.pastActions.reply;
   if (row.field === 'notes') return t.pastActions.note;
   if (row.field === 'alert_log') return t.pastActions.alert_log;
+  if (row.action === 'inherit_restriction') return t.pastActions.inherit_restriction;
   if (row.field === restrictionField) return row.to === null ? t.restriction.liftedIt : t.restriction.restrictedIt;
   const field = fieldLabel(t, row.label ?? '');
   return row.field === 'work' ? t.ticket.addedTo({ field }) : t.ticket.changedField({ field });
