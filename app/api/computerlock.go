@@ -2,14 +2,12 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"io"
 	"net/http"
 	"slices"
 	"strings"
 
 	"holdfast/app/pinlock"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -51,7 +49,7 @@ func (s *Server) withComputerLock(next http.Handler) http.Handler {
 		route := r.Method + " " + strings.TrimPrefix(r.URL.Path, Base)
 		person, admitted := s.localUser(r, route)
 		if !admitted && !slices.Contains(routesWhileLocked, route) {
-			writeLocked(w, r)
+			writeFailure(w, r, pinlock.LockedError("api.signIn"))
 			return
 		}
 		if route == "GET /events" {
@@ -106,15 +104,6 @@ func computerOf(v *Services) pinlock.Computer {
 		}
 	}
 	return computer
-}
-
-// writeLocked responds that the computer is locked.
-func writeLocked(w http.ResponseWriter, r *http.Request) {
-	failure := FailureFrom(pinlock.LockedError("api.signIn"))
-	w.Header().Set("Content-Type", failure.ContentType(""))
-	w.WriteHeader(failure.Status)
-	// A failure means that the client has disconnected.
-	_ = json.NewEncoder(w).Encode(translated(failure, i18n.For(r.Header.Get("Accept-Language"))))
 }
 
 // sessionStream is an event stream that ends with the session in which it was opened.

@@ -73,6 +73,9 @@ func (s deviceRoutes) me(ctx context.Context, _ *None) (*Body[Me], error) {
 		actions = append(actions, action.Name)
 	}
 	may, err := v.Desk.May(v.Actor.Person, actions)
+	for action, isAllowed := range may {
+		may[action] = isAllowed || isUnenforced(v, action)
+	}
 	return Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
 }
 

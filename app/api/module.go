@@ -21,6 +21,9 @@ type Module struct {
 	// Classes says which of the operations may be called from a browser or with an API token. The others are local only.
 	Classes RouteClasses
 
+	// Exports maps the operations that take data out in bulk to the permission that they need if the configuration enforces it.
+	Exports map[string]string
+
 	// Kinds holds a presenter for each of the area's kinds that needs one.
 	Kinds map[string]Presenter
 

@@ -2,6 +2,7 @@ package api
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 )
 
@@ -34,17 +36,24 @@ var routeClassNames = map[RouteClass]string{
 // CodeLocalOnly means that an operation concerns the device's own computer and cannot be called from a browser at its gateway.
 const CodeLocalOnly fault.Code = "local_only"
 
-// gatedMux is the router of the API. Every handler that is registered with it first passes the check of its route's class.
+// gatedMux is the router of the API. Every handler that is registered with it first passes the check of its route's rule.
 type gatedMux struct {
 	*http.ServeMux
-	server  *Server
-	classes map[string]RouteClass // by pattern
+	server *Server
+	rules  map[string]routeRule // by pattern
+}
+
+// routeRule says who may call a route.
+type routeRule struct {
+	class        RouteClass
+	export       string // the export permission that it needs, or ""
+	changesDraft bool   // see draftOperations
 }
 
 // HandleFunc registers a handler behind the check.
 func (m *gatedMux) HandleFunc(pattern string, handle func(http.ResponseWriter, *http.Request)) {
 	m.ServeMux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-		if err := m.server.admit(r, m.classes[pattern]); err != nil {
+		if err := m.server.admit(r, m.rules[pattern]); err != nil {
 			writeFailure(w, r, err)
 			return
 		}
@@ -52,48 +61,57 @@ func (m *gatedMux) HandleFunc(pattern string, handle func(http.ResponseWriter, *
 	})
 }
 
-// classify gives the described operations their classes, and notes each in the description.
+// classify gives the described operations their rules, and notes each one's class in the description.
 func (m *gatedMux) classify(description *huma.OpenAPI, modules []Module) {
-	byID := map[string]RouteClass{}
-	for _, module := range append([]Module{{Classes: genericRouteClasses}}, modules...) {
+	classes, exports := map[string]RouteClass{}, map[string]string{}
+	for _, module := range append([]Module{{Classes: genericRouteClasses, Exports: genericExports}}, modules...) {
+		maps.Copy(exports, module.Exports)
 		for class, ids := range module.Classes {
 			for _, id := range ids {
-				byID[id] = class
+				classes[id] = class
 			}
 		}
 	}
-	m.classes = map[string]RouteClass{"GET " + Base + "/openapi.json": ForToken}
+	m.rules = map[string]routeRule{"GET " + Base + "/openapi.json": {class: ForToken}}
 	for _, operation := range operationsOf(description) {
-		if class, listed := byID[operation.OperationID]; listed {
-			m.classes[operation.Method+" "+operation.Path] = class
+		id := operation.OperationID
+		class, isListed := classes[id]
+		m.rules[operation.Method+" "+operation.Path] = routeRule{class, exports[id], slices.Contains(draftOperations, id)}
+		if isListed {
 			operation.Extensions = map[string]any{"x-access": routeClassNames[class]}
 		}
 	}
 }
 
-// admit returns why a request may not call a route of a class, or nil.
-func (s *Server) admit(r *http.Request, class RouteClass) error {
+// admit returns why a request may not call a route, or nil.
+func (s *Server) admit(r *http.Request, rule routeRule) error {
 	const op = "api.admit"
 	principal, _ := PrincipalFrom(r.Context())
 	scope := principal.tokenScope()
 	switch {
-	case principal.Channel == Local:
+	case principal.Channel == Local && rule.export == "":
 		return nil
-	case scope != nil && class < ForUnscopedToken:
+	case scope != nil && rule.class < ForUnscopedToken:
 		return fault.New(fault.NotFound, op, i18n.T(
 			"gateway.operationNotServed",
 			"The gateway serves only the operations on records. Other operations are available on the device itself.",
 		))
-	case class == LocalOnly:
+	case principal.Channel != Local && rule.class == LocalOnly:
 		return fault.New(CodeLocalOnly, op, i18n.T(
 			"api.localOnly", "This is not available in a browser. Use Holdfast on the computer itself.",
 		))
 	}
 	v, err := s.Services(r.Context(), op)
-	if err != nil || scope == nil {
+	if err == nil && scope != nil {
+		err = scope.checkRequest(v, r, rule.class)
+	}
+	if err == nil && rule.changesDraft {
+		err = checkPermission(v, policy.ConfigPublish)
+	}
+	if err != nil {
 		return err
 	}
-	return scope.checkRequest(v, r, class)
+	return checkPermission(v, rule.export)
 }
 
 // checkRequest refuses a request that writes with a read-only token, or that names a record or a record type outside the scope.
@@ -151,8 +169,8 @@ func errOutOfScope() error {
 // writeFailure responds with an error in the request's language, for code that runs outside an operation.
 func writeFailure(w http.ResponseWriter, r *http.Request, err error) {
 	failure := FailureFrom(err)
-	failure.Detail = i18n.For(r.Header.Get("Accept-Language")).Text(failure.message)
 	w.Header().Set("Content-Type", problemMedia)
 	w.WriteHeader(failure.Status)
-	_ = json.NewEncoder(w).Encode(failure) // the client has gone
+	// An error means that the client has disconnected.
+	_ = json.NewEncoder(w).Encode(translated(failure, i18n.For(r.Header.Get("Accept-Language"))))
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -14,8 +15,8 @@ type Admin struct{ *Service }
 
 // deviceToManage returns the record of the device with the given id. It fails as checkMayManage does, with fault.Invalid for a malformed
 // id, and with fault.NotFound for an unknown device.
-func (a Admin) deviceToManage(op, id string) (*record.State, error) {
-	if err := a.checkMayManage(op); err != nil {
+func (a Admin) deviceToManage(ctx context.Context, op, id string) (*record.State, error) {
+	if err := a.checkMayManage(ctx, op); err != nil {
 		return nil, err
 	}
 	device, err := record.ParseDevice(id)
@@ -32,10 +33,10 @@ func (a Admin) deviceToManage(op, id string) (*record.State, error) {
 	return state, nil
 }
 
-// checkMayManage fails with fault.Forbidden unless this device's user may manage nodes, devices and backups. op names the calling
+// checkMayManage fails with fault.Forbidden unless the operator may manage nodes, devices and backups. op names the calling
 // operation in the error.
-func (a Admin) checkMayManage(op string) error {
-	may, err := a.canManage()
+func (a Admin) checkMayManage(ctx context.Context, op string) error {
+	may, err := a.canManage(ctx)
 	if err == nil && !may {
 		err = fault.New(
 			fault.Forbidden, op,
@@ -48,8 +49,8 @@ func (a Admin) checkMayManage(op string) error {
 }
 
 // canManage reports whether the operator may manage the cluster. A node that belongs to no person always may.
-func (a Admin) canManage() (bool, error) {
-	person := a.replica.operator().Person
+func (a Admin) canManage(ctx context.Context) (bool, error) {
+	person := a.replica.operator(ctx).Person
 	if person == (record.ID{}) {
 		return true, nil
 	}

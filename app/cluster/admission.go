@@ -137,7 +137,7 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 // sync node needs a grant or the recovery key; see inviteOffline. It fails if the operator may not invite or the person is inactive.
 func (a Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
 	const op = "program.Invite"
-	actor := a.replica.operator()
+	actor := a.replica.operator(ctx)
 	requested := enrol.InviteRequest{
 		Site: cmp.Or(
 			request.Site,
@@ -181,7 +181,7 @@ func (a Admin) issueInvite(ctx context.Context, request enrol.InviteRequest, rec
 	if a.issuer == nil {
 		return a.inviteOffline(ctx, request, recoveryKey)
 	}
-	if err := a.checkMayInvite(op); err != nil {
+	if err := a.checkMayInvite(ctx, op); err != nil {
 		return enrol.Invite{}, err
 	}
 	if recoveryKey != "" {
@@ -194,8 +194,8 @@ func (a Admin) issueInvite(ctx context.Context, request enrol.InviteRequest, rec
 }
 
 // checkMayInvite fails with fault.Forbidden unless the operator may invite devices. A node that belongs to no person always may.
-func (a Admin) checkMayInvite(op string) error {
-	person := a.replica.operator().Person
+func (a Admin) checkMayInvite(ctx context.Context, op string) error {
+	person := a.replica.operator(ctx).Person
 	if person == (record.ID{}) {
 		return nil
 	}
@@ -219,7 +219,7 @@ func (a Admin) WithdrawInvite(ctx context.Context, id string) error {
 		)
 	}
 	if a.issuer != nil { // a laptop's user may have invited with the recovery key instead of a role
-		if err := a.checkMayInvite(op); err != nil {
+		if err := a.checkMayInvite(ctx, op); err != nil {
 			return err
 		}
 	}

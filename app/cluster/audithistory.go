@@ -4,26 +4,79 @@ import (
 	"bufio"
 	"context"
 	"io"
+	"slices"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/engine/visibility"
 )
 
-// History exports the committed history of every space on this device, in a form that can be verified without the device. Tentative
-// edits are left out. It fails with store.Trimmed if this device no longer keeps every commit.
+// History exports the committed history of every space that the request's principal may read, in a form that can be verified without the
+// device. Tentative edits are left out. While such a space still has edits of a record that was restricted since, the result is an excerpt
+// without them. It fails with store.Trimmed if this device no longer keeps every commit.
 func (r *Replica) History(ctx context.Context, w io.Writer) error {
+	filter := r.readersFilter(ctx)
+	if !slices.ContainsFunc(r.Store.Spaces(), filter.HidesSpace) && r.Tables.ForReader(filter).Len() == r.Tables.Len() {
+		return r.writeHistory(ctx, w, nil)
+	}
+	hidden, withholds := map[record.ID]bool{}, false
+	isWanted := func(id record.ID, field string) bool {
+		if field == "" || field == record.FieldNumber || field == record.FieldPlaceholder { // what a placeholder shows anyway
+			return true
+		}
+		if _, known := hidden[id]; !known {
+			hidden[id] = filter.HidesID(id)
+		}
+		withholds = withholds || hidden[id]
+		return !hidden[id]
+	}
+	if err := r.writeHistory(ctx, io.Discard, isWanted); err != nil { // only finds out whether anything has to be withheld
+		return err
+	}
+	if !withholds {
+		return r.writeHistory(ctx, w, nil)
+	}
+	return r.writeHistory(ctx, w, isWanted)
+}
+
+// Excerpt is like History for the commits that touch the given records and no others.
+func (r *Replica) Excerpt(ctx context.Context, w io.Writer, records map[record.ID]bool) error {
+	return r.writeHistory(ctx, w, func(id record.ID, _ string) bool { return records[id] })
+}
+
+// readersFilter returns the filter of the request's principal, or else of this device's person.
+func (r *Replica) readersFilter(ctx context.Context) *visibility.Filter {
+	return visibility.For(r.Store, api.ActorFrom(ctx, r.Actor()).Person)
+}
+
+// writeHistory writes the spaces that the request's principal may read. Unless isWanted is nil, it writes an excerpt with the commits of
+// which isWanted accepts every field.
+func (r *Replica) writeHistory(ctx context.Context, w io.Writer, isWanted func(id record.ID, field string) bool) error {
 	out := bufio.NewWriterSize(w, 1<<16)
-	head := audit.Head{Cluster: r.Trust.Membership().Cluster.String(), Made: r.wall().UTC()}
-	file, err := audit.NewWriter(out, head)
+	newWriter := audit.NewWriter
+	if isWanted != nil {
+		newWriter = audit.NewExcerptWriter
+	}
+	file, err := newWriter(out, audit.Head{Cluster: r.Trust.Membership().Cluster.String(), Made: r.wall().UTC()})
 	if err != nil {
 		return err
 	}
-	h := historyWriter{replica: r, file: file, written: map[record.DeviceID]bool{}}
+	h := historyWriter{replica: r, file: file, written: map[record.DeviceID]bool{}, isWanted: isWanted}
+	if isWanted != nil { // this device seals an audit pack, and may have no edit in it
+		if err := h.writeDevice(r.device.ID()); err != nil {
+			return err
+		}
+	}
+	filter := r.readersFilter(ctx)
 	for _, f := range r.Store.Frontiers() {
+		if filter.HidesSpace(f.Space) {
+			continue
+		}
 		if err := h.writeSpace(ctx, f); err != nil {
 			return err
 		}
@@ -33,9 +86,25 @@ func (r *Replica) History(ctx context.Context, w io.Writer) error {
 
 // historyWriter writes one audit export.
 type historyWriter struct {
-	replica *Replica
-	file    *audit.Writer
-	written map[record.DeviceID]bool
+	replica  *Replica
+	file     *audit.Writer
+	written  map[record.DeviceID]bool
+	isWanted func(id record.ID, field string) bool // nil unless the export is an excerpt
+}
+
+// wants reports whether a commit belongs in the export. An excerpt takes it only if isWanted accepts all that its edit and its outcome
+// write, because neither can be shown in part.
+func (h *historyWriter) wants(edit *record.Edit, c *store.Commit) bool {
+	if h.isWanted == nil {
+		return true
+	}
+	var outcome record.Outcome
+	if c.Redacted || slices.ContainsFunc(edit.Mutations, func(m record.Mutation) bool { return !h.isWanted(m.Record, m.Field) }) ||
+		record.Decode(c.Outcome, &outcome) != nil {
+		return false
+	}
+	return len(edit.Mutations) > 0 &&
+		!slices.ContainsFunc(outcome.Writes, func(w record.Write) bool { return !h.isWanted(w.Record, w.Field) })
 }
 
 // writeSpace writes the commits of a space up to the frontier f, and then the frontier itself. It fails with store.Trimmed if a commit
@@ -80,8 +149,11 @@ func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.
 	if err != nil {
 		return err
 	}
-	if err := h.writeDevice(edit.ID.Device); err != nil {
-		return err
+	isWanted := h.wants(edit, c)
+	if isWanted {
+		if err := h.writeDevice(edit.ID.Device); err != nil {
+			return err
+		}
 	}
 	if c.Redacted && c.After == (record.Hash{}) {
 		return fault.New(
@@ -94,10 +166,14 @@ func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.
 			),
 		)
 	}
-	return h.file.WriteCommit(&audit.Commit{
+	line := &audit.Commit{
 		Space: space, Number: number, Generation: c.Generation, Time: c.Time, Outcome: c.Outcome,
 		Header: c.Sealed.Header, Payload: c.Sealed.Payload, Signature: c.Sealed.Signature, Removed: c.Redacted,
-	}, c.After)
+	}
+	if h.isWanted != nil {
+		return h.file.Offer(line, c.After, edit.ID.Incarnation, isWanted)
+	}
+	return h.file.WriteCommit(line, c.After)
 }
 
 // writeDevice writes a device's name and key before its first edit. A device whose key is unknown here is left out, which the

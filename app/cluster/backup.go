@@ -22,7 +22,7 @@ const lastBackupKey = "backup/last"
 func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	const op = "program.Backup"
 	replica := a.replica
-	if err := a.checkMayManage(op); err != nil {
+	if err := a.checkMayManage(ctx, op); err != nil {
 		return api.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {

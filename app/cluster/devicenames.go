@@ -17,7 +17,7 @@ import (
 // with.
 func (a Admin) Rename(ctx context.Context, id, name string) error {
 	const op = "program.Rename"
-	state, err := a.deviceToManage(op, id)
+	state, err := a.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
 	}}})
 	return err

@@ -125,10 +125,10 @@ func (a Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRe
 			i18n.T("cluster.revokeSelf", "You cannot revoke the device that you are using. Revoke it from another device."),
 		)
 	}
-	if err := a.checkMayRevoke(op); err != nil {
+	if err := a.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, desk.Revocation{
+	return a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(ctx), device, desk.Revocation{
 		Why: request.Why, As: request.As, Wipe: request.Wipe,
 	})
 }
@@ -140,15 +140,15 @@ func (a Admin) Reinstate(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
-	if err := a.checkMayRevoke(op); err != nil {
+	if err := a.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return a.replica.Desk.Cluster().Readmit(ctx, a.replica.operator(), device)
+	return a.replica.Desk.Cluster().Readmit(ctx, a.replica.operator(ctx), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.
-func (a Admin) checkMayRevoke(op string) error {
-	person := a.replica.operator().Person
+func (a Admin) checkMayRevoke(ctx context.Context, op string) error {
+	person := a.replica.operator(ctx).Person
 	if person == (record.ID{}) {
 		return nil
 	}

@@ -23,7 +23,7 @@ const maxSitesPerDevice = 8
 // device, it renews its certificate and joins or leaves spaces without a restart.
 func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesRequest) error {
 	const op = "program.SetSites"
-	state, err := a.deviceToManage(op, id)
+	state, err := a.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesR
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
@@ -92,7 +92,7 @@ func siteMutations(state *record.State, site string, further []string) []record.
 // learns it. It must be called on the leader.
 func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	const op = "program.SetAddress"
-	device, err := a.authorizeMemberChange(op, id)
+	device, err := a.authorizeMemberChange(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{
 		Record: state.ID, Action: "set_address",
 		Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),

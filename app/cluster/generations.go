@@ -185,7 +185,7 @@ func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 			fault.Forbidden, op, i18n.T("cluster.recoveryKeyNeedsNode", "Only a sync node can create a recovery key. Create it on a node."),
 		)
 	}
-	if err := a.checkMayManage(op); err != nil {
+	if err := a.checkMayManage(ctx, op); err != nil {
 		return "", err
 	}
 	key, err := enrol.NewRecoveryKey(a.random)

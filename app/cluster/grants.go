@@ -19,7 +19,7 @@ import (
 // but an enrolled desktop whose person may invite devices and manage the cluster.
 func (a Admin) SetMayAdmit(ctx context.Context, id string, allowed bool) error {
 	const op = "program.SetMayAdmit"
-	state, err := a.deviceToManage(op, id)
+	state, err := a.deviceToManage(ctx, op, id)
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func (a Admin) SetMayAdmit(ctx context.Context, id string, allowed bool) error {
 		))
 	}
 	set := state.SetMutation(identity.FieldMayAdmit, record.Flag(allowed))
-	_, err = r.Desk.Edit(ctx, r.operator(), desk.Intent{Record: state.ID, Action: "set_may_admit", Mutations: []record.Mutation{set}})
+	_, err = r.Desk.Edit(ctx, r.operator(ctx), desk.Intent{Record: state.ID, Action: "set_may_admit", Mutations: []record.Mutation{set}})
 	return err
 }
 

@@ -59,7 +59,7 @@ func (a Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 	health.Checks = slices.Concat(
 		a.historyChecks(&status), health.Checks, a.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
 	)
-	health.MayManage, err = a.canManage()
+	health.MayManage, err = a.canManage(ctx)
 	return health, err
 }
 

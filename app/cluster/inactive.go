@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -47,9 +48,13 @@ func (r *Replica) Maintainer() desk.Actor {
 	return actor
 }
 
-// operator returns the actor who manages invites, devices, nodes and backups on this device. A server whose person is inactive is managed
-// like a node that belongs to nobody. On a desktop, even one that is a node, the inactive person remains the operator and has no rights.
-func (r *Replica) operator() desk.Actor {
+// operator returns the actor who manages invites, devices, nodes and backups on this device: the request's principal, or else the
+// device's person. A server whose person is inactive is managed like a node that belongs to nobody. On a desktop, even one that is a node,
+// the inactive person remains the operator and has no rights.
+func (r *Replica) operator(ctx context.Context) desk.Actor {
+	if principal, named := api.PrincipalFrom(ctx); named && principal.Person != r.Actor().Person {
+		return api.ActorFrom(ctx, r.Actor())
+	}
 	if r.server {
 		return r.Maintainer()
 	}

@@ -284,7 +284,7 @@ func quorumWarning(members []api.Member) i18n.Text {
 
 // Promote makes a node a voter. It fails with fault.Unavailable while the node has not caught up.
 func (a Admin) Promote(ctx context.Context, id string) error {
-	device, err := a.authorizeMemberChange("program.Promote", id)
+	device, err := a.authorizeMemberChange(ctx, "program.Promote", id)
 	if err != nil {
 		return err
 	}
@@ -299,7 +299,7 @@ var noLeaderMessage = i18n.T(
 // Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
 // before.
 func (a Admin) Remove(ctx context.Context, id string) error {
-	device, err := a.authorizeMemberChange("program.Remove", id)
+	device, err := a.authorizeMemberChange(ctx, "program.Remove", id)
 	if err != nil {
 		return err
 	}
@@ -314,7 +314,7 @@ func (a Admin) Remove(ctx context.Context, id string) error {
 		return err
 	}
 	revokedVoters := desk.Revocation{Why: reasonRemoved, As: identity.Left}
-	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, revokedVoters); err != nil {
+	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(ctx), device, revokedVoters); err != nil {
 		return err
 	}
 	err = a.node.Remove(ctx, device)
@@ -344,7 +344,7 @@ func (a Admin) checkIsNode(device record.DeviceID) error {
 }
 
 // authorizeMemberChange parses a device id and checks that this device is a node and that its operator may change the Raft membership.
-func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
+func (a Admin) authorizeMemberChange(ctx context.Context, op, id string) (record.DeviceID, error) {
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return device, err
@@ -354,7 +354,7 @@ func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 			fault.Forbidden, op, i18n.T("cluster.membersNeedNode", "Nodes can only be managed on a node of the cluster."),
 		)
 	}
-	return device, a.checkMayManage(op)
+	return device, a.checkMayManage(ctx, op)
 }
 
 // parseID parses a record id, ignoring surrounding white space. It fails with fault.Invalid.

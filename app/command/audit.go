@@ -63,6 +63,12 @@ func (e *environment) verifyAuditFile(path string) error {
 			"command.auditVerified", "Verified: this is the committed history of cluster {{.cluster}}, exported on {{.at}}.\n", "cluster",
 			report.Head.Cluster, "at", report.Head.Made.Local().Format("2006-01-02 15:04 MST"),
 		))
+		if report.Head.IsExcerpt() {
+			w.println(i18n.T(
+				"command.auditExcerpt",
+				"The file is an excerpt. It proves who signed the entries that it contains, but not that none is missing.",
+			))
+		}
 		if report.SealedBy != "" {
 			w.println(i18n.T(
 				"command.auditPackIntact", "The audit pack has not been modified since device {{.device}} signed it.", "device",

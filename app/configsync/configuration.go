@@ -218,7 +218,7 @@ func (se *Service) replaceDraft(ctx context.Context, tree config.Tree, message s
 	if err != nil {
 		return err
 	}
-	commit, err := se.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), se.commitInfo(message))
+	commit, err := se.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), se.commitInfo(ctx, message))
 	if err != nil {
 		return err
 	}

@@ -15,10 +15,13 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 )
 
+// actor returns who edits or publishes: the request's principal, or else the person who works on this device.
+func (se *Service) actor(ctx context.Context) desk.Actor { return api.ActorFrom(ctx, se.env.Actor()) }
+
 // commitInfo returns the author, time and message for a commit that is made now.
-func (se *Service) commitInfo(message string) config.CommitInfo {
+func (se *Service) commitInfo(ctx context.Context, message string) config.CommitInfo {
 	name := "Holdfast"
-	if state, err := se.env.Store.View(se.env.Actor().Person); err == nil && state != nil {
+	if state, err := se.env.Store.View(se.actor(ctx).Person); err == nil && state != nil {
 		name = state.Shown("title").AsText()
 	}
 	return config.CommitInfo{Author: name, At: se.env.Wall(), Message: message}
@@ -192,7 +195,7 @@ func (se *Service) Edit(ctx context.Context, name, text, base string) (api.Confi
 		}
 	}
 	commit, err := se.repository.Commit(
-		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, se.commitInfo("Edit "+name),
+		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, se.commitInfo(ctx, "Edit "+name),
 	)
 	if err != nil {
 		return api.ConfigEditResult{}, err
@@ -280,7 +283,7 @@ func (se *Service) Revert(ctx context.Context, commit string) (api.ConfigEditRes
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo("Revert "+shortHash(hash)))
+	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo(ctx, "Revert "+shortHash(hash)))
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}

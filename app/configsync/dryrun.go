@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/visibility"
 	"holdfast/backend/service/automation"
 )
 
@@ -45,12 +46,12 @@ func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) 
 	return se.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
-// dryRun replays the histories of the rule's records, newest first, and counts where the rule would have fired, with some examples. Unless
-// all is set, it checks only the newest records. Those that it leaves out, or does not reach before ctx ends, count as skipped.
+// dryRun replays the histories of the rule's records that the actor may read, newest first, and counts where the rule would have fired.
+// Unless all is set, it checks only the newest. Those that it leaves out, or does not reach before ctx ends, count as skipped.
 func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
 	now := se.env.Wall()
 	result := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}
-	rows := se.rowsOf(rule.Kinds)
+	rows := rowsOf(se.env.Tables().ForReader(visibility.For(se.env.Store, se.actor(ctx).Person)), rule.Kinds)
 	for _, row := range PreviewRows(rows, all) {
 		if ctx.Err() != nil {
 			break
@@ -82,12 +83,12 @@ func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds reco
 	return result, nil
 }
 
-// rowsOf returns the list rows of all records of the given kinds.
-func (se *Service) rowsOf(kinds []string) []query.Row {
+// rowsOf returns the list rows of all records of the given kinds in lists.
+func rowsOf(lists *query.Tables, kinds []string) []query.Row {
 	var rows []query.Row
 	var tables []*query.Table
 	for _, kind := range kinds {
-		table := se.env.Tables().For(kind)
+		table := lists.For(kind)
 		if table == nil || slices.Contains(tables, table) {
 			continue
 		}

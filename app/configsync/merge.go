@@ -22,7 +22,7 @@ func (se *Service) mergePublishedIntoDraft(ctx context.Context, message string) 
 	if err != nil {
 		return "", err
 	}
-	merged, err := se.repository.MergePreferringOurs(ctx, draft, published, se.commitInfo(message))
+	merged, err := se.repository.MergePreferringOurs(ctx, draft, published, se.commitInfo(ctx, message))
 	if err != nil {
 		return "", err
 	}
@@ -54,7 +54,7 @@ func (se *Service) Merge(ctx context.Context, commit string) (api.Publication, e
 	if err != nil {
 		return api.Publication{}, err
 	}
-	merged, err := se.repository.MergePreferringOurs(ctx, draft, hash, se.commitInfo("Merge "+shortHash(hash)))
+	merged, err := se.repository.MergePreferringOurs(ctx, draft, hash, se.commitInfo(ctx, "Merge "+shortHash(hash)))
 	if err != nil {
 		return api.Publication{}, err
 	}

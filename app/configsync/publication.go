@@ -21,7 +21,7 @@ import (
 // may not publish.
 func (se *Service) Publish(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
-	may, err := se.env.Desk().May(se.env.Actor().Person, []string{policy.ConfigPublish})
+	may, err := se.env.Desk().May(se.actor(ctx).Person, []string{policy.ConfigPublish})
 	if err != nil {
 		return api.Publication{}, err
 	}
@@ -122,7 +122,7 @@ func (se *Service) submit(ctx context.Context, message string) (api.Publication,
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	edit, err := se.env.Desk().Cluster().Publish(ctx, se.env.Actor(), string(from), string(draft), pack)
+	edit, err := se.env.Desk().Cluster().Publish(ctx, se.actor(ctx), string(from), string(draft), pack)
 	return api.Publication{Commit: string(draft)}, edit, err
 }
 
@@ -185,7 +185,7 @@ func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, messa
 		rebased, err = se.squash(ctx, published, draft, message)
 	} else {
 		var merged config.MergeResult
-		merged, err = se.repository.Merge(ctx, "", published, draft, se.commitInfo(message))
+		merged, err = se.repository.Merge(ctx, "", published, draft, se.commitInfo(ctx, message))
 		if rebased = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
 			return draft, conflictPaths(merged.Conflicts), nil
 		}
@@ -210,7 +210,7 @@ func (se *Service) squash(ctx context.Context, published, draft config.Hash, mes
 	if err != nil {
 		return "", err
 	}
-	return se.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), se.commitInfo(message))
+	return se.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), se.commitInfo(ctx, message))
 }
 
 // EditsBetween returns the file edits that turn one tree into another, sorted by path.
@@ -302,7 +302,7 @@ func (se *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	for _, edit := range overtaken {
 		mutations = append(mutations, record.Mutation{Op: record.OpSettle, Seen: []record.EditID{edit}})
 	}
-	_, err = se.env.Desk().Edit(ctx, se.env.Actor(), desk.Intent{
+	_, err = se.env.Desk().Edit(ctx, se.actor(ctx), desk.Intent{
 		Record: desk.RepositoryID, Action: desk.ActionPublish, Mutations: mutations,
 	})
 	return len(overtaken), err

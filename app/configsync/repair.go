@@ -173,7 +173,7 @@ func (se *Service) salvageDraft(ctx context.Context, newest, published config.Ha
 		return "", err
 	}
 	return se.repository.Commit(
-		ctx, []config.Hash{published}, EditsBetween(before, found), se.commitInfo("Recover the draft"),
+		ctx, []config.Hash{published}, EditsBetween(before, found), se.commitInfo(ctx, "Recover the draft"),
 	)
 }
 

@@ -28,7 +28,7 @@ func (se *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResul
 	after := maps.Clone(tree)
 	maps.Copy(after, additions)
 	commit, err := se.repository.Commit(
-		ctx, []config.Hash{draft}, EditsBetween(tree, after), se.commitInfo("Add new items from the starter pack"),
+		ctx, []config.Hash{draft}, EditsBetween(tree, after), se.commitInfo(ctx, "Add new items from the starter pack"),
 	)
 	if err != nil {
 		return api.ConfigEditResult{}, err

@@ -35,6 +35,7 @@ type Store interface {
 	exchange.Views
 	exchange.Walker
 	exchange.Appender
+	record.Reader
 	History(ctx context.Context, id record.ID) ([]record.Change, error)
 }
 
@@ -53,7 +54,7 @@ type Config struct {
 	// DeviceWalker returns a walker over all people and the assets whose name, tag or serial number matches. It omits archived records.
 	DeviceWalker func(matches func(name string) bool) exchange.Walker
 	Actor        desk.Actor
-	May          func(permission string) (bool, error)
+	May          func(person record.ID, permission string) (bool, error)
 	// LogMapping parses a mapping for incident logs and returns it with its text. An empty text selects the configured mapping.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial returns the initial state of a kind, and RequiredFields the fields that a person must fill in to create a record.
@@ -75,7 +76,12 @@ type Config struct {
 
 // Imports manages the import jobs of this process. Close cancels them and waits.
 type Imports struct {
-	config      Config
+	config Config // see forRequest
+	*jobTable
+}
+
+// jobTable is the state that the imports of all people share.
+type jobTable struct {
 	box         *sealedfile.Box // encrypts the uploads
 	ctx         context.Context
 	stop        context.CancelFunc
@@ -132,9 +138,9 @@ func New(c Config) (*Imports, error) {
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	return &Imports{
-		mappings: mappings, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{},
-	}, nil
+	return &Imports{c, &jobTable{
+		mappings: mappings, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{},
+	}}, nil
 }
 
 // Close cancels running imports, waits for them and deletes the uploaded files. Records already imported remain.
@@ -149,9 +155,9 @@ const jobsMax = 64
 
 // Begin creates an import job that is ready to receive the file, evicting the oldest idle job if there are too many. It fails with
 // fault.Forbidden without the permission to import.
-func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Import, error) {
+func (im *Imports) Begin(ctx context.Context, request api.ImportRequest) (api.Import, error) {
 	const op = "imports.Begin"
-	if allowed, err := im.config.May("ticket.import"); err != nil || !allowed {
+	if allowed, err := im.config.May(api.ActorFrom(ctx, im.config.Actor).Person, "ticket.import"); err != nil || !allowed {
 		return api.Import{}, errors.Join(
 			err,
 			fault.New(
@@ -296,7 +302,8 @@ func (im *Imports) Cancel(id string) error {
 
 // Plan starts a dry run in the background that reads the whole file with the corrections and mapping, the text of a column mapping; ""
 // keeps the job's current one. Its result, the counts of what would be done and any open questions, is available from Import.
-func (im *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
+func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections api.ImportCorrections) error {
+	im = im.forRequest(ctx)
 	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
 	return im.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
 		j.survey = nil
@@ -340,7 +347,8 @@ func (im *Imports) withValidation(j *job, source exchange.Source) exchange.Sourc
 
 // Run saves the mapping and imports the planned file in the background, leaving out the records that the plan rejected. It fails with
 // fault.Conflict unless the import has been planned.
-func (im *Imports) Run(_ context.Context, id string) error {
+func (im *Imports) Run(ctx context.Context, id string) error {
+	im = im.forRequest(ctx)
 	return im.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
 		source, err := im.openSource(ctx, j, j.view.Mapping, &api.ImportCorrections{})
 		if err != nil {
@@ -444,8 +452,9 @@ func (im *Imports) progress(j *job) func(done int) {
 	}
 }
 
-// Export writes all records as JSON Lines, followed by the attachments if files is true.
+// Export writes all records that the request's principal may read as JSON Lines, followed by the attachments if files is true.
 func (im *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
+	im = im.forRequest(ctx)
 	out := bufio.NewWriterSize(w, 1<<16)
 	err := exchange.Write(ctx, im.config.Store, im.config.Kinds(), out)
 	if err == nil && files {

@@ -342,8 +342,8 @@ func (s *site) startImports(context.Context) error {
 		DeviceWalker: func(matches func(string) bool) exchange.Walker {
 			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: matches}
 		},
-		May: func(permission string) (bool, error) {
-			may, err := s.desk.May(s.actor().Person, []string{permission})
+		May: func(person record.ID, permission string) (bool, error) {
+			may, err := s.desk.May(person, []string{permission})
 			return may[permission], err
 		},
 		Validate: func(draft record.Draft) (i18n.Text, error) {

@@ -39,9 +39,9 @@ func WithRestriction(kinds record.Catalogue) record.Catalogue {
 }
 
 // Actions returns the permissions of each kind that inherits another kind's (Kind.Like). The inherited permissions decide until some
-// role in the configuration names a permission of the kind itself.
+// role in the configuration names a permission of the kind itself. The export permissions, which inherit too, come first.
 func Actions(kinds record.Catalogue) []policy.Action {
-	var actions []policy.Action
+	actions := policy.ExportActions()
 	for _, kind := range kinds {
 		if kind.Like == "" {
 			continue

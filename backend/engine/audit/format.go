@@ -14,8 +14,12 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// FormatVersion is the version of the file.
+// FormatVersion is the version of a file with the complete history.
 const FormatVersion = 1
+
+// ExcerptFormat is the version of an excerpt, which holds only some of the commits. Each names the chain hash before it, so the excerpt
+// proves who signed its edits and where they stand in the history, but not that none is missing.
+const ExcerptFormat = 2
 
 // Altered is the error code for a history that differs from what was committed.
 const Altered fault.Code = "history_altered"
@@ -26,6 +30,9 @@ type Head struct {
 	Cluster string    `json:"cluster"`
 	Made    time.Time `json:"made"`
 }
+
+// IsExcerpt reports whether the file holds only some of the commits.
+func (h *Head) IsExcerpt() bool { return h.Format == ExcerptFormat }
 
 // Device holds an author's public key. A device's id is derived from its key, so the line verifies itself.
 type Device struct {
@@ -48,6 +55,10 @@ type Commit struct {
 	// hash that the later erasing commit records for this one.
 	Removed bool   `json:"removed,omitempty"`
 	Chain   string `json:"chain"` // hex: record.ChainHash over every outcome up to this one
+	// Before is the chain hash of the previous commit, in hex. Only an excerpt has it.
+	Before string `json:"before,omitempty"`
+	// Withheld marks a commit outside an excerpt whose header leads to the signature of an earlier one. It has no payload and no outcome.
+	Withheld bool `json:"withheld,omitempty"`
 }
 
 // End closes a space with the last commit number and chain hash that its replica reports.

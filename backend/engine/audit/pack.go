@@ -59,7 +59,7 @@ func (d digest) sealLine(key, signature []byte) []byte {
 }
 
 // Pack returns an audit pack: one HTML file with the dossier, the compressed output of history in a comment, and a last line that signs
-// both. The signer must be a device that has edits in that history.
+// both. The signer must be a device that has edits in that history or, if it is an excerpt, that it lists.
 func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, error) {
 	var pack bytes.Buffer
 	if err := dossier.Write(&pack); err != nil {
@@ -113,7 +113,9 @@ func VerifyPack(pack []byte) (*Report, error) {
 	}
 	v := newVerifier()
 	report, err := v.read(history)
-	if report.SealedBy = record.DeviceOf(key).String(); err == nil && !v.authors[record.DeviceOf(key)] {
+	signer := record.DeviceOf(key)
+	isKnown := v.authors[signer] || report.Head.IsExcerpt() && v.keys[signer] != nil
+	if report.SealedBy = signer.String(); err == nil && !isKnown {
 		return nil, errPackAltered(i18n.T("auditLog.foreignSeal", "It was sealed by a device that has no edits in its history."))
 	}
 	return report, err

@@ -29,6 +29,7 @@ type Report struct {
 type SpaceReport struct {
 	Space    record.Space `json:"space"`
 	Commits  uint64       `json:"commits"`
+	Last     uint64       `json:"last"`     // the number of the last commit; in an excerpt it may exceed Commits
 	Chain    string       `json:"chain"`    // to compare with a device's chain hash at the same commit number
 	Redacted int          `json:"redacted"` // edits whose content was erased; their hashes and signatures are still valid
 	// Unsigned counts the edits of batches that are only partly committed. A batch is signed on its last edit.
@@ -112,6 +113,7 @@ type spaceState struct {
 	commits    uint64
 	chain      record.Hash
 	redacted   int
+	skipped    uint64 // the commits so far that an excerpt leaves out or withholds
 	editChains map[record.Incarnation]*editChain
 	// removed holds the erased commits, with the chain hashes around them, until the commit that erased them confirms those.
 	removed map[uint64]record.RedactedCommit
@@ -155,7 +157,7 @@ func (v *verifier) verifyHead(h Head, err error) error {
 	switch {
 	case err != nil || h.Format == 0:
 		return notAHistory(err)
-	case h.Format > FormatVersion:
+	case h.Format > ExcerptFormat:
 		return fault.New(
 			fault.NewerFormat, opVerify,
 			i18n.T(
@@ -185,7 +187,13 @@ func (v *verifier) verifyCommit(c *Commit) error {
 		v.space = &spaceState{name: c.Space, editChains: map[record.Incarnation]*editChain{}, removed: map[uint64]record.RedactedCommit{}}
 	}
 	s := v.space
-	if c.Space != s.name || c.Number != s.commits+1 {
+	isExcerpt := v.report.Head.IsExcerpt()
+	if before, isHash := parseHash(c.Before); isExcerpt && isHash && c.Number > s.commits+1 {
+		s.skipped += c.Number - 1 - s.commits
+		s.commits, s.chain = c.Number-1, before
+	}
+	if isExcerpt && c.Before != s.chain.String() || !isExcerpt && (c.Before != "" || c.Withheld) || c.Space != s.name ||
+		c.Number != s.commits+1 {
 		return v.errAlteredAt(
 			c,
 			i18n.T(
@@ -198,6 +206,12 @@ func (v *verifier) verifyCommit(c *Commit) error {
 	edit, err := record.Open(sealed)
 	if err != nil {
 		return v.errAlteredAt(c, i18n.T("auditLog.contentAltered", "The content of the edit is not what its author signed."))
+	}
+	if isExcerpt {
+		s.editChainOf(edit.ID.Incarnation).skipTo(edit)
+	}
+	if c.Withheld {
+		return v.verifyWithheld(c, edit)
 	}
 	var outcome record.Outcome
 	if err := record.Decode(c.Outcome, &outcome); err != nil {
@@ -222,6 +236,30 @@ func (v *verifier) verifyCommit(c *Commit) error {
 	return v.verifyChain(c, &outcome)
 }
 
+// verifyWithheld checks the header of a commit whose content an excerpt withholds. Its chain hash cannot be recomputed, and is accepted.
+func (v *verifier) verifyWithheld(c *Commit, edit *record.Edit) error {
+	s := v.space
+	after, isHash := parseHash(c.Chain)
+	if !isHash || edit.Space != c.Space || len(c.Payload) > 0 || len(c.Outcome) > 0 {
+		return v.errAlteredAt(c, i18n.T("auditLog.lineUnreadable", "The line cannot be read."))
+	}
+	if why := s.editChainOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); !why.IsZero() {
+		return v.errAlteredAt(c, why)
+	}
+	s.skipped++
+	s.commits, s.chain = c.Number, after
+	return nil
+}
+
+// parseHash reads a hash in hex, and reports whether the text is one.
+func parseHash(text string) (record.Hash, bool) {
+	raw, err := hex.DecodeString(text)
+	if err != nil || len(raw) != len(record.Hash{}) {
+		return record.Hash{}, false
+	}
+	return record.Hash(raw), true
+}
+
 // verifyChain extends the space's hash chain by a commit and checks the result against the commit's chain hash. The hash of an erased
 // commit cannot be recomputed, so it is accepted until the redaction that erased it confirms it.
 func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
@@ -229,12 +267,12 @@ func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	before := s.chain
 	s.commits, s.chain = c.Number, record.ChainHash(before, c.Outcome)
 	if c.Removed {
-		after, err := hex.DecodeString(c.Chain)
-		if err != nil || len(after) != len(s.chain) {
+		after, isHash := parseHash(c.Chain)
+		if !isHash {
 			return v.errAlteredAt(c, i18n.T("auditLog.chainMissing", "The erased entry has no valid chain hash."))
 		}
 		s.redacted++
-		s.chain = record.Hash(after)
+		s.chain = after
 		s.removed[c.Number] = record.RedactedCommit{Number: c.Number, Before: before, After: s.chain}
 	}
 	if c.Chain != s.chain.String() {
@@ -257,6 +295,13 @@ func (s *spaceState) editChainOf(i record.Incarnation) *editChain {
 		s.editChains[i] = &editChain{}
 	}
 	return s.editChains[i]
+}
+
+// skipTo lets the chain continue at a later edit, as it may in an excerpt, unless earlier edits still wait for their signature.
+func (c *editChain) skipTo(edit *record.Edit) {
+	if len(c.unsigned) == 0 && edit.ID.Sequence > c.sequence+1 {
+		c.sequence, c.last = edit.ID.Sequence-1, edit.Previous
+	}
 }
 
 // extend adds the device's next edit and checks the signature that covers it. It returns what is wrong, or the empty text.
@@ -302,7 +347,7 @@ func (v *verifier) verifyEnd(e *End) error {
 	case e.Chain != s.chain.String():
 		return v.errAltered(i18n.T("auditLog.wrongEnd", "The line does not name the last entry of “{{.space}}”.", "space", e.Space))
 	}
-	report := SpaceReport{Space: s.name, Commits: s.commits, Chain: e.Chain, Redacted: s.redacted}
+	report := SpaceReport{Space: s.name, Commits: s.commits - s.skipped, Last: s.commits, Chain: e.Chain, Redacted: s.redacted}
 	for _, r := range s.editChains {
 		report.Unsigned += len(r.unsigned)
 	}

@@ -65,6 +65,7 @@ type Configuration struct {
 	Restrictions   Restrictions
 	Letterhead     Letterhead
 	SignIn         SignInPolicy
+	Exports        ExportPolicy
 	Automation     []automation.Rule
 	Recurring      []automation.Recurring
 	Mappings       map[string]Mapping

@@ -59,6 +59,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	l.loadEach(filesApprovals, l.loadApprovals)
 	l.applyDefaultApprovals()
 	l.loadEach(fileLetterhead, l.loadLetterhead)
+	l.loadEach(fileExports, l.loadExports)
 	l.loadEach(fileSignIn, l.loadSignIn)
 	l.loadEach(filesAutomation, l.loadAutomationRule)
 	l.loadEach(filesChatRule, l.loadAutomationRule)

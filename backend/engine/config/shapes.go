@@ -155,6 +155,7 @@ func (s *Schema) engineFiles() []FileShape {
 			fileLetterhead, i18n.T("config.aboutLetterhead", "The letterhead of exported and printed documents."), false, letterheadShape(),
 			260,
 		},
+		{fileExports, i18n.T("config.aboutExports", "Whether exports and audit packs need a permission."), false, exportsShape(), 87},
 		{fileSignIn, i18n.T("config.aboutSignIn", "When people sign in on desktops, and when those lock."), false, signInShape(), 265},
 		{
 			filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false,

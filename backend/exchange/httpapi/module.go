@@ -5,6 +5,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/exchange"
 )
 
@@ -13,6 +14,7 @@ func Module() api.Module {
 	return api.Module{
 		Routes:     register,
 		Classes:    routeClasses,
+		Exports:    map[string]string{"export": policy.RecordExport},
 		Importable: exchange.IsImportable,
 	}
 }

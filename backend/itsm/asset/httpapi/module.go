@@ -5,6 +5,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/itsm/asset"
 )
 
@@ -13,6 +14,7 @@ func Module() api.Module {
 	return api.Module{
 		Routes:  register,
 		Classes: routeClasses,
+		Exports: map[string]string{"export-values": policy.ListExport, "export-stocktake": policy.ListExport},
 		Kinds:   map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
 		Fields: map[string]api.FieldOptions{
 			asset.FieldSeenIn:     api.Computed,

@@ -26,7 +26,8 @@ type dossierBuilder struct {
 	*api.ReadContext
 	localizer api.Localizer
 	audit.Dossier
-	bytes int64 // total size of the enclosed files
+	shown map[record.ID]bool // the records that addRecord has added
+	bytes int64              // total size of the enclosed files
 	err   error
 }
 
@@ -35,7 +36,7 @@ type dossierBuilder struct {
 const maxDossierFileBytes = 100 << 20
 
 // downloadAuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
-// page embeds this device's whole committed history for verification.
+// page embeds the committed history of those records for verification.
 func downloadAuditPack(
 	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
 ) (*huma.StreamResponse, error) {
@@ -56,7 +57,7 @@ func downloadAuditPack(
 		)),
 		localizer.Text(i18n.T(
 			"governance.packHistory",
-			"The file also contains the complete committed history of the device that created it, including records that are not shown.",
+			"The file also contains the signed edits of the records that it shows, except for edits that changed other records too.",
 		)),
 	}
 	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
@@ -86,7 +87,7 @@ func downloadAuditPack(
 			b.addRecord(ctx, related)
 		}
 	}
-	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.History(ctx, w) }, r.Audit.Signer())
+	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.shown) }, r.Audit.Signer())
 	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
 }
 
@@ -127,11 +128,15 @@ func auditorRating(light governance.Light) i18n.Text {
 }
 
 // addRecord adds a section to the exported document with the given facts and a record's values, approvals, files and history. It does
-// nothing for a nil record.
+// nothing for a nil record or a placeholder.
 func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, facts ...audit.Fact) {
-	if state == nil {
+	if state == nil || state.IsPlaceholder() {
 		return
 	}
+	if b.shown == nil {
+		b.shown = map[record.ID]bool{}
+	}
+	b.shown[state.ID] = true
 	kind, _ := b.Kinds.Kind(state.Kind)
 	sheet := audit.Sheet{
 		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), b.localizer.Term(kind.Label)+":"), state.Text(kind.Title)),

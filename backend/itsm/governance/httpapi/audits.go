@@ -40,7 +40,7 @@ func (s routes) registerAudits(router huma.API) {
 	)
 	api.HandleDownload(
 		router, "/audits/{id}/pack", "audit-pack",
-		"Download a signed HTML file with the records, the evidence and the complete committed history", "text/html",
+		"Download a signed HTML file with the records, the evidence and their committed history", "text/html",
 		api.WithDocument(s.Server, downloadAuditPack),
 	)
 }

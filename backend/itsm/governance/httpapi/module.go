@@ -5,6 +5,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/itsm/governance"
 )
 
@@ -13,7 +14,10 @@ func Module() api.Module {
 	return api.Module{
 		Routes:  register,
 		Classes: routeClasses,
-		Kinds:   map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
+		Exports: map[string]string{
+			"audit-pack": policy.AuditExport, "personal-data": policy.PrivacySearch, "personal-data-file": policy.PrivacySearch,
+		},
+		Kinds: map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
 	}
 }
 

@@ -1,0 +1,23 @@
+package config
+
+// fileExports is not part of the roles file, because earlier releases reject unknown keys there but ignore unknown folders.
+const fileExports = "access/exports.yaml"
+
+// ExportPolicy says whether exporting needs a permission. The zero value suits a site from before those were checked.
+type ExportPolicy struct {
+	RequirePermission bool `yaml:"require_permission"`
+}
+
+// exportsShape describes the file with the export policy.
+func exportsShape() Shape {
+	return Object("", Optional(
+		"require_permission", Flag("exports, the search for personal data and audit packs need their permissions; default: false"),
+	))
+}
+
+// loadExports loads the export policy and reports the file's problems.
+func (l *Loader) loadExports(file string) {
+	if d := l.Read(file, &l.config.Exports); d != nil {
+		l.Collect(d)
+	}
+}
