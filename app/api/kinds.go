@@ -240,7 +240,7 @@ func kindView(v *Services, kind *record.Kind) KindView {
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),
 	}
 	for _, field := range kind.Fields {
-		if trait.IsRestrictionBookkeeping(field.Name) {
+		if record.IsPlacementField(field.Name) {
 			continue
 		}
 		view.Fields = append(view.Fields, FieldMeta{

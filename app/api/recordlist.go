@@ -13,7 +13,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -265,7 +264,7 @@ func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 		return full, nil
 	}
 	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || trait.IsRestrictionBookkeeping(definition.Name) ||
+		if definition.Rule == record.RuleList || record.IsPlacementField(definition.Name) ||
 			len(fields) > 0 && !slices.Contains(fields, definition.Name) {
 			continue
 		}

@@ -522,7 +522,7 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	}
 	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
 	for i := range changes {
-		if !desk.IsCommittedAdvance(&changes[i]) && !trait.IsRestrictionBookkeeping(changes[i].Field) {
+		if !desk.IsCommittedAdvance(&changes[i]) && !record.IsPlacementField(changes[i].Field) {
 			history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
 		}
 	}

@@ -95,7 +95,7 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		view.Number = &number
 	}
 	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || trait.IsRestrictionBookkeeping(definition.Name) {
+		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || record.IsPlacementField(definition.Name) {
 			continue
 		}
 		field := state.Fields[definition.Name]
@@ -117,7 +117,7 @@ func (se *Services) RecordView(state *record.State) RecordView {
 func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
 		_, defined := kind.Field(name)
-		if !defined && name != record.FieldArchived && !trait.IsRestrictionBookkeeping(name) && !strings.HasPrefix(name, record.CustomFieldPrefix) {
+		if !defined && name != record.FieldArchived && !record.IsPlacementField(name) && !strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return true
 		}
 	}

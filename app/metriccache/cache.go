@@ -189,7 +189,7 @@ type Records interface {
 // not use the cache. A record that does not exist has a fact without data points.
 func ReadFact(ctx context.Context, from Records, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
 	state, err := from.View(id)
-	if err != nil || state == nil {
+	if err != nil || state == nil || state.IsPlaceholder() {
 		return metrics.Fact{ID: id}, err
 	}
 	return factOf(ctx, from, at.FactReader(), state, now)

@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
@@ -176,8 +177,12 @@ func (s *site) startDesk(ctx context.Context) error {
 	}
 	s.names = s.config.NameHistory()
 	s.desk, err = s.newDesk(saved, s.config.Rulebook)
+	if err != nil {
+		return err
+	}
 	s.replica.Desk = s.desk
-	return err
+	s.store.SetRouter(s.desk.Restrictions().Route)
+	return nil
 }
 
 // configsyncConfig returns the dependencies of the service that edits and publishes the configuration, including the configuration
@@ -220,6 +225,10 @@ func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.
 		Names:  s.names,
 		Tables: func() *query.Tables { return s.tables }, Now: s.program.config.Wall, Modules: itsm.DeskModules(),
 		History: s.store.History, Tentative: s.store.PendingOf, IsLeaderless: s.isLeaderless, HasOutdatedNode: s.hasOutdatedNode,
+		Spaces: s.store, Envelopes: s.replica,
+		MayHold: func(space record.Space) bool {
+			return s.replica.IsNode() || identity.MayHold(s.store, s.program.folder.Device.ID(), space)
+		},
 	})
 }
 

@@ -157,10 +157,12 @@ func (s *Scheduler) proposePendingWork(ctx context.Context) error {
 // proposeBatch proposes the pending work of some records together. Records whose work fails are retried later.
 func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID) error {
 	var errs []error
+	var round desk.Round
+	defer func() { s.pending.retryLater(round.Postponed...) }()
 	proposals := s.env.Proposals()
 	for _, id := range ids {
 		s.pending.remove(id) // first, so that any later change queues it again
-		drafts, err := s.pendingWorkOf(id)
+		drafts, err := s.pendingWorkOf(id, &round)
 		if err == nil {
 			err = proposals.Add(ctx, drafts...)
 		}
@@ -187,13 +189,13 @@ func (s *Scheduler) isRecoverySettled() bool {
 }
 
 // pendingWorkOf returns the system edits that a record's committed state calls for.
-func (s *Scheduler) pendingWorkOf(id record.ID) ([]record.Draft, error) {
+func (s *Scheduler) pendingWorkOf(id record.ID, round *desk.Round) ([]record.Draft, error) {
 	state, err := s.env.Store.Committed(id)
 	if err != nil || state == nil {
 		return nil, err
 	}
 	return s.env.Desk.Jobs().PendingWork(desk.JobContext{
-		Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled(),
+		Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled(), Round: round,
 	})
 }
 

@@ -28,8 +28,28 @@ func (d *Decider) Decide(
 	edit *record.Edit,
 	received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
+	return d.decide(committed, edit, received)
+}
+
+// decide is Decide, which also applies to the original of a delivered edit.
+func (d *Decider) decide(
+	committed record.Reader, edit *record.Edit, received clock.Stamp,
+) (*record.Outcome, map[record.ID]*record.State, error) {
 	if edit.Action == ActionAdmitOffline {
 		return d.decideOfflineAdmission(committed, edit, received)
+	}
+	switch step, err := d.decideRestrictionStep(committed, edit, received); {
+	case err != nil:
+		return nil, nil, err
+	case step != nil:
+		return step.outcome, step.states, nil
+	}
+	if edit = edit.WithoutRoutingNotes(); edit.Space.IsRestricted() {
+		reserved, reason, err := d.withReservations(committed, edit)
+		if err != nil || reason != nil {
+			return record.RefusedOutcome(edit, received, reason), nil, err
+		}
+		committed = reserved
 	}
 	if redundant, err := d.desk.hooks.isRedundant(committed, edit); err != nil || redundant && d.permitDevice(committed, edit) == nil {
 		return record.NoOpOutcome(edit, received), nil, err
@@ -66,7 +86,7 @@ func (d *Decider) MayGiveUp(r record.Reader, request, waiting *record.Edit) bool
 // from another site, and the cluster knows its device. A founding edit or a system device needs no device record. The edit
 // that adds its author to a shared computer is decided first.
 func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
-	if !record.Ready(committed, e) {
+	if _, delivered := record.DeliveryIn(e.Mutations); !delivered && !record.Ready(committed, e) || d.awaitsRestriction(committed, e) {
 		return false
 	}
 	if isArrival(e) {
@@ -87,6 +107,12 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		return reason
 	}
 	reason, err := d.desk.Permissions().authorize(r, e.Author, e.Action, e.Mutations)
+	if err == nil && reason == nil {
+		reason = refuseOutsider(r, e)
+	}
+	if err == nil && reason == nil {
+		reason, err = d.desk.Restrictions().validate(r, e.Author, e.Mutations)
+	}
 	if err == nil && reason == nil {
 		reason, err = d.desk.Permissions().refuseEditOfMoved(r, e.Author, e.Mutations)
 	}

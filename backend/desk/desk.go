@@ -96,6 +96,12 @@ type Config struct {
 	// HasOutdatedNode reports whether a node runs a release that does not know ActionAdvance or channels. Nil means that none does.
 	HasOutdatedNode func() bool
 
+	// Spaces reads the copies of restricted records. Without it, records are never transferred when their restriction changes.
+	Spaces Spaces
+	// MayHold reports whether this device may store a restricted space. Nil means all of them; otherwise Envelopes is required.
+	MayHold   func(record.Space) bool
+	Envelopes Envelopes
+
 	// History returns the edits of a record, field by field. Nil: none are kept.
 	History func(ctx context.Context, id record.ID) ([]record.Change, error)
 	// Tables returns the lists, or nil while they are not loaded. It may be nil itself.
@@ -123,6 +129,9 @@ type Desk struct {
 	tentative        func(record.ID) []*record.Edit
 	isLeaderless     func() bool
 	hasOutdatedNode  func() bool
+	spaces           Spaces
+	mayHold          func(record.Space) bool
+	envelopes        Envelopes
 	history          func(ctx context.Context, id record.ID) ([]record.Change, error)
 	tables           func() *query.Tables
 	now              func() time.Time
@@ -151,6 +160,9 @@ func New(c Config) (*Desk, error) {
 	if c.HasOutdatedNode == nil {
 		c.HasOutdatedNode = func() bool { return false }
 	}
+	if c.MayHold == nil {
+		c.MayHold = func(record.Space) bool { return true }
+	}
 	if c.Tables == nil {
 		c.Tables = func() *query.Tables { return nil }
 	}
@@ -164,6 +176,7 @@ func New(c Config) (*Desk, error) {
 		log: c.Log, verifyAdmission: c.VerifyAdmission, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
 		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, hasOutdatedNode: c.HasOutdatedNode,
+		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes,
 	}
 	if d.names == nil {
 		d.names = currentNames{d}
@@ -312,7 +325,7 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 	}
 	space := record.Organisation
 	if !kind.Shared {
-		space = record.RestrictedSpace(cmp.Or(c.Site, actor.Site), c.Fields[record.FieldRestrictedTo].AsRef())
+		space = record.SiteSpace(cmp.Or(c.Site, actor.Site))
 	}
 	return record.Draft{Space: space, Author: actor.Person, Action: cmp.Or(c.Action, "create"), Mutations: mutations}, c.ID, nil
 }
@@ -335,6 +348,9 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	state, err := d.Find(op, intent.Record)
 	if err != nil {
 		return nil, err
+	}
+	if state.IsPlaceholder() {
+		return nil, errRestricted(op)
 	}
 	if intent.Mutations, err = d.PrepareMutations(state, actor.Person, intent.Action, intent.Mutations); err != nil {
 		return nil, err

@@ -31,6 +31,8 @@ type JobContext struct {
 	Now    time.Time
 	// RecoverySettled is true unless the cluster was recovered so recently that devices may still bring back lost edits.
 	RecoverySettled bool
+	// Round is shared by the records of one batch. It may be nil.
+	Round *Round
 }
 
 // Timer proposes the system edits that time brings about for the records of a kind. The leader asks it about once a minute.
@@ -62,21 +64,26 @@ type ProposalContext struct {
 
 // MayHaveWork reports whether an automation rule or a job may have to do something about a record.
 func (d Jobs) MayHaveWork(state *record.State) bool {
-	return len(automation.PendingRuns(state)) > 0 ||
+	return d.Restrictions().mayHaveWork(state) || len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
 }
 
 // HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because it has a
 // pending automation run or a job says so.
 func (d Jobs) HasPersistentWork(state *record.State) bool {
-	return len(automation.PendingRuns(state)) > 0 ||
+	return d.Restrictions().hasLastingWork(state) || len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 
 // PendingWork returns the system edits that jobs and automation rules propose for a committed record.
 func (d Jobs) PendingWork(c JobContext) ([]record.Draft, error) {
 	c.Desk = d.Desk
-	var early, late []record.Draft
+	early, err := d.Restrictions().followUp(&c)
+	// Other work waits until the record is in its space, and the transfer queues it again.
+	if err != nil || c.State.IsPlaceholder() || c.State.IsInTransit() || record.Internal(c.State.Kind) {
+		return early, err
+	}
+	var late []record.Draft
 	for _, job := range d.hooks.jobs {
 		drafts, err := job.Propose(&c)
 		if err != nil {

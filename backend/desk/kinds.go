@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/savedview"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/task"
 )
 
@@ -24,11 +25,12 @@ func BuiltIn() Module {
 	}
 }
 
-// WithRestriction returns a copy of kinds in which every kind that belongs to a site has the field that restricts a record to a team.
+// WithRestriction returns a copy of kinds in which the field that restricts a record to a team is added to every kind that belongs to a
+// site, is confidential, or follows the restriction of another.
 func WithRestriction(kinds record.Catalogue) record.Catalogue {
 	added := map[string][]record.Definition{}
 	for i := range kinds {
-		if !kinds[i].Shared {
+		if !kinds[i].Shared || kinds[i].Has(trait.Confidential) || len(kinds[i].RestrictedWith) > 0 {
 			added[kinds[i].Name] = []record.Definition{{
 				Name: record.FieldRestrictedTo, Label: "Restricted to", Rule: record.RuleRegister, Type: record.TypeRef,
 				Target: identity.Team, Filter: true,

@@ -42,7 +42,8 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
 	case actionRecur:
 		return state != nil, nil
-	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess:
+	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess,
+		ActionInheritRestriction:
 		return isSuperseded(state, e), nil
 	}
 	if isObsolete := d.desk.hooks.actions[e.Action].IsObsolete; isObsolete != nil {

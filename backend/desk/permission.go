@@ -219,6 +219,9 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 		}
 		return fault.New(fault.Forbidden, op, reason.Message())
 	}
+	if err := d.Restrictions().checkLocally(op, draft); err != nil {
+		return err
+	}
 	if reason, err = d.Permissions().refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}

@@ -17,7 +17,6 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/check"
 )
@@ -139,7 +138,7 @@ func newExportLine(state *record.State) exportLine {
 	}
 	names := make([]string, 0, len(state.Fields))
 	for name := range state.Fields {
-		if name != record.FieldArchived && !trait.IsRestrictionBookkeeping(name) {
+		if name != record.FieldArchived && !record.IsPlacementField(name) {
 			names = append(names, name)
 		}
 	}

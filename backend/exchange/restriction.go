@@ -14,7 +14,7 @@ func recordRestricted() i18n.Text {
 // numberingSpace returns the space whose sequence numbers the records of a space. Restricted records share their site's numbers.
 func numberingSpace(space record.Space) record.Space {
 	if space.IsRestricted() {
-		return record.SiteSpace(space.Site())
+		return space.Unrestricted()
 	}
 	return space
 }

@@ -126,7 +126,7 @@ func (p *pipeline) Committed(id record.ID) (*record.State, error) {
 			return state, nil
 		}
 	}
-	return p.node.cfg.Store.Committed(id)
+	return p.node.cfg.Store.CommittedFor(p.space, id)
 }
 
 // isCreationRefused reports whether the creation of a record was refused. A read error counts as not refused, so dependent edits keep

@@ -45,8 +45,9 @@ func PeopleOf(device *record.State) []record.ID {
 	return people
 }
 
-// MayHold reports whether a device may store a restricted space. A node stores all of them. A desktop must sync the space's site, and
-// everybody who works on it must belong to the team, because they can all read its data folder. Revocation is checked elsewhere.
+// MayHold reports whether a device may store a restricted space. A node stores all of them. A desktop must sync the space's site, if
+// it has one, and everybody who works on it must belong to the team, because they can all read its data folder. Revocation is checked
+// elsewhere.
 func MayHold(r record.Reader, id record.DeviceID, space record.Space) bool {
 	device, err := r.Committed(DeviceRecord(id))
 	if err != nil || device == nil {
@@ -57,5 +58,6 @@ func MayHold(r record.Reader, id record.DeviceID, space record.Space) bool {
 	}
 	people := PeopleOf(device)
 	isOutsider := func(person record.ID) bool { return !IsMember(r, person, space.Team()) }
-	return slices.Contains(SitesOf(device), space.Site()) && len(people) > 0 && !slices.ContainsFunc(people, isOutsider)
+	syncsSite := space.Site() == "" || slices.Contains(SitesOf(device), space.Site())
+	return syncsSite && len(people) > 0 && !slices.ContainsFunc(people, isOutsider)
 }

@@ -62,7 +62,7 @@ func (e *evaluation) buildWrites() []Write {
 			states = states[1:]
 			*w.State = f
 			if f.Rule == RuleList {
-				w.State.Items = e.newItems(f.Items)
+				w.State.Items = e.newItems(id, name, f.Items)
 			}
 			if name == FieldArchived {
 				archived := s.Archived
@@ -91,8 +91,11 @@ func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 	}
 }
 
-// newItems returns the list items that this edit added.
-func (e *evaluation) newItems(items []Item) []Item {
+// newItems returns those items of a record's list that this edit added.
+func (e *evaluation) newItems(id ID, list string, items []Item) []Item {
+	if e.writesOlderItems {
+		return items[len(e.before[id].copy(id).Fields[list].Items):]
+	}
 	var fresh []Item
 	for i := range items {
 		if items[i].Edit == e.edit.ID {

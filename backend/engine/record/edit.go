@@ -26,6 +26,8 @@ const (
 	// OpRedactSparing is OpRedact but keeps what is still in use: a field's current value, or an entry's file that other records share.
 	// It is a separate op so that an older leader parks it instead of erasing too much.
 	OpRedactSparing Op = "redact_sparing"
+	OpTransfer      Op = "transfer" // see TransferDraft
+	OpSeal          Op = "seal"     // see EnvelopeDraft
 )
 
 // Redacts reports whether the op permanently erases data.

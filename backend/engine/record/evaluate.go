@@ -15,6 +15,12 @@ type Reader interface {
 	Committed(ID) (*State, error)
 }
 
+// Reservations is implemented by the Reader for an edit of a restricted space, where records are not numbered from a sequence.
+type Reservations interface {
+	// ReservedNumber returns the number of the placeholder of a record that the edit creates, or nil.
+	ReservedNumber(ID) Value
+}
+
 // Rules are the business rules that an evaluation consults. They must be deterministic and must not modify their arguments. A nil
 // Reason means allowed.
 type Rules interface {
@@ -92,6 +98,8 @@ type evaluation struct {
 	order          []ID            // their ids in order of first use
 	modifiedFields map[ID][]string // the modified fields of each record, in order
 	resolvedParked []EditID
+	// writesOlderItems makes the outcome write the list entries that a record gains although other edits added them, as in a transfer.
+	writesOlderItems bool
 
 	redaction *Redaction
 }
@@ -225,7 +233,7 @@ func (e *evaluation) checkGuard(s *State, m *Mutation) *Reason {
 }
 
 // applyCreate adds the working copy of a new record for an OpCreate mutation. It returns a Reason instead if the record exists or its
-// kind is unknown or internal.
+// kind is unknown or internal. A restricted record takes the number of its placeholder.
 func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 	existing, err := e.workingCopy(m.Record)
 	if err != nil {
@@ -244,6 +252,9 @@ func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 	s.Fields = make(map[string]Field, len(e.edit.Mutations))
 	e.create(s, m)
 	e.addWorkingCopy(nil, s)
+	if reserved, ok := e.reader.(Reservations); ok && len(reserved.ReservedNumber(s.ID)) > 0 {
+		e.setNumber(s, reserved.ReservedNumber(s.ID))
+	}
 	return nil, nil
 }
 

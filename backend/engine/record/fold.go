@@ -1,6 +1,9 @@
 package record
 
-import "maps"
+import (
+	"maps"
+	"slices"
+)
 
 // Fold returns a record as users see it: the committed state with the tentative edits applied in the given time order. committed is nil
 // for an uncommitted record, and the result is nil if no edit creates it either. Fold does not anticipate the leader's decisions: it
@@ -45,8 +48,14 @@ func (e *editMerger) fold(s *State) bool {
 			guarded = guarded || m.Op == OpTransition || m.Op == OpClaim
 		}
 	}
-	if mutationCount == 0 || (s.Kind != "" && s.Space != e.edit.Space) {
+	if mutationCount == 0 || !e.edit.isShownOn(s) {
 		return false
+	}
+	if s.IsPlaceholder() { // the edit creates the record for which s reserves a number
+		number, numbered := s.Fields[FieldNumber]
+		if *s = (State{ID: s.ID, Fields: map[string]Field{}}); numbered {
+			s.Fields[FieldNumber] = number
+		}
 	}
 	before := *s
 	if guarded {
@@ -57,6 +66,35 @@ func (e *editMerger) fold(s *State) bool {
 		e.foldComments(s)
 	}
 	return true
+}
+
+// isShownOn reports whether a tentative edit is folded into the state s of one of its records. Besides edits of the record's own space, that
+// is true of those that wait in a restricted space for the record to arrive. A placeholder takes only the creation that it stands for.
+func (e *Edit) isShownOn(s *State) bool {
+	switch {
+	case e.IsTransfer() || e.IsEnvelope():
+		return false
+	case s.Kind == "":
+		return true
+	case s.IsPlaceholder():
+		return slices.ContainsFunc(e.Mutations, func(m Mutation) bool {
+			return m.Op == OpCreate && m.Record == s.ID && s.ReservesFor(m.Kind, e.Space)
+		})
+	}
+	return s.Space == e.Space || e.Space.IsRestricted() && s.Destination() == e.Space
+}
+
+// ChangesOn returns the history rows that a tentative edit adds to a record whose state is s, or nil if it does not exist yet.
+func (e *Edit) ChangesOn(id ID, s *State) []Change {
+	if s != nil && !e.isShownOn(s) {
+		return nil
+	}
+	return Changes(e, nil, func(other ID) *State {
+		if other == id {
+			return s
+		}
+		return nil
+	})[id]
 }
 
 // foldMutations applies to s the tentative edit's mutations of that record. It returns false at the first transition or claim that does not

@@ -13,6 +13,14 @@ func Changes(e *Edit, o *Outcome, before func(ID) *State) map[ID][]Change {
 	if o != nil && o.isSystemNoOp(e) {
 		return nil
 	}
+	switch delivery, delivered := DeliveryIn(e.Mutations); {
+	case e.IsTransfer() && o != nil && o.Result == Applied:
+		return transferredRows(e, o)
+	case e.IsTransfer(), e.IsEnvelope(), e.IsReservation() && (o == nil || o.Result == Applied):
+		return nil
+	case delivered:
+		e = delivery.AsOriginal(e)
+	}
 	h := historyBuilder{edit: e, outcome: o, before: before, rows: map[ID][]Change{}, values: map[fieldKey]Value{}}
 	if o != nil && (o.Result == Parked || o.Result == Poison) {
 		h.addRejectedRows()

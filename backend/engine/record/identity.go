@@ -60,7 +60,7 @@ const Organisation Space = "org"
 // SiteSpace returns the space of a site by its code ("LYO").
 func SiteSpace(code string) Space { return Space("site/" + code) }
 
-// Site returns the code of the site that a space belongs to, restricted or not. It is "" for Organisation.
+// Site returns the code of the site that a space belongs to, restricted or not. It is "" for the organisation's spaces.
 func (s Space) Site() string {
 	if rest, restricted := strings.CutPrefix(string(s), restrictedPrefix); restricted {
 		_, code, _ := strings.Cut(rest, "/")

@@ -97,6 +97,8 @@ type Kind struct {
 	// Curated means that everyone relies on the records as soon as they exist, so creating one needs the permission to edit in that
 	// area, not just to report.
 	Curated bool
+	// RestrictedWith names the reference fields whose target a record belongs to, so that it is restricted whenever that target is.
+	RestrictedWith []string
 	// LinkedAs maps another kind to the default link key for links to its records.
 	LinkedAs map[string]string
 	// Counted lists the link counts that lists offer as extra columns.

@@ -66,7 +66,7 @@ func numberPrefix(kind *Kind, space Space) string {
 func (e *evaluation) assignNumbers() error {
 	for _, id := range e.order {
 		s := e.states[id]
-		if e.before[id] != nil {
+		if e.before[id] != nil || s.Space.IsRestricted() { // a restricted record has the number of its placeholder
 			continue
 		}
 		kind, ok := e.kinds.Kind(s.Kind)
@@ -80,11 +80,14 @@ func (e *evaluation) assignNumbers() error {
 		next := sequence.Fields[fieldNext].Sum + 1
 		sequence.Fields[fieldNext] = Field{Rule: RuleCounter, Sum: next}
 		e.markModified(sequence.ID, fieldNext)
-		o := Origin{Edit: e.edit.ID, At: e.at}
-		s.Fields[FieldNumber] = Field{Rule: RuleNumber, Values: []Held{{Origin: o, Value: Text(formatNumber(kind, s.Space, next))}}}
-		e.markModified(id, FieldNumber)
+		e.setNumber(s, Text(formatNumber(kind, s.Space, next)))
 	}
 	return nil
+}
+
+// setNumber gives a new record its number.
+func (e *evaluation) setNumber(s *State, number Value) {
+	e.replaceField(s, FieldNumber, Field{Rule: RuleNumber, Values: []Held{{Origin: Origin{Edit: e.edit.ID, At: e.at}, Value: number}}})
 }
 
 // internalRecord returns the working copy of an internal record, creating it if necessary.

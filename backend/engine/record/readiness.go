@@ -37,7 +37,7 @@ func findMissingRecords(r Reader, e *Edit, maxMissing int) ([]ID, error) {
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		switch {
-		case m.Op == OpCreate:
+		case m.Op == OpCreate, m.Op == OpTransfer, m.Op == OpSeal:
 			present = append(present, m.Record)
 		case !isKnownOp(m.Op) || resolvesParkedEdit(m) || slices.Contains(present, m.Record) || slices.Contains(missing, m.Record):
 		default:
@@ -70,7 +70,7 @@ func (e *Edit) ResolvesParked(other EditID) bool {
 // isKnownOp reports whether this release can apply the op.
 func isKnownOp(op Op) bool {
 	switch op {
-	case OpCreate, OpArchive, OpRestore, OpSettle, OpRedact, OpRedactSparing:
+	case OpCreate, OpArchive, OpRestore, OpSettle, OpRedact, OpRedactSparing, OpTransfer, OpSeal:
 		return true
 	}
 	return opSuitsRule(op, defaultRule(op))

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Fields that every site-level record can have.
+// Fields of the records that can be restricted.
 const (
 	// FieldRestrictedTo refers to the team whose members alone may read the record. It is empty for an unrestricted record.
 	FieldRestrictedTo = "restricted_to"
@@ -19,8 +19,12 @@ const restrictedPrefix = "team/"
 // teamEncoding keeps the name of a restricted space within limit.NameBytesMax for the longest site code.
 var teamEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// RestrictedSpace returns the space for a site's records that are restricted to a team. For the zero team it returns the site's space.
+// RestrictedSpace returns the space for a site's records that are restricted to a team. The empty site stands for the organisation's
+// records, such as risks and budgets. For the zero team it returns the unrestricted space.
 func RestrictedSpace(site string, team ID) Space {
+	if team == (ID{}) && site == "" {
+		return Organisation
+	}
 	if team == (ID{}) {
 		return SiteSpace(site)
 	}
@@ -29,6 +33,14 @@ func RestrictedSpace(site string, team ID) Space {
 
 // IsRestricted reports whether only nodes and the devices of one team's members may hold the space.
 func (s Space) IsRestricted() bool { return strings.HasPrefix(string(s), restrictedPrefix) }
+
+// Unrestricted returns the space of the same site, or of the organisation, that is not restricted to a team.
+func (s Space) Unrestricted() Space {
+	if !s.IsRestricted() {
+		return s
+	}
+	return RestrictedSpace(s.Site(), ID{})
+}
 
 // Team returns the team of a restricted space. It is zero for any other space, and for a malformed name.
 func (s Space) Team() ID {
@@ -65,5 +77,5 @@ func (s *State) Placeholder() *State {
 	if number := s.Shown(FieldNumber); len(number) > 0 {
 		fields[FieldNumber] = Field{Rule: RuleNumber, Values: []Held{{Value: number}}}
 	}
-	return &State{ID: s.ID, Kind: s.Kind, Space: SiteSpace(s.Space.Site()), Archived: true, Fields: fields}
+	return &State{ID: s.ID, Kind: s.Kind, Space: s.Space.Unrestricted(), Archived: true, Fields: fields}
 }

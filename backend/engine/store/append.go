@@ -48,7 +48,7 @@ func (s *Store) Append(ctx context.Context, drafts ...record.Draft) ([]record.Ed
 	if len(drafts) == 0 {
 		return nil, nil
 	}
-	return s.append(ctx, &appendRequest{drafts: drafts, done: make(chan appendResult, 1)})
+	return s.appendRouted(ctx, drafts)
 }
 
 // append queues a request for the appender and waits for its result. Cancelling ctx has an effect only until the request is queued.
@@ -213,6 +213,9 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 			return err
 		}
 		tail, err := s.ownTailIn(d.Space, updated)
+		if err == nil && batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation) {
+			tail, err = s.newOwnTail()
+		}
 		if err != nil {
 			return fault.Wrap(
 				err, fault.Internal, "store.Append",

@@ -73,6 +73,11 @@ func (s *Store) ownTailIn(space record.Space, staged map[record.Space]ownTail) (
 	if tail, found := s.ownTails[space]; found {
 		return tail, nil
 	}
+	return s.newOwnTail()
+}
+
+// newOwnTail returns the start of a new, random incarnation of this device.
+func (s *Store) newOwnTail() (ownTail, error) {
 	var raw [8]byte
 	if _, err := io.ReadFull(s.cfg.Random, raw[:]); err != nil {
 		return ownTail{}, err

@@ -185,23 +185,24 @@ func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, err
 		return nil, err
 	}
 	defer r.close()
-	var all []record.Change
-	for _, space := range spaces {
-		err := scan(r.txn, recordKey(famHistory, space, id), func(_, value []byte) error {
-			rows, err := record.DecodeChanges(value)
-			all = append(all, rows...)
-			return err
-		})
-		if err != nil {
-			return nil, r.db.readFault(err, "store.History")
-		}
-	}
-	if len(tentative) == 0 {
-		return all, nil
-	}
 	committed, err := s.findCommitted(r, spaces, id)
 	if err != nil {
 		return nil, err
+	}
+	switch {
+	case committed == nil: // only a refused creation has rows
+	case committed.IsPlaceholder():
+		spaces = nil
+	default:
+		spaces = []record.Space{committed.Space}
+	}
+	var all []record.Change
+	for _, space := range spaces {
+		rows, err := r.history(space, id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
 	}
 	return append(all, tentativeChanges(id, committed, tentative)...), nil
 }
@@ -240,13 +241,7 @@ func (s *Store) EachOverwritten(ctx context.Context, yield func(record.ID, *reco
 func tentativeChanges(id record.ID, state *record.State, tentative []*record.Edit) []record.Change {
 	var all []record.Change
 	for _, e := range tentative {
-		before := func(other record.ID) *record.State {
-			if other == id {
-				return state
-			}
-			return nil
-		}
-		all = append(all, record.Changes(e, nil, before)[id]...)
+		all = append(all, e.ChangesOn(id, state)...)
 		state = record.Fold(id, state, []*record.Edit{e})
 	}
 	return all

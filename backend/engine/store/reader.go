@@ -96,13 +96,16 @@ func (s *Store) setSpaceHint(id record.ID, space record.Space) {
 	s.spaceHints[id] = space
 }
 
-// findCommitted searches the spaces in order for a committed record and returns nil if there is none. If the record is not in the first
-// space, it remembers its space as a hint for the next lookup.
+// findCommitted searches the spaces in order for a committed record and returns its current copy, or nil if there is none. If a record
+// that was never restricted is not in the first space, it remembers its space as a hint for the next lookup.
 func (s *Store) findCommitted(r *reader, spaces []record.Space, id record.ID) (*record.State, error) {
 	for i, space := range spaces {
 		state, err := r.state(space, id)
 		if err != nil {
 			return nil, err
+		}
+		if state != nil && state.MayHaveCopies() {
+			return r.currentCopy(spaces, state)
 		}
 		if state != nil {
 			if i > 0 {

@@ -28,7 +28,7 @@ func (r *recentCache) drop(id record.ID) {
 // addAll caches newly committed states. When the newer half is full, it replaces the older half, whose entries are evicted.
 func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	for id, w := range committed {
-		if w.state == nil {
+		if w.state == nil || w.state.MayHaveCopies() { // another copy may be the current one
 			continue
 		}
 		if r.newer == nil || len(r.newer) >= recentMax {

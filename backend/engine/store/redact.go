@@ -17,6 +17,8 @@ import (
 type redactionRow struct {
 	Last  uint64        `cbor:"1,keyasint"` // the last commit whose content was erased
 	Blobs []record.Hash `cbor:"2,keyasint,omitempty"`
+	// Vacated says that Blobs have only left the space; see record.Redaction.IsVacating. Earlier releases treat them as erased.
+	Vacated bool `cbor:"3,keyasint,omitempty"`
 }
 
 // redactions is the in-memory summary of all redaction rows.
@@ -25,6 +27,8 @@ type redactions struct {
 	// the last erased commit; peers that are behind it need a snapshot, because it can no longer be applied
 	last  map[record.Space]uint64
 	blobs map[record.Hash]bool
+	// files that transfers have taken out of a space
+	vacated []record.Hash
 }
 
 // redactedCommitsMax limits the commits of one redaction, because its outcome carries their chain hashes.
@@ -60,6 +64,10 @@ func (s *Store) reloadRedactions() error {
 func (r *redactions) add(space record.Space, row *redactionRow) {
 	r.count++
 	r.last[space] = max(r.last[space], row.Last)
+	if row.Vacated {
+		r.vacated = append(r.vacated, row.Blobs...)
+		return
+	}
 	for _, blob := range row.Blobs {
 		r.blobs[blob] = true
 	}
@@ -147,7 +155,7 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 func (a *applier) redact(o *record.Outcome) error {
 	r, space := o.Redacts, a.entry.Space
 	affectedEdits := map[record.EditID]bool{r.Edit: true}
-	row := redactionRow{Blobs: r.Blobs}
+	row := redactionRow{Blobs: r.Blobs, Vacated: r.IsVacating()}
 	for i := range r.Commits {
 		row.Last = max(row.Last, r.Commits[i].Number)
 		if err := a.replaceWithStub(&r.Commits[i], r.Record, affectedEdits); err != nil {
@@ -337,6 +345,9 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 		return err
 	}
 	if done, err := s.purgedCount(); err != nil || done == count {
+		return err
+	}
+	if err := s.removeVacatedBlobs(); err != nil {
 		return err
 	}
 	return s.rebuild(func(fresh *database) error {

@@ -18,6 +18,8 @@ import (
 
 // Store is one device's durable replica. All methods are safe for concurrent use.
 type Store struct {
+	router atomic.Pointer[Router] // nil until SetRouter
+
 	cfg    Config
 	device record.DeviceID
 	lock   *os.File

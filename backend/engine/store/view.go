@@ -113,8 +113,8 @@ const scanBatchRows = 256
 // scanReadAhead is the number of batches read and decoded ahead of yield, to keep the cores busy.
 const scanReadAhead = 16
 
-// EachView calls yield with the view of every record as of one instant, in no particular order, and stops at the first error. Decoding
-// runs on all cores; yield runs on the caller's goroutine.
+// EachView calls yield with the view of every record as of one instant, in no particular order, and stops at the first error. It leaves
+// out placeholders. Decoding runs on all cores; yield runs on the caller's goroutine.
 func (s *Store) EachView(ctx context.Context, yield func(*record.State) error) error {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
@@ -179,9 +179,9 @@ func (s *viewScan) run(ctx context.Context, yield func(*record.State) error) err
 	return s.firstError()
 }
 
-// yieldState calls yield unless state is nil or ctx is done.
+// yieldState calls yield unless state is nil or a placeholder, or ctx is done.
 func yieldState(ctx context.Context, yield func(*record.State) error, state *record.State) error {
-	if err := ctx.Err(); err != nil || state == nil {
+	if err := ctx.Err(); err != nil || state == nil || state.IsPlaceholder() {
 		return err
 	}
 	return yield(state)
@@ -248,6 +248,12 @@ func (s *viewScan) decodeRows() {
 				s.fail(err)
 				continue
 			}
+			if state.MayHaveCopies() {
+				current, err := s.reader.currentCopy(s.spaces, state)
+				if s.fail(err); current != state {
+					continue
+				}
+			}
 			states = append(states, s.foldTentative(state))
 		}
 		select {
@@ -275,7 +281,7 @@ func (s *viewScan) yieldUncommitted(yield func(*record.State) error) error {
 		if s.folded[id] {
 			continue
 		}
-		if state := fold(id, nil, edits); state != nil {
+		if state := fold(id, nil, edits); state != nil && !state.IsPlaceholder() {
 			if err := yield(state); err != nil {
 				return err
 			}

@@ -7,6 +7,7 @@ import (
 	"crypto/ed25519"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -104,12 +105,18 @@ func (h *Harness) View(id record.ID) (*record.State, error) {
 	return h.States[id], nil
 }
 
-// Append seals the drafts as edits of the current device, decides each at once and stores the results in Outcomes and States.
+// Append routes and seals the drafts as edits of the current device, decides each at once and stores the results in Outcomes and States.
 func (h *Harness) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
+	drafts, positions, err := h.Restrictions().Route(drafts)
+	if err != nil {
+		return nil, err
+	}
 	ids := make([]record.EditID, 0, len(drafts))
-	for _, draft := range drafts {
+	for i, draft := range drafts {
 		edit := h.Seal(draft)
-		ids = append(ids, edit.ID)
+		if slices.Contains(positions, i) {
+			ids = append(ids, edit.ID)
+		}
 		outcome, states, err := h.Decider().Decide(ctx, h, edit, clock.At(h.Clock))
 		if err != nil {
 			return nil, err

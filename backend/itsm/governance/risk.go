@@ -110,13 +110,16 @@ func riskKinds() []record.Kind {
 				},
 			},
 		)}, trait.HasWorkflow, trait.HasReviewDate, trait.Confidential),
-		trait.Compose(record.Kind{Name: KindAlternative, Label: "Treatment option", Like: likeTickets, Fields: append([]record.Definition{
-			{
-				Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true,
-				Facet: true,
-			},
-			{Name: FieldCost, Label: "Annual cost", Rule: record.RuleRegister, Type: record.TypeMoney},
-		}, estimate...)}, trait.Titled),
+		trait.Compose(record.Kind{
+			Name: KindAlternative, Label: "Treatment option", Like: likeTickets, RestrictedWith: []string{FieldRisk},
+			Fields: append([]record.Definition{
+				{
+					Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true,
+					Facet: true,
+				},
+				{Name: FieldCost, Label: "Annual cost", Rule: record.RuleRegister, Type: record.TypeMoney},
+			}, estimate...),
+		}, trait.Titled),
 	}
 }
 

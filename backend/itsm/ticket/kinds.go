@@ -91,6 +91,7 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: trait.FieldAlertLog, Label: "Alert log", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 	}, sitemove.Fields(), kind.Fields)
+	kind.RestrictedWith = []string{FieldMergedInto}
 	return trait.Compose(
 		kind,
 		trait.Numbered,

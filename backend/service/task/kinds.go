@@ -33,7 +33,7 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket",
+		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket", RestrictedWith: []string{FieldFor},
 		Fields: append([]record.Definition{
 			{Name: FieldFor, Label: "Belongs to", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldPosition, Label: "Order", Rule: record.RuleRegister, Type: record.TypeInteger},

@@ -62,10 +62,11 @@ func bookkeepingKinds() []record.Kind {
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConnection, Label: "Integration", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		}, fields...)
-		return trait.Compose(
-			record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Privileged,
-			trait.Internal,
-		)
+		kind := record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}
+		if !shared {
+			kind.RestrictedWith = []string{FieldAbout}
+		}
+		return trait.Compose(kind, trait.Privileged, trait.Internal)
 	}
 	return []record.Kind{
 		define(KindSecret, "Secret", true, []record.Definition{

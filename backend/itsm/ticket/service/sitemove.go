@@ -175,7 +175,7 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	mutations := []record.Mutation{{Op: record.OpCreate, Kind: old.Kind, By: old.Created.Author, On: old.Created.When()}}
 	var names []string
 	for name := range old.Fields {
-		if !sitemove.IsMoveField(name) && name != record.FieldArchived && name != trait.FieldNumber {
+		if !sitemove.IsMoveField(name) && !record.IsPlacementField(name) && name != record.FieldArchived && name != trait.FieldNumber {
 			names = append(names, name)
 		}
 	}

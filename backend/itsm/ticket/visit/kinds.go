@@ -28,7 +28,7 @@ const (
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Visit, Label: "Field visit", Title: FieldTitle, Like: "ticket",
+		Name: Visit, Label: "Field visit", Title: FieldTitle, Like: "ticket", RestrictedWith: []string{FieldFor},
 		Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldFor, Label: "Visit for", Rule: register, Type: record.TypeRef, Filter: true},

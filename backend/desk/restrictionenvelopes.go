@@ -1,0 +1,126 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+)
+
+// Envelopes encrypts the edits of a device that may not hold their restricted space.
+type Envelopes interface {
+	// SealEnvelope encrypts data so that only nodes can read it.
+	SealEnvelope(plain []byte) ([]byte, error)
+	// OpenEnvelope decrypts it on a node. It fails with fault.Corrupt if the data is not a sealed envelope.
+	OpenEnvelope(sealed []byte) ([]byte, error)
+}
+
+// sealedDraft is the content of an envelope. The author and the site are those of the envelope itself, so they cannot be forged.
+type sealedDraft struct {
+	Team      record.ID         `cbor:"1,keyasint"`
+	Action    string            `cbor:"2,keyasint"`
+	Mutations []record.Mutation `cbor:"3,keyasint"`
+	Blobs     []record.Hash     `cbor:"4,keyasint,omitempty"`
+	// Envelope is the id of the envelope's record, so that nobody can submit a copy of somebody else's envelope as their own.
+	Envelope record.ID `cbor:"5,keyasint"`
+}
+
+// seal returns the envelope that carries a draft of a restricted space through the unrestricted one.
+func (d Restrictions) seal(draft record.Draft) (record.Draft, error) {
+	id, err := d.newID()
+	if err != nil {
+		return record.Draft{}, err
+	}
+	plain, err := record.Encode(sealedDraft{draft.Space.Team(), draft.Action, draft.Mutations, draft.Blobs, id})
+	if err != nil {
+		return record.Draft{}, err
+	}
+	ciphertext, err := d.envelopes.SealEnvelope(plain)
+	return record.EnvelopeDraft(draft.Space, draft.Author, id, ciphertext), err
+}
+
+// HandOver saves this device's tentative edits of a restricted space again, encrypted to the nodes, so that the device can erase the space.
+// The leader decides them like any edit of somebody outside the team: it creates new records and keeps comments, and parks the rest for the
+// team to review. Files that no other device has received are lost.
+func (d *Desk) HandOver(ctx context.Context, edits []*record.Edit) error {
+	var envelopes []record.Draft
+	for _, e := range edits {
+		if len(e.Mutations) == 0 || e.Author == (record.ID{}) {
+			continue
+		}
+		envelope, err := d.Restrictions().seal(record.Draft{
+			Space: e.Space, Author: e.Author, Action: e.Action, Mutations: e.WithoutRoutingNotes().Mutations, Blobs: e.Blobs,
+		})
+		if err != nil {
+			return err
+		}
+		envelopes = append(envelopes, envelope)
+	}
+	_, err := d.store.Append(ctx, envelopes...)
+	return err
+}
+
+// openEnvelope returns the delivery of the edit in a committed envelope, unless it was delivered already. It postpones an edit whose record
+// does not exist yet, and ignores an envelope that is not genuine.
+func (d Restrictions) openEnvelope(c *JobContext) ([]record.Draft, error) {
+	envelope := c.State
+	delivery := record.Delivery{Original: envelope.Created.Edit, Time: envelope.Created.At}
+	if receipt, err := c.Reader.Committed(delivery.ReceiptID()); err != nil || receipt != nil {
+		return nil, err
+	}
+	plain, err := d.envelopes.OpenEnvelope(envelope.Envelope())
+	if err != nil && !fault.Is(err, fault.Corrupt) {
+		return nil, err
+	}
+	var sealed sealedDraft
+	if err != nil || record.Decode(plain, &sealed) != nil || sealed.Envelope != envelope.ID || sealed.Team == (record.ID{}) ||
+		len(sealed.Mutations) == 0 {
+		d.log.Warn("an encrypted edit for a restricted record is not valid and is ignored", "edit", delivery.Original.String())
+		return nil, nil
+	}
+	draft := record.Draft{
+		Space: record.RestrictedSpace(envelope.Space.Site(), sealed.Team), Author: envelope.Created.Author, Action: sealed.Action,
+		Mutations: sealed.Mutations, Blobs: sealed.Blobs,
+	}
+	if first := &sealed.Mutations[0]; first.Op != record.OpCreate {
+		state, err := c.Reader.Committed(first.Record)
+		if err != nil || state == nil || state.IsPlaceholder() {
+			c.Round.postpone(envelope.ID)
+			return nil, err
+		}
+		draft.Space = state.Space
+	}
+	return d.deliveryDrafts(c, draft, delivery)
+}
+
+// deliveryDrafts returns the draft with the delivery's routing note, or nothing if that delivery is saved already. If the draft creates
+// restricted records that have no numbers yet, it returns their reservations instead, and postpones the job.
+func (d Restrictions) deliveryDrafts(c *JobContext, draft record.Draft, delivery record.Delivery) ([]record.Draft, error) {
+	id := draft.Mutations[0].Record
+	for _, e := range d.tentative(id) {
+		if saved, delivered := record.DeliveryIn(e.Mutations); delivered && saved.ReceiptID() == delivery.ReceiptID() {
+			return nil, nil
+		}
+	}
+	var reservations []record.Draft
+	for i := range draft.Mutations {
+		m := &draft.Mutations[i]
+		if m.Op != record.OpCreate || !draft.Space.IsRestricted() || delivery.Refusal != nil || !d.needsReservation(m.Kind) {
+			continue
+		}
+		existing, err := c.Reader.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if existing == nil {
+			reservations = append(reservations, record.ReservationDraft(draft.Space, record.ID{}, m.Record, m.Kind))
+		}
+	}
+	if len(reservations) > 0 {
+		c.Round.postpone(c.State.ID)
+		return reservations, nil
+	}
+	draft.Mutations = append(slices.Clip(draft.Mutations), delivery.Note(id))
+	return []record.Draft{draft}, nil
+}

@@ -1,0 +1,328 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+)
+
+// ActionInheritRestriction is the action of a system edit that gives a record the restriction of the record it belongs to.
+const ActionInheritRestriction = "inherit_restriction"
+
+// Round is what the jobs share while the leader works through one batch of queued records. The zero value is ready to use, by one goroutine.
+type Round struct {
+	// Postponed lists the records whose work waits for something that will not queue them again.
+	Postponed []record.ID
+
+	children  map[record.ID][]record.ID // by the record that they belong to; nil until the records have been scanned
+	fileUsers map[record.Hash][]fileUser
+}
+
+// fileUser is a record that has a file attached.
+type fileUser struct {
+	id    record.ID
+	space record.Space
+}
+
+// postpone asks for a record to be looked at again later. It does nothing on a nil Round.
+func (r *Round) postpone(id record.ID) {
+	if r != nil {
+		r.Postponed = append(r.Postponed, id)
+	}
+}
+
+// mayHaveWork reports whether followUp may have something to do for a record.
+func (d Restrictions) mayHaveWork(state *record.State) bool {
+	// A new placeholder has no work itself, but a postponed delivery may be waiting for it.
+	return state.MayHaveCopies() || state.Envelope() != nil || len(d.parentsOf(state.Kind, state.Shown)) > 0
+}
+
+// hasLastingWork reports whether a record must be checked after a restart however long ago it changed.
+func (d Restrictions) hasLastingWork(state *record.State) bool {
+	return state.IsInTransit() || state.WasTransferred() || state.Envelope() != nil
+}
+
+// followUp returns the next system edits that a record's restriction calls for. They depend only on committed state, so a new leader
+// continues where the last one stopped.
+func (d Restrictions) followUp(c *JobContext) ([]record.Draft, error) {
+	switch state := c.State; {
+	case d.spaces == nil || state.IsPlaceholder():
+		return nil, nil
+	case state.Envelope() != nil:
+		return d.openEnvelope(c)
+	case !state.IsInTransit() && !state.Space.IsRestricted():
+		if team, err := d.inheritedTeam(c.Reader, state); err != nil || team != (record.ID{}) {
+			return []record.Draft{inheritanceDraft(state, team)}, err
+		}
+	}
+	drafts, err := flagTeam(c.Reader, c.State.RestrictedTo())
+	if err != nil || !d.hasLastingWork(c.State) {
+		return drafts, err
+	}
+	moving, err := d.moveDrafts(c)
+	return append(drafts, moving...), err
+}
+
+// inheritanceDraft returns the system edit that restricts a record to a team, or lifts its restriction if team is zero.
+func inheritanceDraft(state *record.State, team record.ID) record.Draft {
+	return SystemDraft(state.Space, ActionInheritRestriction, []record.Mutation{state.SetMutation(record.FieldRestrictedTo, record.Ref(team))})
+}
+
+// flagTeam returns the system edit that marks a team as holding restricted records, unless it is marked or id is zero.
+func flagTeam(r record.Reader, id record.ID) ([]record.Draft, error) {
+	if id == (record.ID{}) {
+		return nil, nil
+	}
+	team, err := r.Committed(id)
+	if err != nil || team == nil || team.Shown(identity.FieldHoldsRestricted).AsFlag() {
+		return nil, err
+	}
+	flag := team.SetMutation(identity.FieldHoldsRestricted, record.Flag(true))
+	return []record.Draft{SystemDraft(team.Space, ActionUpsert, []record.Mutation{flag})}, nil
+}
+
+// moveDrafts returns the edits that clear the copies which a record has left behind, and transfer it if it is in transit. A record returns
+// to a space only after its earlier copy there is cleared.
+func (d Restrictions) moveDrafts(c *JobContext) ([]record.Draft, error) {
+	current := c.State
+	copies, err := d.spaces.Copies(current.ID)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []record.Draft
+	var atDestination *record.State
+	isDestinationClear := true
+	for _, other := range copies {
+		if other.Space == current.Destination() {
+			atDestination = other
+		}
+		if !isLeftBehind(other, current) {
+			continue
+		}
+		clearing, isClear, err := d.clearingDrafts(c, other)
+		if err != nil {
+			return nil, err
+		}
+		drafts, isDestinationClear = append(drafts, clearing...), isDestinationClear && (isClear || other != atDestination)
+	}
+	if !current.IsInTransit() || !isDestinationClear {
+		return drafts, nil
+	}
+	history, err := d.spaces.HistoryIn(current.Space, current.ID)
+	return append(drafts, record.TransferDraft(current, atDestination, history)), err
+}
+
+// clearingDrafts returns the next edits for the copy that a record has left behind, and whether nothing remains to be done. Late edits are
+// delivered first. Then the records that belong to it follow, and the copy's fields are erased.
+func (d Restrictions) clearingDrafts(c *JobContext, left *record.State) (drafts []record.Draft, isClear bool, err error) {
+	late, err := d.lateEdits(left)
+	if err != nil {
+		return nil, false, err
+	}
+	for _, pending := range late.undelivered {
+		delivering, err := d.deliveryDrafts(c, pending.draft, pending.delivery)
+		if err != nil {
+			return nil, false, err
+		}
+		drafts = append(drafts, delivering...)
+	}
+	if len(late.undelivered) > 0 {
+		c.Round.postpone(left.ID) // a delivery to another record does not queue this one again
+		return drafts, false, nil
+	}
+	if !left.IsPlaceholder() {
+		if drafts, err = d.followerDrafts(c, left); err != nil {
+			return nil, false, err
+		}
+	}
+	files := map[string][]record.Hash{}
+	for _, field := range left.FieldsToVacate() {
+		files[field] = left.Files(field)
+	}
+	fields := left.FieldsToVacate()
+	for _, e := range late.parked {
+		field := e.Mutations[slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Record == left.ID })].Field
+		if len(e.Blobs) > 0 && slices.ContainsFunc(e.Mutations, isAttachmentOf(left.ID)) {
+			field = attachment.Field
+		}
+		if files[field] = append(files[field], e.Blobs...); !slices.Contains(fields, field) {
+			fields = append(fields, field)
+		}
+	}
+	// Fields with files come first, because erasing another field may also erase the late edit that names them.
+	slices.SortStableFunc(fields, func(a, b string) int { return len(files[b]) - len(files[a]) })
+	for _, field := range fields {
+		if !d.hasAll(files[field]) { // the device that has the only copy of a file must not delete it
+			c.Round.postpone(left.ID)
+			continue
+		}
+		unused, err := d.unusedFiles(c, left, files[field])
+		if err != nil {
+			return nil, false, err
+		}
+		drafts = append(drafts, record.VacateDraft(left, field, unused))
+	}
+	return drafts, len(fields) == 0, nil
+}
+
+// isAttachmentOf returns a test for the mutations that attach a file to a record.
+func isAttachmentOf(id record.ID) func(record.Mutation) bool {
+	return func(m record.Mutation) bool { return m.Record == id && m.Field == attachment.Field }
+}
+
+// hasAll reports whether this device has all the files.
+func (d Restrictions) hasAll(files []record.Hash) bool {
+	return !slices.ContainsFunc(files, func(file record.Hash) bool { return !d.spaces.HasBlob(file) })
+}
+
+// unusedFiles returns those files of a copy that was left behind which no other record of its space has.
+func (d Restrictions) unusedFiles(c *JobContext, left *record.State, files []record.Hash) ([]record.Hash, error) {
+	if len(files) == 0 {
+		return nil, nil
+	}
+	round, err := d.scanned(c)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(slices.Clone(files), func(file record.Hash) bool {
+		return slices.ContainsFunc(round.fileUsers[file], func(user fileUser) bool { return user.space == left.Space && user.id != left.ID })
+	}), nil
+}
+
+// followerDrafts returns the edits that give the restriction of a transferred record to the records that belong to it. One that has a
+// restriction of its own keeps it.
+func (d Restrictions) followerDrafts(c *JobContext, left *record.State) ([]record.Draft, error) {
+	round, err := d.scanned(c)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []record.Draft
+	team := c.State.Space.Team()
+	for _, id := range round.children[left.ID] {
+		child, err := c.Reader.Committed(id)
+		if err != nil {
+			return nil, err
+		}
+		if child == nil || child.IsPlaceholder() || !d.isRestrictable(child.Kind) {
+			continue
+		}
+		if has := child.Destination().Team(); has != team && (has == record.ID{} || has == left.Space.Team()) {
+			drafts = append(drafts, inheritanceDraft(child, team))
+		}
+	}
+	return drafts, nil
+}
+
+// scanned returns the round after reading all records once, to find those that belong to others and those that have files. The lists cannot
+// answer that, because they leave out archived records. A ticket's copy at its former site counts as belonging to it.
+func (d Restrictions) scanned(c *JobContext) (*Round, error) {
+	if c.Round == nil {
+		c.Round = &Round{}
+	}
+	if c.Round.children != nil {
+		return c.Round, nil
+	}
+	children, fileUsers := map[record.ID][]record.ID{}, map[record.Hash][]fileUser{}
+	err := d.spaces.EachView(context.Background(), func(state *record.State) error {
+		for _, parent := range d.parentsOf(state.Kind, state.Shown) {
+			children[parent] = append(children[parent], state.ID)
+		}
+		if former, _ := sitemove.MovedFrom(state); former != (record.ID{}) {
+			children[state.ID] = append(children[state.ID], former)
+		}
+		for _, file := range state.Files("") {
+			fileUsers[file] = append(fileUsers[file], fileUser{state.ID, state.Destination()})
+		}
+		return nil
+	})
+	if err == nil {
+		c.Round.children, c.Round.fileUsers = children, fileUsers
+	}
+	return c.Round, err
+}
+
+// lateEditSet holds the parked edits of a copy that was left behind, and those of their parts that have not reached the current copies yet.
+type lateEditSet struct {
+	parked      []*record.Edit
+	undelivered []pendingDelivery
+}
+
+// pendingDelivery is the part of a parked edit that must be saved again in one space.
+type pendingDelivery struct {
+	draft    record.Draft
+	delivery record.Delivery
+}
+
+// lateEdits returns the parked edits of a copy that was left behind. Edits that waited for a restriction in vain stay where they are, because
+// their authors did not mean them for the record's present readers.
+func (d Restrictions) lateEdits(left *record.State) (lateEditSet, error) {
+	var late lateEditSet
+	var reasons []*record.Reason
+	err := d.spaces.EachParkedIn(left.Space, func(e *record.Edit, o *record.Outcome) {
+		concerns := slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool { return m.Record == left.ID && !m.Op.Redacts() })
+		if concerns && o.Reason != nil && o.Reason.Code != reasonNotRestricted && !e.IsReservation() && !e.IsTransfer() {
+			late.parked, reasons = append(late.parked, e), append(reasons, o.Reason)
+		}
+	})
+	for i := 0; i < len(late.parked) && err == nil; i++ {
+		var parts []pendingDelivery
+		parts, err = d.undeliveredParts(late.parked[i], reasons[i])
+		late.undelivered = append(late.undelivered, parts...)
+	}
+	return late, err
+}
+
+// undeliveredParts splits a parked edit by the spaces that its records are in now, and returns the parts that have no receipt. New records go
+// with the first record that was transferred. An edit that was parked for another reason than being late is delivered for review only.
+func (d Restrictions) undeliveredParts(e *record.Edit, reason *record.Reason) ([]pendingDelivery, error) {
+	delivery, wasDelivered := record.DeliveryIn(e.Mutations)
+	if !wasDelivered {
+		delivery = record.Delivery{Original: e.ID, Time: e.Time}
+	}
+	if reason.Code != reasonLate {
+		delivery.Refusal = reason
+	}
+	mutations := e.WithoutRoutingNotes().Mutations
+	spaces, forNew := map[record.ID]record.Space{}, e.Space
+	for i := range mutations {
+		state, err := d.store.Committed(mutations[i].Record)
+		if err != nil {
+			return nil, err
+		}
+		if state != nil && !state.IsPlaceholder() {
+			if spaces[state.ID] = state.Space; forNew == e.Space {
+				forNew = state.Space
+			}
+		}
+	}
+	var parts []pendingDelivery
+	for _, m := range mutations {
+		space, exists := spaces[m.Record]
+		if !exists {
+			space = forNew
+		}
+		at := slices.IndexFunc(parts, func(p pendingDelivery) bool { return p.draft.Space == space })
+		if at < 0 {
+			delivery.Part = uuid.NewSHA1(m.Record, []byte(e.ID.String()))
+			at, parts = len(parts), append(parts, pendingDelivery{record.Draft{Space: space, Author: e.Author, Action: e.Action}, delivery})
+		}
+		parts[at].draft.Mutations = append(parts[at].draft.Mutations, m)
+	}
+	var undelivered []pendingDelivery
+	for _, p := range parts {
+		receipt, err := d.store.Committed(p.delivery.ReceiptID())
+		if err != nil {
+			return nil, err
+		}
+		if p.draft.Blobs = attachment.Blobs(p.draft.Mutations); receipt == nil {
+			undelivered = append(undelivered, p)
+		}
+	}
+	return undelivered, nil
+}

@@ -1,0 +1,271 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+)
+
+// Route puts drafts into the spaces of their records, so that no other code has to know about restricted spaces. It restricts new records
+// as their parents and the configuration demand, reserves their numbers, splits a draft whose records are in different spaces, and seals
+// what this device may not hold. positions[i] is the index in routed of the first draft made from drafts[i]. It fails with Restricted for
+// an edit of a record that this device may not read, with RestrictionUnavailable, and with the errors of DefaultRestriction.
+func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, positions []int, err error) {
+	r := router{Restrictions: d, created: map[record.ID]*newRecord{}}
+	for i := range drafts {
+		r.noteCreations(&drafts[i])
+	}
+	for i := range drafts {
+		position, err := r.route(drafts[i])
+		if err != nil {
+			return nil, nil, err
+		}
+		positions = append(positions, position)
+	}
+	return r.routed, positions, nil
+}
+
+// router holds the state of one call of Route.
+type router struct {
+	Restrictions
+	created map[record.ID]*newRecord
+	routed  []record.Draft
+}
+
+// newRecord is a record that one of the drafts creates.
+type newRecord struct {
+	kind  string
+	draft *record.Draft
+	space record.Space // empty until it is known
+	// namesTeam is true if the draft itself sets the field that restricts the record.
+	namesTeam bool
+}
+
+// part is a draft that holds those mutations of another one that belong in one space.
+type part struct {
+	record.Draft
+	after *record.Mutation // the routing note, if the space is one that a record has yet to arrive in
+}
+
+// noteCreations remembers the records that a draft creates.
+func (r *router) noteCreations(draft *record.Draft) {
+	for i := range draft.Mutations {
+		if m := &draft.Mutations[i]; m.Op == record.OpCreate && draft.Action != record.ActionReserve {
+			r.created[m.Record] = &newRecord{kind: m.Kind, draft: draft}
+		}
+	}
+}
+
+// isRouted reports whether a draft is a step of a restriction, which names its space itself.
+func isRouted(draft *record.Draft) bool {
+	e := record.Edit{Header: record.Header{Space: draft.Space, Author: draft.Author, Action: draft.Action}}
+	e.Mutations = draft.Mutations
+	_, delivered := record.DeliveryIn(draft.Mutations)
+	return delivered || e.IsReservation() || e.IsTransfer() || e.IsVacating() || e.IsEnvelope()
+}
+
+// route adds the drafts that stand for one draft, and returns the index of the first that is not a reservation.
+func (r *router) route(draft record.Draft) (int, error) {
+	if isRouted(&draft) || len(draft.Mutations) == 0 {
+		r.routed = append(r.routed, draft)
+		return len(r.routed) - 1, nil
+	}
+	parts, err := r.split(&draft)
+	if err != nil {
+		return 0, err
+	}
+	position := -1
+	for _, p := range parts {
+		if err := r.add(p); err != nil {
+			return 0, err
+		}
+		if position < 0 {
+			position = len(r.routed) - 1
+		}
+	}
+	return position, nil
+}
+
+// split groups a draft's mutations by space. A routing note of an earlier attempt is dropped.
+func (r *router) split(draft *record.Draft) ([]*part, error) {
+	var parts []*part
+	var current *part
+	for i := range draft.Mutations {
+		m := &draft.Mutations[i]
+		if m.IsRoutingNote() {
+			continue
+		}
+		if current == nil || m.Op == record.OpSettle || draft.Mutations[i-1].Op == record.OpSettle || m.Record != draft.Mutations[i-1].Record {
+			space, after, err := r.spaceOf(draft, m)
+			if err != nil {
+				return nil, err
+			}
+			at := slices.IndexFunc(parts, func(p *part) bool { return p.Space == space })
+			if at < 0 {
+				at, parts = len(parts), append(parts, &part{Draft: *draft})
+				parts[at].Space, parts[at].Mutations = space, make([]record.Mutation, 0, len(draft.Mutations)-i)
+			}
+			current = parts[at]
+			current.after = cmp.Or(current.after, after)
+		}
+		if value, _ := restrictionSetBy(m); len(value) > 0 && r.hasOutdatedNode() {
+			return nil, errRestrictionUnavailable()
+		}
+		current.Mutations = append(current.Mutations, *m)
+	}
+	for _, p := range parts {
+		if len(parts) > 1 {
+			p.Blobs = attachment.Blobs(p.Mutations)
+		}
+	}
+	return parts, nil
+}
+
+// spaceOf returns the space for a mutation of a draft. If its record is restricted by an edit that is still tentative, it also returns the
+// routing note that makes the leader wait for that edit.
+func (r *router) spaceOf(draft *record.Draft, m *record.Mutation) (record.Space, *record.Mutation, error) {
+	if m.Op == record.OpSettle && m.Field == "" {
+		space, err := r.spaceOfSettled(draft, m)
+		return space, nil, err
+	}
+	if created := r.created[m.Record]; created != nil {
+		space, err := r.spaceOfNew(m.Record, created)
+		return space, nil, err
+	}
+	state, err := r.store.View(m.Record)
+	switch {
+	case err != nil:
+		return "", nil, err
+	case state == nil || state.Space.Site() != draft.Space.Site(): // the leader waits for the record, or refuses the edit
+		return draft.Space, nil, nil
+	case state.IsPlaceholder():
+		return "", nil, errRestricted("desk.Route")
+	case !state.IsInTransit() || !state.Destination().IsRestricted(): // a restriction holds until it is lifted for certain
+		return state.Space, nil, nil
+	case !r.mayHold(state.Destination()):
+		return "", nil, errRestricted("desk.Route")
+	}
+	note := record.AfterNote(state.ID, state.Origin(record.FieldRestrictedTo).Edit)
+	return state.Destination(), &note, nil
+}
+
+// spaceOfSettled returns the space of the parked or waiting edit that a mutation resolves, which may not be that of its record.
+func (r *router) spaceOfSettled(draft *record.Draft, m *record.Mutation) (record.Space, error) {
+	if r.spaces == nil || len(m.Seen) == 0 {
+		return draft.Space, nil
+	}
+	// An edit that cannot be decoded is settled where the draft says.
+	if settled, _ := r.spaces.Edit(m.Seen[0]); settled != nil && settled.Space.Site() == draft.Space.Site() {
+		return settled.Space, nil
+	}
+	return draft.Space, nil
+}
+
+// spaceOfNew returns the space of a new record. Its team is the first of: the one that the draft names, that of a record it belongs to,
+// the configured default, and that of the draft's space.
+func (r *router) spaceOfNew(id record.ID, created *newRecord) (record.Space, error) {
+	if created.space != "" {
+		return created.space, nil
+	}
+	created.space = created.draft.Space // also ends a cycle of parents
+	if !r.isRestrictable(created.kind) {
+		created.space = created.space.Unrestricted()
+		return created.space, nil
+	}
+	values := valuesOf(id, created.draft.Mutations)
+	team := values[record.FieldRestrictedTo].AsRef()
+	created.namesTeam = team != record.ID{}
+	var err error
+	for _, parent := range r.parentsOf(created.kind, func(field string) record.Value { return values[field] }) {
+		if team == (record.ID{}) && err == nil {
+			team, err = r.teamOf(parent)
+		}
+	}
+	if team == (record.ID{}) && err == nil {
+		team, err = r.DefaultRestriction(r.Views(), created.kind, values)
+	}
+	if team != (record.ID{}) {
+		created.space = record.RestrictedSpace(created.draft.Space.Site(), team)
+	}
+	return created.space, err
+}
+
+// valuesOf returns the values that mutations set in one record, by field.
+func valuesOf(id record.ID, mutations []record.Mutation) map[string]record.Value {
+	if slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Record != id }) {
+		mutations = slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Record != id })
+	}
+	return ValuesSetBy(mutations)[id]
+}
+
+// teamOf returns the team to which an existing or new record is restricted, or zero. It fails with Restricted for a placeholder, whose team
+// is unknown.
+func (r *router) teamOf(id record.ID) (record.ID, error) {
+	if created := r.created[id]; created != nil {
+		space, err := r.spaceOfNew(id, created)
+		return space.Team(), err
+	}
+	state, err := r.store.View(id)
+	if err != nil || state == nil {
+		return record.ID{}, err
+	}
+	if state.IsPlaceholder() {
+		return record.ID{}, errRestricted("desk.Route")
+	}
+	return state.RestrictedTo(), nil
+}
+
+// add appends a part to the routed drafts. For a restricted space it first restricts the part's new records and reserves their numbers, and
+// seals the part if this device may not hold the space.
+func (r *router) add(p *part) error {
+	if !p.Space.IsRestricted() {
+		r.routed = append(r.routed, p.Draft)
+		return nil
+	}
+	holds := r.mayHold(p.Space)
+	for _, m := range p.Mutations {
+		if m.Op != record.OpCreate {
+			continue
+		}
+		if r.hasOutdatedNode() {
+			return errRestrictionUnavailable()
+		}
+		if !r.created[m.Record].namesTeam {
+			p.Mutations = append(p.Mutations, record.Mutation{
+				Op: record.OpSet, Record: m.Record, Field: record.FieldRestrictedTo, Value: record.Ref(p.Space.Team()), By: m.By, On: m.On,
+			})
+		}
+		// The author of a sealed record has nothing but its placeholder.
+		if r.needsReservation(m.Kind) || !holds {
+			r.routed = append(r.routed, record.ReservationDraft(p.Space, p.Author, m.Record, m.Kind))
+		}
+	}
+	if holds {
+		if p.after != nil {
+			p.Mutations = append(p.Mutations, *p.after)
+		}
+		r.routed = append(r.routed, p.Draft)
+		return nil
+	}
+	if len(p.Blobs) > 0 {
+		return fault.New(Restricted, "desk.Route", i18n.T(
+			"desk.restrictedAttachment",
+			"Only the team’s members can attach files to a restricted record. Save it without the files, and send them to the team.",
+		))
+	}
+	envelope, err := r.seal(p.Draft)
+	r.routed = append(r.routed, envelope)
+	return err
+}
+
+// errRestrictionUnavailable returns the error for restricting a record while a node does not know restricted records.
+func errRestrictionUnavailable() error {
+	return fault.New(RestrictionUnavailable, "desk.Route", i18n.T(
+		"desk.restrictionUnavailable",
+		"Records cannot be restricted until all sync nodes have been upgraded. Nothing was saved. Ask an administrator to upgrade them.",
+	))
+}

@@ -1,0 +1,87 @@
+package record
+
+import (
+	"maps"
+	"slices"
+
+	"holdfast/backend/core/clock"
+)
+
+// vacateReason is the reason in the erasures that follow a transfer. Devices of earlier releases show it in the history.
+const vacateReason = "Restricted record"
+
+// vacantField replaces an erased field of any rule. Every release applies it by replacing the field, whereas a list would be appended to.
+var vacantField = Field{Rule: RuleRegister}
+
+// FieldsToVacate returns the sorted names of the fields that are yet to be erased from a copy that a transfer has left behind.
+func (s *State) FieldsToVacate() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.Fields)), func(name string) bool {
+		field := s.Fields[name]
+		isVacant := field.Rule == vacantField.Rule && field.partFlags() == 0
+		return isVacant || !isVacatable(name)
+	})
+}
+
+// isVacatable reports whether a placeholder does without a field.
+func isVacatable(name string) bool {
+	return name != FieldNumber && name != FieldArchived && !IsPlacementField(name)
+}
+
+// VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind. An
+// erasure covers only one field, because that is what devices of earlier releases can carry out. files are deleted from devices that no
+// longer need them.
+func VacateDraft(left *State, field string, files []Hash) Draft {
+	var hashes []byte
+	for _, file := range files {
+		hashes = append(hashes, file[:]...)
+	}
+	return Draft{Space: left.Space, Action: ActionRedact, Mutations: []Mutation{{
+		Op: OpRedact, Record: left.ID, Field: field, Value: Text(vacateReason), Base: Bytes(hashes),
+	}}}
+}
+
+// IsVacating reports whether an edit comes from VacateDraft.
+func (e *Edit) IsVacating() bool {
+	return e.Action == ActionRedact && e.Author == (ID{}) && len(e.Mutations) == 1 && e.Mutations[0].Op == OpRedact &&
+		e.Mutations[0].Item == (ID{}) && e.Mutations[0].Value.AsText() == vacateReason
+}
+
+// Vacate is the leader's decision on an edit from VacateDraft. left is the copy in the edit's space, and parked are its parked edits, which
+// must have been delivered to the current copy. Those that contain the field are erased and settled too. An edit that finds nothing to
+// erase has no effect.
+func Vacate(r Reader, left *State, parked []*Edit, e *Edit, received clock.Stamp) (*Outcome, map[ID]*State, error) {
+	v, m := newEvaluation(r, nil, nil, e, received), &e.Mutations[0]
+	v.redaction = &Redaction{Record: left.ID, Field: m.Field}
+	for hash := range slices.Chunk(m.Base.AsBytes(), len(Hash{})) {
+		if len(hash) == len(Hash{}) {
+			v.redaction.Blobs = append(v.redaction.Blobs, Hash(hash))
+		}
+	}
+	for _, late := range parked {
+		if v.redaction.Affects(late) {
+			v.resolvedParked = append(v.resolvedParked, late.ID)
+		}
+	}
+	hasField := slices.Contains(left.FieldsToVacate(), m.Field)
+	if !hasField && len(v.resolvedParked) == 0 {
+		return NoOpOutcome(e, received), nil, nil
+	}
+	s := v.addWorkingCopy(left, left.copy(left.ID))
+	if !s.IsPlaceholder() {
+		v.makePlaceholder(s)
+	}
+	if hasField {
+		if left.Fields[m.Field].Rule == RuleUnique {
+			v.replaceField(s, m.Field, Field{Rule: RuleUnique})
+			if err := v.enforceUniqueness(); err != nil {
+				return nil, nil, err
+			}
+		}
+		v.replaceField(s, m.Field, vacantField)
+	}
+	return v.buildOutcome(Applied, nil), v.states, nil
+}
+
+// IsVacating reports whether the redaction only removes a transferred record's files from the space that it left. Unlike erased files,
+// they may still be stored and attached elsewhere.
+func (r *Redaction) IsVacating() bool { return r.Item == (ID{}) && len(r.Blobs) > 0 }
