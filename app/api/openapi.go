@@ -1,6 +1,7 @@
 package api
 
 import (
+	"net/http"
 	"reflect"
 	"slices"
 	"strings"
@@ -29,7 +30,7 @@ func completeOpenAPI(api *huma.OpenAPI) {
 	}
 	api.Security = []map[string][]string{{"token": {}}}
 	api.Paths[Base+"/events"] = &huma.PathItem{Get: &huma.Operation{
-		OperationID: "events", Summary: "Subscribe to updates as server-sent events",
+		OperationID: "events", Method: http.MethodGet, Path: Base + "/events", Summary: "Subscribe to updates as server-sent events",
 		Description: "The stream stays open. The data of each event is a ChangeEvent as JSON; a comment comes at least every 20 seconds.",
 		Responses: map[string]*huma.Response{
 			"200": {
