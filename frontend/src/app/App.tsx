@@ -26,6 +26,7 @@ import { ErrorState } from '@/ui/states';
 import { cssVariables, localisedTheme } from '@/ui/theme';
 import { kindConfigs } from './features';
 import { newRouter } from './routes';
+import { SignInGate } from './SignInGate';
 import { Toasts } from './Toasts';
 import { useResponseLanguage } from './useResponseLanguage';
 
@@ -63,7 +64,9 @@ function ThemedApp() {
       {...(prefs.theme === 'system' ? {} : { forceColorScheme: prefs.theme })}
     >
       <LanguageContext value={language}>
-        <SetupGate router={router} />
+        <SignInGate history={router.history}>
+          <SetupGate router={router} />
+        </SignInGate>
         <Toasts
           navigate={(path) => {
             router.history.push(path);

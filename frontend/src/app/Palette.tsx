@@ -39,6 +39,7 @@ import { numberOf } from '@/records/links';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { secondaryNavEntries, navEntries } from './features';
 import classes from './sheet.module.css';
+import { useLockCommands } from './useLockCommands';
 import { useToggleOffline } from './useOffline';
 import { findSynonym } from './synonyms';
 
@@ -147,6 +148,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const kinds = useAllKinds();
   const save = useSavePrefs();
   const toggleOffline = useToggleOffline();
+  const lockCommands = useLockCommands();
   const paused = useQuery(queries.sync()).data?.state === 'paused';
   const recent = useStore(recentlyOpened);
   const [q] = useDebouncedValue(typed.trim(), typingMs);
@@ -251,6 +253,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       title: paused ? t.palette.workOnline : t.palette.workOffline,
       run: toggleOffline,
     },
+    ...lockCommands.map(({ id, icon, title, run }) => ({ id, group: t.palette.commands, icon, title, run })),
     {
       id: 'light',
       group: t.palette.commands,

@@ -7,13 +7,15 @@ import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { Initials } from '@/ui/badges';
 import classes from './frame.module.css';
+import { useLockCommands } from './useLockCommands';
 
-/** A menu that names the current user and device, and opens the settings or the shortcut overview. */
+/** A menu that names the current user and device, opens the settings or the shortcut overview, and locks the computer. */
 export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
   const t = useText();
   const me = useMyself();
   const { data: sync } = useQuery(queries.sync());
   const navigate = useNavigate();
+  const lockCommands = useLockCommands();
   const name = me?.title ?? '';
   return (
     <Menu position="bottom-end" width={240}>
@@ -39,6 +41,12 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
         >
           {t.frame.shortcuts}
         </Menu.Item>
+        {lockCommands.length > 0 && <Menu.Divider />}
+        {lockCommands.map(({ id, icon: CommandIcon, title, run }) => (
+          <Menu.Item key={id} leftSection={<CommandIcon size={16} stroke={1.5} aria-hidden />} onClick={run}>
+            {title}
+          </Menu.Item>
+        ))}
       </Menu.Dropdown>
     </Menu>
   );

@@ -162,6 +162,13 @@ export function setResponseLanguage(language: string): void {
   languageHeader = { 'Accept-Language': language };
 }
 
+let userHeader: Record<string, string> = {};
+
+/** Names the person whom this page shows in all further requests, so that the program refuses them once somebody else has signed in. */
+export function setExpectedUser(person: string): void {
+  userHeader = { 'Holdfast-User': person };
+}
+
 /** Sends a request and returns the parsed response body. Keepalive is dropped for a body that is too large for it. */
 async function call<T>(
   method: Method,
@@ -173,7 +180,7 @@ async function call<T>(
   const keepalive = options.keepalive === true && fitsKeepalive(body);
   const { data } = await request(method, route, {
     params: { path, query },
-    headers: languageHeader,
+    headers: { ...languageHeader, ...userHeader },
     body,
     signal,
     parseAs,

@@ -75,6 +75,7 @@ export const keys = {
   sync: ['sync', 'status'] as const,
   tentativeEdits: ['sync', 'waiting'] as const,
   delays: ['sync', 'delays'] as const,
+  signIn: ['sync', 'sign-in'] as const,
   devices: ['sync', 'devices'] as const,
   members: ['sync', 'members'] as const,
   clusterHealth: ['sync', 'care'] as const,

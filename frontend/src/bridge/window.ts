@@ -111,11 +111,19 @@ export async function chooseFile(options: FileDialogOptions): Promise<string | n
   return result === undefined || result.cancelled ? null : result.path;
 }
 
+let notificationMask: string | undefined;
+
+/** Replaces the content of all further system notifications, which would outlast the session of the person whom they are for. */
+export function maskNotifications(text: string): void {
+  notificationMask = text;
+}
+
 /**
  * Shows a system notification, in a browser only if it is permitted. A browser replaces an earlier one with the same
  * key.
  */
-export function notify(key: string, title: string, body: string): void {
+export function notify(key: string, subject: string, details: string): void {
+  const [title, body] = notificationMask === undefined ? [subject, details] : ['Holdfast', notificationMask];
   const sent = methods()?.Notify?.(title, body);
   if (sent !== undefined) void sent.catch(() => undefined);
   else if (typeof Notification !== 'undefined' && Notification.permission === 'granted')

@@ -17,6 +17,7 @@ import type { UpdateValue } from './formValue';
 import classes from './sla.module.css';
 import { WorkflowForm } from './WorkflowForm';
 import { MacroForm } from './MacroForm';
+import { SignInForm } from './SignInForm';
 import { SlaOptionsForm } from './SlaOptionsForm';
 import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
@@ -63,6 +64,10 @@ const forms: readonly FormDefinition[] = [
     pathPattern: /^levels\/[^/]+\.yaml$/,
     show: ({ form, change }) => <SlaOptionsForm value={form.value} change={change} />,
     due: true,
+  },
+  {
+    pathPattern: /^computers\/sign-in\.yaml$/,
+    show: ({ form, change }) => <SignInForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^categories\.yaml$/,

@@ -31,13 +31,19 @@ export function Topics({ files, only, onNewFile }: TopicsProps) {
         .map(({ path, label }) => (
           <div key={path} className={classes.topic}>
             <h2>{label(t)}</h2>
-            {files
-              .filter((file) => file.path.startsWith(path))
-              .map((file) => (
-                <Link key={file.path} to="/configuration" search={{ file: file.path }}>
-                  {isFolder(path) ? displayName(t, file) : label(t)}
-                </Link>
-              ))}
+            {isFolder(path) ? (
+              files
+                .filter((file) => file.path.startsWith(path))
+                .map((file) => (
+                  <Link key={file.path} to="/configuration" search={{ file: file.path }}>
+                    {displayName(t, file)}
+                  </Link>
+                ))
+            ) : (
+              <Link to="/configuration" search={{ file: path }}>
+                {label(t)}
+              </Link>
+            )}
             {isFolder(path) && (
               <Button
                 size="compact-xs"

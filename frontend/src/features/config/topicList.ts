@@ -32,6 +32,11 @@ export const topics: readonly Topic[] = [
   },
   { path: 'calendars/', label: (t) => t.configTopics.calendars, synonyms: (t) => t.synonyms.configTopics.calendars },
   { path: 'sla/', label: (t) => t.configTopics.sla, synonyms: (t) => t.synonyms.configTopics.sla },
+  {
+    path: 'computers/sign-in.yaml',
+    label: (t) => t.configTopics.signIn,
+    synonyms: (t) => t.synonyms.configTopics.signIn,
+  },
   { path: 'workflows/', label: (t) => t.configTopics.workflows, synonyms: (t) => t.synonyms.configTopics.workflows },
   { path: 'fields/', label: (t) => t.configTopics.fields, synonyms: (t) => t.synonyms.configTopics.fields },
   { path: 'forms/', label: (t) => t.configTopics.forms, synonyms: (t) => t.synonyms.configTopics.forms },

@@ -18,6 +18,7 @@ import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
 import { Notifications } from './Notifications';
 import { PagingChannels } from './PagingChannels';
+import { SignInSettings } from './SignInSettings';
 
 /** Shows this device's settings, links to the site-wide settings, a health check and version information. */
 export function SettingsScreen() {
@@ -25,6 +26,7 @@ export function SettingsScreen() {
   return (
     <Page title={t.settings.title} narrow>
       <Appearance />
+      <SignInSettings />
       <Notifications />
       <PagingChannels />
       <FilePolicy />

@@ -7,7 +7,7 @@ import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/metadata';
+import { useMay, useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
@@ -17,6 +17,7 @@ import { Empty, Loaded } from '@/ui/states';
 import { AdmissionNotes } from './AdmissionNotes';
 import { RevokeDevice } from './RevokeDevice';
 import { MemberAddressDialog, DeviceSitesDialog } from './DeviceDialogs';
+import { DevicePeopleDialog } from './DevicePeople';
 import { RejoinNode } from './RejoinNode';
 import classes from './sync.module.css';
 
@@ -33,7 +34,15 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   const query = useQuery(queries.devices());
   const canRevoke = useMay('device.revoke');
   const canManage = useMay('cluster.manage');
+  const canInvite = useMay('device.invite');
+  const me = useMyself();
+  /** Reports whether the user may have something to do in a device's dialog of people. */
+  const offersPeople = (device: Device) =>
+    device.person !== undefined &&
+    !isRevoked(device) &&
+    (canInvite || device.sharedWith !== undefined || (device.person.id === me?.id && device.id !== ownDeviceId));
   // The device for which each dialog is open.
+  const [sharing, setSharing] = useState<Device | null>(null);
   const [editing, setEditing] = useState<Device | null>(null);
   const [revoking, setRevoking] = useState<Device | null>(null);
   const [rejoining, setRejoining] = useState<Device | null>(null);
@@ -99,7 +108,12 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                           </div>
                           <AdmissionNotes device={device} all={all} />
                         </td>
-                        <td>{device.person?.title ?? t.common.unset}</td>
+                        <td>
+                          {device.person?.title ?? t.common.unset}
+                          {device.sharedWith !== undefined && (
+                            <div className="muted">{device.sharedWith.map(({ title }) => title).join(', ')}</div>
+                          )}
+                        </td>
                         <td>
                           {device.site ?? t.common.unset}
                           {(device.sites ?? []).length > 0 && (
@@ -152,6 +166,19 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                           )}
                         </td>
                         <td className={classes.ways}>
+                          {offersPeople(device) && (
+                            <Button
+                              size="compact-xs"
+                              variant="subtle"
+                              color="gray"
+                              aria-label={`${t.devicePeople.open}: ${displayName(device)}`}
+                              onClick={() => {
+                                setSharing(device);
+                              }}
+                            >
+                              {t.devicePeople.open}
+                            </Button>
+                          )}
                           {canManage && !isRevoked(device) && (
                             <Button
                               size="compact-xs"
@@ -195,6 +222,13 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
           setEditing(null);
         }}
       />
+      <DevicePeopleDialog
+        device={sharing}
+        ownDeviceId={ownDeviceId}
+        close={() => {
+          setSharing(null);
+        }}
+      />
       <RejoinNode
         device={rejoining}
         close={() => {
@@ -212,9 +246,10 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
   );
 }
 
-/** Reports whether a device's name, user, version or one of its sites contains the text, which must be lowercase. */
+/** Reports whether a device's name, version, or one of its people or sites contains the text, which must be lowercase. */
 function matches(device: Device, searchText: string): boolean {
-  return [device.name, device.person?.title, device.version, device.site, ...(device.sites ?? [])].some(
+  const people = [device.person, ...(device.sharedWith ?? [])].map((person) => person?.title);
+  return [device.name, ...people, device.version, device.site, ...(device.sites ?? [])].some(
     (text) => text?.toLowerCase().includes(searchText) === true,
   );
 }

@@ -698,6 +698,7 @@ export interface Messages {
     forms: string;
     templates: string;
     chatRules: string;
+    signIn: string;
   };
   connections: {
     runNow: string;
@@ -955,6 +956,22 @@ export interface Messages {
     find: string;
     more: (values: { count: number }) => string;
     number: string;
+  };
+  devicePeople: {
+    add: string;
+    codeHint: (values: { device: string; expires: string; name: string }) => string;
+    createCode: string;
+    hint: string;
+    join: string;
+    losesRestricted: (values: { name: string; teams: string }) => string;
+    newcomer: string;
+    nodeWarning: string;
+    open: string;
+    owner: string;
+    remove: string;
+    removeWarning: string;
+    restrictedHint: string;
+    title: (values: { name: string }) => string;
   };
   deviceSites: {
     title: (values: { name: string }) => string;
@@ -1266,6 +1283,10 @@ export interface Messages {
     node_outside: string;
     no_leader: string;
     node_contact: string;
+    computer_locked: string;
+    pin_wrong: string;
+    sign_in_delayed: string;
+    sign_in_code_wrong: string;
   };
   errors: {
     unreachable: string;
@@ -3420,6 +3441,46 @@ export interface Messages {
       reset: string;
     };
   };
+  signIn: {
+    changePin: string;
+    choosePin: string;
+    code: string;
+    codeHint: string;
+    currentPin: string;
+    disabledHint: string;
+    enabledHint: (values: { count: number }) => string;
+    firstPinIntro: string;
+    forgot: string;
+    lock: string;
+    lockedIntro: string;
+    newPin: string;
+    newPinHint: (values: { count: number }) => string;
+    noPinYet: string;
+    nobody: string;
+    notification: string;
+    people: string;
+    pin: string;
+    pinSaved: string;
+    pinsDiffer: string;
+    policy: {
+      idleMinutes: string;
+      minLength: string;
+      notANumber: string;
+      required: string;
+      requiredHint: string;
+    };
+    removeHint: string;
+    removePin: string;
+    repeatPin: string;
+    resetIntro: string;
+    savePin: string;
+    section: string;
+    signIn: string;
+    switchUser: string;
+    title: string;
+    wait: (values: { count: number }) => string;
+    whoAreYou: string;
+  };
   siteTransfer: {
     open: string;
     title: (values: { number: string }) => string;
@@ -3837,6 +3898,7 @@ export interface Messages {
       forms: string;
       templates: string;
       chatRules: string;
+      signIn: string;
     };
   };
   tasks: {
