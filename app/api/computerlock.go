@@ -8,7 +8,10 @@ import (
 	"strings"
 
 	"holdfast/app/pinlock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 )
 
@@ -104,6 +107,23 @@ func computerOf(v *Services) pinlock.Computer {
 		}
 	}
 	return computer
+}
+
+// checkMaySeeSecrets refuses the recovery secrets that are not written down yet to a user of a shared computer who may not manage the
+// cluster. The recovery key would let them reset everybody's PIN.
+func (s *Server) checkMaySeeSecrets(ctx context.Context) error {
+	principal, named := PrincipalFrom(ctx)
+	v := s.program.Services()
+	if !named || v == nil || slices.Equal(computerOf(v).People, []record.ID{v.Actor.Person}) {
+		return nil
+	}
+	may, err := v.Desk.May(principal.Person, []string{policy.ClusterManage})
+	if err == nil && !may[policy.ClusterManage] {
+		err = fault.New(fault.Forbidden, "api.secrets", i18n.T(
+			"api.secretsForbidden", "On a shared computer, only an administrator can see the recovery secrets.",
+		))
+	}
+	return err
 }
 
 // sessionStream is an event stream that ends with the session in which it was opened.

@@ -4,7 +4,7 @@ package api
 var genericRouteClasses = RouteClasses{
 	LocalOnly: {
 		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "choose-pin", "diagnostics", "doctor",
-		"forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "local-sign-in", "lock-computer",
+		"forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
 		"make-backup", "make-recovery-key", "note-activity", "put-file-policy", "read-bundle", "remove-pin", "secrets-written",
 		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "unlock", "unwritten-secrets", "waiting-bundles",
 		"write-bundle",
@@ -15,7 +15,7 @@ var genericRouteClasses = RouteClasses{
 		"fetch-attachment", "get-config-file", "get-file-policy", "get-person", "get-prefs", "get-site", "get-team", "history",
 		"issue-sign-in-code", "keep-draft", "let-device-in", "list-approvals", "list-attachments", "list-conflicts", "list-invites",
 		"list-macros", "list-mentions", "list-people", "list-runbooks", "list-sites", "list-tasks", "list-teams", "manual",
-		"manual-page", "manual-picture", "me", "merge-config", "meta", "move-task", "note-opened", "numbered", "opened",
+		"local-sign-in", "manual-page", "manual-picture", "me", "merge-config", "meta", "move-task", "note-opened", "numbered", "opened",
 		"preview-markdown", "promote-member", "publish-config", "put-config-file", "put-prefs", "read-holidays", "ready-replies",
 		"reassign-approval", "record-paper", "remove-content", "remove-device-person", "remove-link", "remove-member", "rename-device",
 		"restriction-options", "retry-change", "revert-config", "runbook-paper", "say-presence", "set-device-may-admit",

@@ -73,13 +73,8 @@ func (s deviceRoutes) registerLocalSignIn(router huma.API) {
 	Handle(router, http.MethodPost, "/sign-in/command", "sign-in-command", "Get a token for a command with a PIN", s.signInCommand)
 }
 
-// localComputer returns the device's own services and its people. It fails for a request that does not come from this computer.
-func (s deviceRoutes) localComputer(ctx context.Context, op string) (*Services, pinlock.Computer, error) {
-	if principal, _ := PrincipalFrom(ctx); principal.Channel != Local {
-		return nil, pinlock.Computer{}, fault.New(
-			fault.Forbidden, op, i18n.T("api.signInLocalOnly", "A PIN works only at the computer on which it was chosen."),
-		)
-	}
+// localComputer returns the device's own services and its people. It fails while no site is open.
+func (s deviceRoutes) localComputer(op string) (*Services, pinlock.Computer, error) {
 	v := s.program.Services()
 	if v == nil {
 		return nil, pinlock.Computer{}, fault.New(
@@ -92,7 +87,8 @@ func (s deviceRoutes) localComputer(ctx context.Context, op string) (*Services, 
 // getLocalSignIn responds with the state of the sign-in. Without an open site, and for a remote request, there is none.
 func (s deviceRoutes) getLocalSignIn(ctx context.Context, _ *None) (*Body[LocalSignIn], error) {
 	status := LocalSignIn{People: []LocalAccount{}}
-	if v, computer, err := s.localComputer(ctx, "api.localSignIn"); err == nil && computer.Owner != (record.ID{}) {
+	principal, _ := PrincipalFrom(ctx)
+	if v, computer, err := s.localComputer("api.localSignIn"); err == nil && principal.Channel == Local && computer.Owner != (record.ID{}) {
 		lock := s.program.PINLock()
 		status.Enabled, status.Required = lock.IsEnabled(), computer.NeedsPINs()
 		status.MinLength, status.IdleMinutes = computer.Policy.MinLength, computer.Policy.IdleMinutes
@@ -114,7 +110,7 @@ func (s deviceRoutes) getLocalSignIn(ctx context.Context, _ *None) (*Body[LocalS
 
 // signInLocally makes a person the computer's user, and responds with the new state.
 func (s deviceRoutes) signInLocally(ctx context.Context, in *Body[PINCredentials]) (*Body[LocalSignIn], error) {
-	_, computer, err := s.localComputer(ctx, "api.signIn")
+	_, computer, err := s.localComputer("api.signIn")
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +126,7 @@ func (s deviceRoutes) signInLocally(ctx context.Context, in *Body[PINCredentials
 
 // choosePIN sets a person's PIN and signs them in, and responds with the new state.
 func (s deviceRoutes) choosePIN(ctx context.Context, in *Body[ChoosePINRequest]) (*Body[LocalSignIn], error) {
-	v, computer, err := s.localComputer(ctx, "api.choosePIN")
+	v, computer, err := s.localComputer("api.choosePIN")
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +154,7 @@ func (s deviceRoutes) choosePIN(ctx context.Context, in *Body[ChoosePINRequest])
 
 // removePIN turns the sign-in off, and responds with the new state.
 func (s deviceRoutes) removePIN(ctx context.Context, in *removePINInput) (*Body[LocalSignIn], error) {
-	_, computer, err := s.localComputer(ctx, "api.removePIN")
+	_, computer, err := s.localComputer("api.removePIN")
 	if err != nil {
 		return nil, err
 	}
@@ -170,16 +166,13 @@ func (s deviceRoutes) removePIN(ctx context.Context, in *removePINInput) (*Body[
 
 // lockComputer ends the current session, and responds with the new state.
 func (s deviceRoutes) lockComputer(ctx context.Context, in *lockInput) (*Body[LocalSignIn], error) {
-	if _, _, err := s.localComputer(ctx, "api.lock"); err != nil {
-		return nil, err
-	}
 	s.program.PINLock().SignOut(in.Body.Switch)
 	return s.getLocalSignIn(ctx, nil)
 }
 
 // noteActivity postpones the idle lock. No other request does, because pages also fetch and save in the background.
-func (s deviceRoutes) noteActivity(ctx context.Context, _ *None) (*Body[emptyResponse], error) {
-	_, computer, err := s.localComputer(ctx, "api.noteActivity")
+func (s deviceRoutes) noteActivity(context.Context, *None) (*Body[emptyResponse], error) {
+	_, computer, err := s.localComputer("api.noteActivity")
 	if err == nil {
 		s.program.PINLock().NoteActivity(computer)
 	}
@@ -187,8 +180,8 @@ func (s deviceRoutes) noteActivity(ctx context.Context, _ *None) (*Body[emptyRes
 }
 
 // signInCommand responds with a token for a command of the person whose PIN is given.
-func (s deviceRoutes) signInCommand(ctx context.Context, in *Body[PINCredentials]) (*Body[CommandToken], error) {
-	_, computer, err := s.localComputer(ctx, "api.signInCommand")
+func (s deviceRoutes) signInCommand(_ context.Context, in *Body[PINCredentials]) (*Body[CommandToken], error) {
+	_, computer, err := s.localComputer("api.signInCommand")
 	if err != nil {
 		return nil, err
 	}

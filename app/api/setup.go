@@ -112,6 +112,7 @@ func (s deviceRoutes) getSetup(ctx context.Context, _ *None) (*Body[Setup], erro
 	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != Local {
 		setup.DataFolder, setup.UnconfirmedSecrets = "", false
 	}
+	setup.UnconfirmedSecrets = setup.UnconfirmedSecrets && s.checkMaySeeSecrets(ctx) == nil
 	return Respond(setup, nil)
 }
 
@@ -135,13 +136,19 @@ func (s deviceRoutes) currentSetup() (Setup, error) {
 }
 
 // getUnconfirmedSecrets responds with the recovery code and recovery key that nobody has confirmed writing down yet, if any.
-func (s deviceRoutes) getUnconfirmedSecrets(context.Context, *None) (*Body[Secrets], error) {
+func (s deviceRoutes) getUnconfirmedSecrets(ctx context.Context, _ *None) (*Body[Secrets], error) {
+	if err := s.checkMaySeeSecrets(ctx); err != nil {
+		return nil, err
+	}
 	secrets, err := s.program.UnconfirmedSecrets()
 	return Respond(Secrets(secrets), err)
 }
 
 // confirmSecrets deletes this device's stored copy of the recovery code and recovery key, because the user has written them down.
-func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[emptyResponse], error) {
+func (s deviceRoutes) confirmSecrets(ctx context.Context, _ *None) (*Body[emptyResponse], error) {
+	if err := s.checkMaySeeSecrets(ctx); err != nil {
+		return nil, err
+	}
 	return Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
 }
 

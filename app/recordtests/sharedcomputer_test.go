@@ -14,7 +14,9 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -101,6 +103,16 @@ func TestDraftsAndPreferencesBelongToWhoeverIsSignedIn(t *testing.T) {
 	apptest.Post[struct{}](t, p, "/opened", apptest.Fields{"id": ana})
 	p.AssertRefused(t, devicePersonPath(p, ana, "code"), nil, "forbidden")
 	p.AssertRefused(t, devicePersonPath(p, ben, "code"), nil, "your own sign-in code")
+	chosen := identity.SignInCode{Person: uuid.MustParse(ben), Digest: "known to a passer-by", Expires: p.Clock.Now().Add(time.Hour)}
+	if _, err := p.Desk().Edit(t.Context(), p.Services().As(chosen.Person).Actor, desk.Intent{
+		Record:    identity.DeviceRecord(p.Services().Device),
+		Mutations: []record.Mutation{{Op: record.OpAdd, Field: identity.FieldSignInCodes, Value: chosen.Value()}},
+	}); !fault.Is(err, fault.Forbidden) {
+		t.Errorf("writing a sign-in code directly: %v", err)
+	}
+	if status, _ := p.Fetch(t, "/setup/secrets"); status != http.StatusForbidden {
+		t.Errorf("a technician asks for the recovery secrets: %d", status)
+	}
 
 	switchTo(t, p, ana)
 	// Ben's page has not noticed the switch yet. It may only hand over its draft, and only for a moment.
@@ -225,7 +237,8 @@ func TestOnlyAnAdministratorOrThePersonAddsThemToAComputer(t *testing.T) {
 	bens.GoOnline(t)
 	bens.WaitCommitted(t)
 	cems.CatchUpWith(t, anas)
-	if people := identity.PeopleOf(anas.CommittedRecord(t, computer.String())); len(people) != 3 || slices.Contains(people, anas.Actor().Person) {
+	people := identity.PeopleOf(anas.CommittedRecord(t, computer.String()))
+	if len(people) != 3 || slices.Contains(people, anas.Actor().Person) {
 		t.Errorf("the computer's people are %v", people)
 	}
 	choosePIN(t, cems, ben, code)

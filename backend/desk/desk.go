@@ -382,6 +382,9 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 func (d *Desk) PrepareMutations(
 	state *record.State, author record.ID, action string, mutations []record.Mutation,
 ) ([]record.Mutation, error) {
+	if err := refuseChosenSignInCode(mutations); err != nil {
+		return nil, err
+	}
 	if action == ActionUndo {
 		mutations = d.Transitions().withReasonsForUndo(state, mutations)
 	} else {

@@ -58,8 +58,7 @@ func (s Sharing) IssueCode(ctx context.Context, actor Actor, device *record.Stat
 		action = actionShare
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: identity.FieldPeople, Value: record.Ref(code.Person)})
 	}
-	_, err = s.desk.Edit(ctx, actor, Intent{Record: device.ID, Action: action, Mutations: mutations})
-	return err
+	return s.save(ctx, actor, device, action, mutations)
 }
 
 // Remove takes a person and their sign-in codes off a device. The owner cannot be removed.
@@ -70,10 +69,34 @@ func (s Sharing) Remove(ctx context.Context, actor Actor, device *record.State, 
 			i18n.T("desk.unshareUnknown", "This computer is not shared with that person. Its owner cannot be removed."),
 		)
 	}
-	_, err := s.desk.Edit(ctx, actor, Intent{Record: device.ID, Action: actionUnshare, Mutations: append(
+	return s.save(ctx, actor, device, actionUnshare, append(
 		codeRemovals(device, person), record.Mutation{Op: record.OpRemove, Field: identity.FieldPeople, Value: record.Ref(person)},
-	)})
+	))
+}
+
+// save checks and saves an edit of a device. It bypasses Desk.Edit, which refuses sign-in codes.
+func (s Sharing) save(ctx context.Context, actor Actor, device *record.State, action string, mutations []record.Mutation) error {
+	for i := range mutations {
+		mutations[i].Record = device.ID
+		device.FillSeen(&mutations[i])
+	}
+	draft := record.Draft{Space: device.Space, Author: actor.Person, Action: action, Mutations: mutations}
+	if err := s.desk.CheckLocally("desk.Share", draft); err != nil {
+		return err
+	}
+	_, err := s.desk.store.Append(ctx, draft)
 	return err
+}
+
+// refuseChosenSignInCode refuses an ordinary edit that writes a sign-in code. With one, a passer-by or an API token could set the PIN of
+// the person in whose name they act.
+func refuseChosenSignInCode(mutations []record.Mutation) error {
+	if !slices.ContainsFunc(mutations, func(m record.Mutation) bool { return setsField(&m, identity.FieldSignInCodes) }) {
+		return nil
+	}
+	return fault.New(fault.Forbidden, "desk.Change", i18n.T(
+		"desk.signInCodeEdited", "Sign-in codes cannot be edited. Create a new one in the device's list of users.",
+	))
 }
 
 // codeRemovals returns the mutations that withdraw a person's sign-in codes from a device.
