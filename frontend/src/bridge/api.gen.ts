@@ -3625,6 +3625,109 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sign-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get who may sign in on this computer, and who has */
+        get: operations["local-sign-in"];
+        put?: never;
+        /** Sign in on this computer with a PIN */
+        post: operations["sign-in-locally"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in/activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Postpone the idle lock after the user's input */
+        post: operations["note-activity"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in/command": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get a token for a command with a PIN */
+        post: operations["sign-in-command"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in/lock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lock this computer */
+        post: operations["lock-computer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in/pin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Choose a PIN for this computer, and sign in */
+        post: operations["choose-pin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in/pin/remove": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Turn off the sign-in of an unshared computer */
+        post: operations["remove-pin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sites": {
         parameters: {
             query?: never;
@@ -3874,6 +3977,57 @@ export interface paths {
         /** Rename a device */
         put: operations["rename-device"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sync/devices/{id}/people": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the people who work on a device */
+        get: operations["device-people"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sync/devices/{id}/people/{person}/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a person's sign-in code for a device, and add them to it if necessary */
+        post: operations["issue-sign-in-code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sync/devices/{id}/people/{person}/remove": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Stop sharing a device with a person */
+        post: operations["remove-device-person"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5391,6 +5545,14 @@ export interface components {
             /** @enum {string} */
             phase?: "open" | "paused" | "resolved" | "closed";
         };
+        ChoosePINRequest: {
+            /** @description a sign-in code, or the cluster's recovery key */
+            code?: string;
+            /** @description the PIN that is being replaced */
+            current?: string;
+            person: string;
+            pin: string;
+        };
         ChunkInputBody: {
             /** @description at most 256 KiB, base64 */
             data: string;
@@ -5418,6 +5580,10 @@ export interface components {
              * @description when the recovery key was created; null if there is none
              */
             recoveryKey: string | null;
+        };
+        CommandToken: {
+            /** @description send it in the header Holdfast-Command; it expires after the idle time without a request */
+            token: string;
         };
         CommitWaitInputBody: {
             /** @description a mark taken before the edits; if given, the response lists the rejected edits */
@@ -5892,6 +6058,8 @@ export interface components {
             /** @description the reason why it was revoked */
             revoked?: string;
             role: string;
+            /** @description further people who may sign in on it */
+            sharedWith?: components["schemas"]["Ref"][];
             /** @description how it was revoked: left or compromised */
             shutOut?: string;
             site?: string;
@@ -5915,6 +6083,16 @@ export interface components {
             presumed?: boolean;
             /** @description that ticket's resolution */
             resolution: string;
+        };
+        DevicePeople: {
+            /** @description the teams whose restricted records a desktop stops holding if the newcomer is added */
+            excluding: components["schemas"]["Ref"][];
+            /** @description the user may add themselves without the permission to invite devices */
+            mayJoin: boolean;
+            /** @description the owner first */
+            people: components["schemas"]["Ref"][];
+            /** @description why nobody can be added or get a sign-in code */
+            unavailable?: string;
         };
         DeviceSelf: {
             id: string;
@@ -6905,6 +7083,11 @@ export interface components {
              */
             method: "node" | "authorised_device" | "recovery_key" | "none";
         };
+        IssuedSignInCode: {
+            code: string;
+            /** Format: date-time */
+            expires: string;
+        };
         JobView: {
             /** @description the record that a task belongs to */
             about?: components["schemas"]["RecordSummary"];
@@ -7115,6 +7298,41 @@ export interface components {
             id: string;
             open: boolean;
             place: string;
+        };
+        LocalAccount: {
+            hasPin: boolean;
+            id: string;
+            name: string;
+            /** @description choosing their first PIN needs a sign-in code */
+            needsCode: boolean;
+            /**
+             * Format: int64
+             * @description until their next attempt, after wrong ones
+             */
+            waitSeconds: number;
+        };
+        LocalSignIn: {
+            /** @description somebody has a PIN here, so the computer can be locked */
+            enabled: boolean;
+            /** Format: int64 */
+            idleMinutes: number;
+            /**
+             * Format: int64
+             * @description of a new PIN
+             */
+            minLength: number;
+            /** @description who may sign in, the owner first */
+            people: components["schemas"]["LocalAccount"][];
+            /** @description the computer is shared, or the policy requires a sign-in */
+            required: boolean;
+            /** @description the id of the person whom the sign-in screen offers first */
+            suggested?: string;
+            /** @description the id of the person who works here now; absent while the computer is locked */
+            user?: string;
+        };
+        LockInputBody: {
+            /** @description somebody else is about to sign in */
+            switch?: boolean;
         };
         Macro: {
             /**
@@ -7476,6 +7694,10 @@ export interface components {
             start: string;
             /** @description the messages so far, newest first; omitted for past outages */
             updates?: components["schemas"]["OutageUpdate"][];
+        };
+        PINCredentials: {
+            person: string;
+            pin: string;
         };
         PackSettings: {
             encrypted?: boolean;
@@ -8259,6 +8481,10 @@ export interface components {
              * @description the annual cost in minor currency units
              */
             yearly: number;
+        };
+        RemovePINInputBody: {
+            /** @description the owner's PIN */
+            pin: string;
         };
         RenameDeviceRequest: {
             name: string;
@@ -9802,9 +10028,11 @@ export type CheckView = components['schemas']['CheckView'];
 export type ChildTicket = components['schemas']['ChildTicket'];
 export type ChildTickets = components['schemas']['ChildTickets'];
 export type Choice = components['schemas']['Choice'];
+export type ChoosePINRequest = components['schemas']['ChoosePINRequest'];
 export type ChunkInputBody = components['schemas']['ChunkInputBody'];
 export type ClockStatus = components['schemas']['ClockStatus'];
 export type ClusterHealth = components['schemas']['ClusterHealth'];
+export type CommandToken = components['schemas']['CommandToken'];
 export type CommitWaitInputBody = components['schemas']['CommitWaitInputBody'];
 export type CommitWaitResult = components['schemas']['CommitWaitResult'];
 export type ConcurrentValue = components['schemas']['ConcurrentValue'];
@@ -9853,6 +10081,7 @@ export type DepreciationSchedule = components['schemas']['DepreciationSchedule']
 export type DepreciationYear = components['schemas']['DepreciationYear'];
 export type Device = components['schemas']['Device'];
 export type DeviceAtJob = components['schemas']['DeviceAtJob'];
+export type DevicePeople = components['schemas']['DevicePeople'];
 export type DeviceSelf = components['schemas']['DeviceSelf'];
 export type DeviceSitesRequest = components['schemas']['DeviceSitesRequest'];
 export type Devices = components['schemas']['Devices'];
@@ -9943,6 +10172,7 @@ export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
 export type Invite = components['schemas']['Invite'];
 export type InviteRequest = components['schemas']['InviteRequest'];
 export type Invites = components['schemas']['Invites'];
+export type IssuedSignInCode = components['schemas']['IssuedSignInCode'];
 export type JobView = components['schemas']['JobView'];
 export type JobVisits = components['schemas']['JobVisits'];
 export type JoinInputBody = components['schemas']['JoinInputBody'];
@@ -9961,6 +10191,9 @@ export type LinkList = components['schemas']['LinkList'];
 export type LinkType = components['schemas']['LinkType'];
 export type LinkView = components['schemas']['LinkView'];
 export type ListedStocktake = components['schemas']['ListedStocktake'];
+export type LocalAccount = components['schemas']['LocalAccount'];
+export type LocalSignIn = components['schemas']['LocalSignIn'];
+export type LockInputBody = components['schemas']['LockInputBody'];
 export type Macro = components['schemas']['Macro'];
 export type Macros = components['schemas']['Macros'];
 export type MajorCandidate = components['schemas']['MajorCandidate'];
@@ -10002,6 +10235,7 @@ export type OpenPage = components['schemas']['OpenPage'];
 export type Outage = components['schemas']['Outage'];
 export type OutageUpdate = components['schemas']['OutageUpdate'];
 export type OutageView = components['schemas']['OutageView'];
+export type PINCredentials = components['schemas']['PINCredentials'];
 export type PackSettings = components['schemas']['PackSettings'];
 export type Page = components['schemas']['Page'];
 export type PageAcknowledgement = components['schemas']['PageAcknowledgement'];
@@ -10074,6 +10308,7 @@ export type RefusedEdit = components['schemas']['RefusedEdit'];
 export type ReleaseNotesDraft = components['schemas']['ReleaseNotesDraft'];
 export type ReminderList = components['schemas']['ReminderList'];
 export type ReminderView = components['schemas']['ReminderView'];
+export type RemovePINInputBody = components['schemas']['RemovePINInputBody'];
 export type RenameDeviceRequest = components['schemas']['RenameDeviceRequest'];
 export type RenderedMarkdown = components['schemas']['RenderedMarkdown'];
 export type RenumberedRecords = components['schemas']['RenumberedRecords'];
@@ -17882,6 +18117,229 @@ export interface operations {
             };
         };
     };
+    "local-sign-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocalSignIn"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "sign-in-locally": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PINCredentials"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocalSignIn"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "note-activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmptyResponse"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "sign-in-command": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PINCredentials"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommandToken"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "lock-computer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LockInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocalSignIn"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "choose-pin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChoosePINRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocalSignIn"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "remove-pin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemovePINInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocalSignIn"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-sites": {
         parameters: {
             query?: {
@@ -18366,6 +18824,104 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Devices"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "device-people": {
+        parameters: {
+            query?: {
+                /** @description the id of a person who is about to be added */
+                newcomer?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DevicePeople"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "issue-sign-in-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                person: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedSignInCode"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "remove-device-person": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                person: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description An error, with a code and a message for users */
