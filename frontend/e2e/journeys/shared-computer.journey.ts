@@ -60,7 +60,9 @@ journey('two people work on one computer while the node is down', async ({ world
   const code = await a.page.getByLabel('Sign-in code', { exact: true }).innerText();
   expect(await accessibilityViolations(a.page, false)).toEqual([]);
   await expect
-    .poll(async () => (await b.device.call<{ people: unknown[] }>('GET', '/sign-in')).people.length, { timeout: 60_000 })
+    .poll(async () => (await b.device.call<{ people: unknown[] }>('GET', '/sign-in')).people.length, {
+      timeout: 60_000,
+    })
     .toBe(2);
   await b.frame.workOffline(true);
 

@@ -698,6 +698,7 @@ export interface Messages {
     forms: string;
     templates: string;
     chatRules: string;
+    exports: string;
     signIn: string;
   };
   connections: {
@@ -1726,6 +1727,8 @@ export interface Messages {
     filesTooLarge: string;
     exported: (values: { path: string }) => string;
     exportKind: string;
+    requirePermission: string;
+    requirePermissionHint: string;
   };
   kinds: {
     asset: {
@@ -2630,6 +2633,9 @@ export interface Messages {
     breach: string;
     retract: string;
     rename: string;
+    share: string;
+    unshare: string;
+    sign_in_code: string;
     let_in: string;
     set_sites: string;
     set_address: string;
@@ -3898,6 +3904,7 @@ export interface Messages {
       forms: string;
       templates: string;
       chatRules: string;
+      exports: string;
       signIn: string;
     };
   };
