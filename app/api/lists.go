@@ -91,6 +91,7 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 	table := v.Tables.For(kind)
 	q := query.Request{
 		Filters:    in.filters(),
+		Further:    v.listedMembers(kind),
 		Order:      strings.TrimPrefix(in.Sort, "-"),
 		Descending: strings.HasPrefix(in.Sort, "-"),
 		Offset:     in.Offset,
@@ -232,21 +233,8 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 // MyTeams returns the ids of the actor's teams. If there are none, it returns the zero id, so that a filter matches nothing.
 func (se *Services) MyTeams() []string {
 	mine := []string{}
-	if me, err := se.Store.View(se.Actor.Person); err == nil && me != nil {
-		if team := me.Shown("team").AsRef(); team != (record.ID{}) {
-			mine = append(mine, team.String())
-		}
-	}
-	for _, id := range se.Tables.For(identity.Team).Matching(nil) {
-		team, err := se.Store.View(id)
-		if err != nil || team == nil || slices.Contains(mine, id.String()) {
-			continue
-		}
-		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(member record.Element) bool {
-			return member.Value.AsRef() == se.Actor.Person
-		}) {
-			mine = append(mine, id.String())
-		}
+	for _, team := range se.Desk.Records().TeamsOf(se.Actor.Person) {
+		mine = append(mine, team.ID.String())
 	}
 	if len(mine) == 0 {
 		return []string{record.ID{}.String()}

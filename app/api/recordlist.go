@@ -165,6 +165,7 @@ func (se *Services) BuildQuery(
 	if len(q.Filters[query.FacetKind]) == 0 {
 		q.Filters[query.FacetKind] = in.Kind // some kinds share a table
 	}
+	q.Further = se.listedMembers(first.Name)
 	applyView(se, se.Tables.For(first.Name), in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
 		found, err := searchIDs(ctx, se, in.Q, in.Kind...)
@@ -268,7 +269,7 @@ func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 			len(fields) > 0 && !slices.Contains(fields, definition.Name) {
 			continue
 		}
-		field := state.Fields[definition.Name]
+		field := v.shownField(state, definition.Name)
 		view := v.fieldView(kind.Name, definition, &field)
 		if members, set := view.Value.([]any); view.Value == nil || set && len(members) == 0 {
 			continue

@@ -98,7 +98,7 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || record.IsPlacementField(definition.Name) {
 			continue
 		}
-		field := state.Fields[definition.Name]
+		field := se.shownField(state, definition.Name)
 		view.Fields = append(view.Fields, se.fieldView(state.Kind, definition, &field))
 		for _, written := range field.Values {
 			if other := se.Ref(written.Duplicate); other != nil {
@@ -228,7 +228,8 @@ func (se *Services) isReadOnly(kind string, definition record.Definition) bool {
 	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
 		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
 		kind == identity.Device && (definition.Name == identity.FieldPeople || definition.Name == identity.FieldSignInCodes) ||
-		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted {
+		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted ||
+		definition.Name == identity.FieldDirectoryGrants {
 		return true
 	}
 	switch definition.Name {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/engine/config"
 )
 
 // PublishFile writes a file of the configuration and publishes the draft. It fails the test if the draft has errors or is not
@@ -17,6 +18,12 @@ func (a *App) PublishFile(t testing.TB, name, text string) {
 	if got := a.Publish(t); got.State != "published" {
 		t.Fatalf("the publication is %s", got.State)
 	}
+}
+
+// AllowSelfApproval turns off the separation of duties, for a test in which one person approves and carries out the same work.
+func (a *App) AllowSelfApproval(t testing.TB) {
+	t.Helper()
+	a.PublishFile(t, config.FileDuties, "change_approval: false\naccess_grants: false\n")
 }
 
 // Publish submits the configuration draft for publication and returns the outcome. Errors in the draft and merge conflicts do not fail the

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -49,16 +48,9 @@ func (v *visit) newListRow(state *record.State) listRow {
 // colleagues returns the ids of the visitor and of everyone in the same teams, according to committed data.
 func (v *visit) colleagues() []record.ID {
 	records, ids := v.services.Desk.CommittedRecords(), []record.ID{v.person.ID}
-	for _, team := range records.Find(identity.Team, nil) {
-		members := team.Refs(identity.FieldMembers)
-		if v.person.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.person.ID) {
-			continue
-		}
-		ids = append(ids, members...)
-		for _, person := range records.Referring(identity.Person, identity.FieldTeam, team.ID) {
-			if person.Ref(identity.FieldTeam) == team.ID {
-				ids = append(ids, person.ID)
-			}
+	for _, team := range records.TeamsOf(v.person.ID) {
+		if !team.Archived {
+			ids = append(ids, records.MembersOf(team.ID)...)
 		}
 	}
 	return ids

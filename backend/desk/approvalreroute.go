@@ -88,7 +88,11 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	machine, _ := d.desk.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
-	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, approve))
+	substitutes := d.substitutes(r, state, approve)
+	groups, changed := approval.Reroute(round, &result, substitutes)
+	if round.AsksOnlyImplementer(groups) {
+		groups, changed = round.WithIndependentApprovers(groups, substitutes.Fallback), true
+	}
 	if d.desk.Approvals().unfilledGroup(state, round) != nil {
 		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvalPolicy(state), approve); approval.CanDecide(eligible) {
 			groups, changed = eligible, true
@@ -193,6 +197,11 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	}
 	if assigns {
 		groups = append(groups, approval.Group{Label: unfilled.Label, Quorum: approval.Any, Seats: []record.ID{to}})
+	}
+	if round.AsksOnlyImplementer(groups) {
+		return refuse(
+			DutiesNotSeparated, i18n.T("desk.approverIsImplementer", "The implementer cannot be the only approver. Choose another person."),
+		)
 	}
 	amended := round.Amended(item, groups)
 	return roundEntry(state, &amended), nil

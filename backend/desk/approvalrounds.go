@@ -62,7 +62,7 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		}
 		return append(d.implicitVote(machine, e, state, round, was, now), updateDeciders(state, nil)...)
 	}
-	if now != was || subjectDiffers(kind, before, state) {
+	if now != was || subjectDiffers(kind, before, state) || round != nil && round.AsksOnlyImplementer(round.Groups) {
 		return d.startRound(r, e, machine, state, round, now)
 	}
 	if round == nil || len(round.Groups) == 0 {
@@ -153,6 +153,9 @@ func (d *Decider) newRound(
 	if filer := state.Created.Author; filer != round.Requester {
 		round.Filer = filer
 	}
+	if field := d.desk.Approvals().implementerField(state); field != "" {
+		round.ImplementerField, round.Implementer = field, state.Ref(field)
+	}
 	if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
 		round.Groups = d.eligibleGroups(r, state, round, policy, approve)
 		if policy.EscalationDays > 0 {
@@ -163,7 +166,8 @@ func (d *Decider) newRound(
 }
 
 // eligibleGroups returns the groups of a policy with the people who can currently approve in a round. A group that has nobody falls
-// back on the people whose role may approve, and is left out if none of those is eligible either. Inactive approvers are replaced.
+// back on the people whose role may approve, and is left out if none of those is eligible either. Inactive approvers are replaced,
+// and so is an implementer who would be the only approver.
 func (d *Decider) eligibleGroups(
 	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, approve workflow.Transition,
 ) []approval.Group {
@@ -180,8 +184,9 @@ func (d *Decider) eligibleGroups(
 		}
 	}
 	unanswered := approval.Tally(&round, nil)
-	groups, _ := approval.Reroute(&round, &unanswered, d.substitutes(r, state, approve))
-	return groups
+	substitutes := d.substitutes(r, state, approve)
+	groups, _ := approval.Reroute(&round, &unanswered, substitutes)
+	return round.WithIndependentApprovers(groups, substitutes.Fallback)
 }
 
 // roundID returns the deterministic id of the approval round that an edit starts on a record.
@@ -204,7 +209,7 @@ func approveAutomatically(state *record.State, round *approval.Round, approve wo
 func (d *Decider) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
 	var voters []record.ID
 	for _, seat := range result.PendingSeats() {
-		voters = append(append(voters, seat), deputiesOf(r, state, seat)...)
+		voters = append(append(voters, seat), slices.DeleteFunc(deputiesOf(r, state, seat), round.IsImplementer)...)
 	}
 	return round.EligibleApprovers(voters)
 }
@@ -267,12 +272,17 @@ func (d *Decider) concludeRound(
 
 // implicitVote returns the mutation that records a vote for an approver who decided by taking the transition directly, as releases from
 // before voting do. from and to are the record's states before and after the edit. It returns nil if that is no decision, or if the
-// author is not an approver of the round or made the request.
+// author is not an approver of the round or made the request. Under separation of duties it records every approval, so that the
+// approver is still known when the implementer changes; the tally ignores such a vote.
 func (d *Decider) implicitVote(
 	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, from, to string,
 ) []record.Mutation {
 	approve, reject, asked := machine.Decision(from)
-	if !asked || round == nil || to != approve.To && to != reject.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
+	if !asked || round == nil || to != approve.To && to != reject.To {
+		return nil
+	}
+	isEvidence := round.ImplementerField != "" && to == approve.To && e.Author != (record.ID{})
+	if !isEvidence && (!round.HasSeat(e.Author) || round.IsOwnRequest(e.Author)) {
 		return nil
 	}
 	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: to == approve.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
@@ -291,7 +301,7 @@ func (d timedDecider) Transition(r record.Reader, s *record.State, e *record.Edi
 	if reason := d.Decider.Transition(r, s, e, m); reason != nil || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return reason
 	}
-	return d.desk.Approvals().approvalRefusal(d.withRoundOfEdit(r, s, e, m), m, e.Author, min(e.Time, d.at))
+	return d.desk.Approvals().approvalRefusal(d.withRoundOfEdit(r, s, e, m), m, e.Mutations, e.Author, min(e.Time, d.at))
 }
 
 // withRoundOfEdit returns a copy of a record with the approval round that the edit e would start, if a transition before m in the same edit
@@ -312,12 +322,17 @@ func (d *Decider) withRoundOfEdit(r record.Reader, state *record.State, e *recor
 
 // approvalRefusal returns the reason why a person may not take a transition at an instant, or nil. A record on hold may only be cancelled.
 // Approving or rejecting is refused unless the person's vote would decide the round that way; after the round's deadline, this applies only
-// to their own request.
-func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
+// to their own request. An implementer never approves alone. edit holds all mutations of the edit that m belongs to.
+func (d Approvals) approvalRefusal(
+	state *record.State, m *record.Mutation, edit []record.Mutation, person record.ID, at clock.Stamp,
+) *record.Reason {
 	machine, hasWorkflow := d.WorkflowOf(state)
 	round := approval.CurrentRound(state)
 	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
 		return record.NewReason(OnHold, i18n.T("desk.onHold", "The record is on hold. Release the hold first, or cancel the record."), nil)
+	}
+	if reason := d.selfApprovalRefusal(state, m, edit, person); reason != nil {
+		return reason
 	}
 	if !hasWorkflow || round == nil || len(round.Groups) == 0 {
 		return nil
@@ -364,7 +379,7 @@ func (d Approvals) CheckApproval(state *record.State, person record.ID, mutation
 		if mutations[i].Op != record.OpTransition {
 			continue
 		}
-		if reason := d.approvalRefusal(d.withPredictedRound(state), &mutations[i], person, clock.At(now)); reason != nil {
+		if reason := d.approvalRefusal(d.withPredictedRound(state), &mutations[i], mutations, person, clock.At(now)); reason != nil {
 			return fault.New(fault.Code(reason.Code), "desk.Change", reason.Message())
 		}
 	}
@@ -378,7 +393,7 @@ func (d Transitions) OfferedTransitionsAt(state *record.State, field string, per
 	state = d.Approvals().withPredictedRound(state)
 	for i := range steps {
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(steps[i].To)}
-		if reason := d.Approvals().approvalRefusal(state, &m, person, clock.At(now)); reason != nil && steps[i].Allowed {
+		if reason := d.Approvals().approvalRefusal(state, &m, nil, person, clock.At(now)); reason != nil && steps[i].Allowed {
 			steps[i].Allowed, steps[i].Why = false, reason.Message()
 		}
 	}

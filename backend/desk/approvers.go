@@ -121,20 +121,9 @@ func (d *Decider) membersOfNamedTeam(r record.Reader, file, name string) []recor
 	return found
 }
 
-// teamMembers returns the active people whom a team lists as members, and those whose own record names the team.
+// teamMembers returns the active members of a team.
 func (d *Decider) teamMembers(r record.Reader, id record.ID) []record.ID {
-	team, err := r.Committed(id)
-	if err != nil || team == nil {
-		return nil
-	}
-	var found []record.ID
-	for _, member := range team.Fields[identity.FieldMembers].Elements {
-		found = append(found, member.Value.AsRef())
-	}
-	found = WithoutInactive(r, found)
-	return append(found, d.activePeople(r, map[string][]string{identity.FieldTeam: {id.String()}}, func(person *record.State) bool {
-		return person.Shown(identity.FieldTeam).AsRef() == id
-	})...)
+	return WithoutInactive(r, d.desk.RecordsFrom(r).MembersOf(id))
 }
 
 // activePeople returns the active people for whom matches is true, sorted by id. Only those that Desk.Having finds for wanted are

@@ -44,6 +44,7 @@ type Rulebook struct {
 	Fields     map[string][]record.Definition
 	Priorities *priority.Matrix
 	Policy     *policy.Policy
+	Duties     policy.Duties
 	// Choices returns the allowed values of a field; none means any text. If it is nil, choices are not checked.
 	Choices func(kind, field string) []record.Choice
 	// Relations returns the keys of the relations that assets of a class may have; nil means all. If it is nil, relations are not
@@ -367,7 +368,7 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	}
 	cascade := d.RulesOf(state.Kind).Cascade
 	if cascade == nil {
-		return []record.Draft{draft}, nil
+		return withTeamMirror(d, state, draft)
 	}
 	following, err := cascade(d, actor, state, intent.Mutations)
 	if err != nil {

@@ -22,6 +22,8 @@ func BuiltIn() Module {
 		Rules: map[string]KindRules{
 			task.Task: {Cascade: openSuccessors},
 		},
+		Effects: []Effect{{Stage: AfterEdit, Derive: mirrorTeams}},
+		Guards:  []Guard{{Stage: WholeEdit, Check: guardImplementer}, {Stage: ImportUpdate, Check: guardImplementer}},
 	}
 }
 

@@ -114,6 +114,8 @@ type ApprovalRules struct {
 	OwnerRequests bool
 	// RequesterField names the requester where the field is not trait.FieldCaller.
 	RequesterField string
+	// ImplementerField names the person who carries out the work. Under policy.Duties.ChangeApproval they are not its only approver.
+	ImplementerField string
 	// SubjectField refers to a record whose owner is asked when a policy asks for the service owner.
 	SubjectField string
 	// HoldField names a flag that suspends the approval.

@@ -214,7 +214,7 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 		return err
 	}
 	if reason != nil {
-		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator {
+		if code := fault.Code(reason.Code); code == PersonInactive || code == LastAdministrator || code == DutiesNotSeparated {
 			return fault.New(code, op, reason.Message())
 		}
 		return fault.New(fault.Forbidden, op, reason.Message())
@@ -252,8 +252,9 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 }
 
 // authorize returns the reason why a person may not make an edit, or nil. They must have the permissions, except for their own contact
-// details and personal views, and be active, unless endsLockout applies. It also protects the last administrator, attestations, votes and
-// the evidence of offline admissions. The zero author is the system, which only must not remove the last administrator.
+// details and personal views, and be active, unless endsLockout applies. It also protects the last administrator, confidential teams,
+// attestations, votes and the evidence of offline admissions. The zero author is the system, which only must not remove the last
+// administrator.
 func (d Permissions) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.protectLastAdministrator(r, mutations)
@@ -290,6 +291,9 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 		}
 	}
 	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
+		return reason, err
+	}
+	if reason, err := d.protectConfidentialTeams(r, author, roles, action, mutations); reason != nil || err != nil {
 		return reason, err
 	}
 	if reason, err := d.protectAttestations(r, author, action, mutations); reason != nil || err != nil {

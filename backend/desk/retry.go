@@ -19,7 +19,7 @@ func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (re
 			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
 		)
 	}
-	id := parked.Mutations[0].Record
+	id, parked := parked.Mutations[0].Record, withoutTeamMirror(parked)
 	if slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Record != id }) {
 		return id, fault.New(
 			fault.Conflict, op, i18n.T("desk.retrySeveral", "This edit affects several records. Repeat it on each record separately."),

@@ -145,7 +145,7 @@ func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.S
 // RepresentedApprovers returns the approvers of a record for whom a person may record votes in a meeting.
 func (d Approvals) RepresentedApprovers(state *record.State, meeting, person record.ID) []record.ID {
 	round := approval.CurrentRound(d.withPredictedRound(state))
-	if round == nil || round.IsOwnRequest(person) {
+	if round == nil || round.IsOwnRequest(person) || round.IsImplementer(person) {
 		return nil
 	}
 	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool {
@@ -168,7 +168,7 @@ func (d Approvals) representedInMeeting(r record.Reader, subject *record.State, 
 func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.Time) bool {
 	round := approval.CurrentRound(state)
 	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.IsOwnRequest(person) || !d.awaitsApproval(state) ||
-		d.isOnHold(state) {
+		d.isOnHold(state) || d.wouldApproveAlone(state, nil, person) {
 		return false
 	}
 	machine, _ := d.WorkflowOf(state)
@@ -252,13 +252,16 @@ func (d Approvals) HasProvisionalDirectDecision(state *record.State) (decided bo
 }
 
 // seatOf returns the approver for whom a person may vote: themselves, or the first one whose deputy they are. It returns zero if there
-// is none, or if the person is inactive or made the request.
+// is none, or if the person is inactive or made the request. An implementer votes only in their own name.
 func (d Approvals) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
 	if round.IsOwnRequest(person) || person == (record.ID{}) || isInactive(r, person) {
 		return record.ID{}
 	}
 	if round.HasSeat(person) {
 		return person
+	}
+	if round.IsImplementer(person) {
+		return record.ID{}
 	}
 	for _, group := range round.Groups {
 		for _, seat := range group.Seats {
@@ -350,6 +353,8 @@ func (d Approvals) validateVote(r record.Reader, state *record.State, author rec
 		return refuse(i18n.T("desk.voteForOther", "A vote cannot be backdated or cast in another person's name."))
 	case round.IsOwnRequest(author):
 		return refuse(i18n.T("desk.ownRequest", "You cannot approve or reject your own request."))
+	case round.IsImplementer(author) && vote.Seat != author:
+		return record.NewReason(DutiesNotSeparated, implementerAsProxyMessage, nil)
 	case !round.HasSeat(vote.Seat),
 		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) &&
 			!slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):

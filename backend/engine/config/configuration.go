@@ -58,6 +58,7 @@ type Configuration struct {
 	Calendars      map[string]*sla.Calendar
 	SLA            sla.Policies
 	Policy         *policy.Policy
+	Duties         policy.Duties
 	Templates      []Template
 	Replies        []Reply
 	Macros         []automation.Macro

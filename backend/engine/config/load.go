@@ -36,6 +36,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	l.config.kinds = s.Kinds.With(l.config.Fields)
 	l.loadSections(StageFields)
 	l.loadRoles()
+	l.loadEach(FileDuties, l.loadDuties)
 	l.loadPriorities()
 	l.loadTicketDefaults()
 	l.loadCategories()

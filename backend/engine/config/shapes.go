@@ -103,6 +103,7 @@ func (s *Schema) engineFiles() []FileShape {
 			i18n.T("config.aboutRestrictions", "The record types, request forms and categories that are restricted to a team by default."),
 			false, s.restrictionsShape(), 95,
 		},
+		{FileDuties, i18n.T("config.aboutDuties", "The rules for the separation of duties."), false, dutiesShape(), 92},
 		{filesFields, i18n.T("config.aboutFields", "Custom fields for any record type."), false, s.fieldsShape(), 100},
 		{
 			filesCalendar, i18n.T("config.aboutCalendar", "A team's business hours. The file name is the calendar's key."), false,

@@ -44,6 +44,7 @@ func contactFields() []record.Definition {
 		{Name: FieldDepartment, Label: "Department", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: FieldSuperior, Label: "Reports to", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 		{Name: FieldDirectoryID, Label: "Directory ID", Rule: record.RuleRegister, Type: record.TypeText},
+		directoryGrantsField(),
 		{Name: FieldSignInID, Label: "Single sign-on ID", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldNotificationPreferences, Label: "Notifications", Rule: record.RuleRegister, Type: record.TypeEntry},
 		{Name: FieldPageChannels, Label: "Paging channels", Rule: record.RuleRegister, Type: record.TypeEntry},

@@ -140,6 +140,7 @@ func Kinds() []record.Kind {
 			{Name: FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: FieldHoldsRestricted, Label: "Holds restricted records", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
+			directoryGrantsField(),
 		}},
 		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},

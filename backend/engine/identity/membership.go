@@ -24,7 +24,17 @@ func IsMember(r record.Reader, person, team record.ID) bool {
 	if err != nil || state == nil || state.Kind != Team {
 		return false
 	}
-	return member.Ref(FieldTeam) == team || slices.Contains(state.Refs(FieldMembers), person)
+	return BelongsTo(member, state)
+}
+
+// BelongsTo is IsMember for records that have been read, regardless of whether the person is active.
+func BelongsTo(person, team *record.State) bool {
+	return person.Ref(FieldTeam) == team.ID || slices.Contains(team.Refs(FieldMembers), person.ID)
+}
+
+// IsConfidential reports whether a record, which may be nil, is a team whose membership gives access to restricted records.
+func IsConfidential(team *record.State) bool {
+	return team != nil && team.Kind == Team && team.Shown(FieldHoldsRestricted).AsFlag()
 }
 
 // MayRead reports whether a person may read a record: it is unrestricted, or they belong to the team that it is restricted to. No role

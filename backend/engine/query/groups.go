@@ -56,7 +56,7 @@ func (t *Table) Board(q Request, facet string, keys []string) ([]Group, error) {
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
+	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.requestFilters(&q), -1)
 	groups, order := make([]Group, 0, len(keys)), t.readersOrder(by, matching)
 	for _, key := range keys {
 		having := t.matchingWithKey(facet, key, matching)
@@ -89,7 +89,7 @@ func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, err
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.filterBitmaps(q.Filters), -1)
+	matching := intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), q.Ranges), t.requestFilters(&q), -1)
 	order := &t.orders[by]
 	days := make([]Group, 0, len(bounds))
 	for i := range len(bounds) - 1 {

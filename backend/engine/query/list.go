@@ -14,6 +14,8 @@ import (
 type Request struct {
 	// Filters keeps the rows that have at least one of the listed keys in every named facet.
 	Filters map[string][]string
+	// Further, if not nil, gives records keys in one facet besides their own, for filters and counts.
+	Further *FurtherKeys
 	// Ranges keeps the rows whose date lies in at least one of the listed ranges, for every named date.
 	Ranges map[string][]Range
 	// GroupBy names a facet that has one key per row. Rows are grouped by it, and Groups lists the wanted keys in display order.
@@ -57,7 +59,7 @@ func (t *Table) List(q Request) (*Page, error) {
 	defer t.mu.RUnlock()
 	listed := t.listedRows()
 	base := t.filterByRanges(t.among(listed, q.Only), q.Ranges)
-	filters := t.filterBitmaps(q.Filters)
+	filters := t.requestFilters(&q)
 	matching := intersect(base, filters, -1)
 	order := t.readersOrder(by, matching)
 	if at, known := t.index[q.Around]; known && matching.Contains(at) {
@@ -73,6 +75,7 @@ func (t *Table) List(q Request) (*Page, error) {
 		Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(listed, base, matching, filters, q.Filters),
 		Revision: t.revision,
 	}
+	t.countFurtherKeys(page.Facets, q.Further, base, filters)
 	if q.GroupBy == "" {
 		page.Rows = t.pageRows(order, matching, q)
 	} else {

@@ -16,6 +16,7 @@ const (
 	itemUntil     = "until"
 	itemRequester = "requester"
 	itemFiler     = "filer"
+	itemDoneBy    = "implementer_field"
 	itemContinues = "continues"
 	itemGroups    = "groups"
 	itemLabel     = "label"
@@ -42,6 +43,9 @@ func (r *Round) Encode() record.Value {
 	}
 	if r.Filer != (record.ID{}) {
 		named[itemFiler] = record.Ref(r.Filer)
+	}
+	if r.ImplementerField != "" {
+		named[itemDoneBy] = record.Text(r.ImplementerField)
 	}
 	if r.Until != 0 {
 		named[itemUntil] = record.Instant(r.Until)
@@ -90,14 +94,14 @@ func CurrentRound(state *record.State) *Round {
 			newest = round
 		}
 	}
-	return newest
+	return newest.withImplementerOf(state)
 }
 
 // RoundByID returns the round of a record with the given id, or nil.
 func RoundByID(state *record.State, id record.ID) *Round {
 	for i := range state.Fields[trait.FieldApprovals].Items {
 		if item := &state.Fields[trait.FieldApprovals].Items[i]; item.ID == id {
-			return DecodeRound(item.ID, item.Value)
+			return DecodeRound(item.ID, item.Value).withImplementerOf(state)
 		}
 	}
 	return nil
@@ -109,7 +113,7 @@ func DecodeRound(id record.ID, entry record.Value) *Round {
 	round := &Round{
 		ID: id, Sequence: named[itemSequence].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef(),
 	}
-	round.Continues = decodeRefs(named[itemContinues])
+	round.Continues, round.ImplementerField = decodeRefs(named[itemContinues]), named[itemDoneBy].AsText()
 	if until := named[itemUntil]; len(until) > 0 {
 		round.Until = until.AsInstant()
 	}

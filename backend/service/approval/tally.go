@@ -25,6 +25,10 @@ type Round struct {
 	Filer     record.ID   // the person who filed it on the requester's behalf, who may not approve it either; zero if there is none
 	Groups    []Group
 	Continues []record.ID // earlier rounds whose votes still count, because only the approvers changed
+	// ImplementerField is set under separation of duties. It names the record's field for the person whose approval alone is not enough.
+	ImplementerField string
+	// Implementer is that field's current value. It is not stored, so that the tally follows a reassignment on every device.
+	Implementer record.ID
 }
 
 // Vote is one approval or rejection.
@@ -73,6 +77,7 @@ func Tally(round *Round, votes []Vote) Result {
 	votes = slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool {
 		return !round.CountsVotesOf(v.Round) || round.IsOwnRequest(v.By) || round.IsOwnRequest(v.Seat) || !round.HasSeat(v.Seat)
 	})
+	votes = round.withoutImplementersProxies(votes)
 	slices.SortFunc(votes, func(a, b Vote) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Tie, b.Tie)) })
 	result := evaluate(round, nil)
 	for _, vote := range votes {
@@ -104,7 +109,7 @@ func withVote(counted []Vote, vote Vote) []Vote {
 
 // evaluate computes the outcome of each group and of the round from the counted votes. The round is approved when all binding groups
 // approve, and refused as soon as one of them cannot reach its quorum. Advisory groups have no effect on it, and a round without binding
-// groups keeps waiting.
+// groups keeps waiting, as does one that only the implementer has approved.
 func evaluate(round *Round, counted []Vote) Result {
 	result := Result{Counted: counted}
 	var binding []Outcome
@@ -140,6 +145,7 @@ func evaluate(round *Round, counted []Vote) Result {
 		result.Outcome = Waiting
 	default:
 		result.Outcome = Approved
+		round.requireIndependentApproval(&result)
 	}
 	return result
 }

@@ -71,12 +71,7 @@ func (s routes) registerPolicies(router huma.API) {
 func pendingReaders(r *api.ReadContext, policy *record.State) (readers []record.ID) {
 	all, readAt := policy.Refs(governance.FieldReaders), governance.Acknowledgements(policy)
 	for _, id := range policy.Refs(governance.FieldTeams) {
-		if team := r.Cache.Get(id); team != nil {
-			all = slices.Concat(
-				all, team.Refs(identity.FieldMembers),
-				r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {id.String()}}),
-			)
-		}
+		all = append(all, r.Cache.MembersOf(id)...)
 	}
 	for _, id := range all {
 		if person := r.Cache.Get(id); readAt[id].IsZero() && person != nil && identity.IsActive(person) {

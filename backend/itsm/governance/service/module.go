@@ -31,6 +31,9 @@ func Module() desk.Module {
 			},
 		},
 		Fields: desk.FieldRules{Personal: []string{governance.FieldAcknowledgements, governance.FieldAnswers}},
-		Guards: []desk.Guard{{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues}},
+		Guards: []desk.Guard{
+			{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues},
+			{Stage: desk.WholeEdit, Check: guardOwnAccess}, {Stage: desk.ImportUpdate, Check: guardOwnAccess},
+		},
 	}
 }

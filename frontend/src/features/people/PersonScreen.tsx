@@ -32,9 +32,10 @@ const fieldsShownElsewhere = [
   'notice_wishes',
   'page_channels',
   'status_feed_token',
+  'directory_grants',
 ];
 /** Fields that Holdfast sets and users only clear. They are hidden while empty. */
-const systemFields = ['email_bounced', 'directory_id', 'sign_in_id'];
+const systemFields = ['email_bounced', 'directory_id', 'sign_in_id', 'holds_restricted'];
 
 /** Loads a person, team or site and shows its page. */
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {

@@ -1,0 +1,100 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/approval"
+)
+
+// DutiesNotSeparated is the code of an edit that the rules for the separation of duties forbid.
+const DutiesNotSeparated fault.Code = "duties_not_separated"
+
+var implementerAsProxyMessage = i18n.T(
+	"desk.implementerAsProxy", "As the implementer, you cannot vote on behalf of an approver. Ask the approver to vote.",
+)
+
+// implementerField returns the field for a record's implementer, or "" if separation of duties is off or does not apply to its kind.
+func (d Approvals) implementerField(state *record.State) string {
+	if !d.Rulebook().Duties.ChangeApproval {
+		return ""
+	}
+	return d.RulesOf(state.Kind).Approval.ImplementerField
+}
+
+// wouldApproveAlone reports whether a person is a record's implementer, before or after an edit, and nobody else has approved it.
+func (d Approvals) wouldApproveAlone(state *record.State, edit []record.Mutation, person record.ID) bool {
+	field := d.implementerField(state)
+	names := func(m record.Mutation) bool {
+		return ValuesSetBy([]record.Mutation{m})[m.Record][field].AsRef() == person && (m.Record == state.ID || m.Record == record.ID{})
+	}
+	if field == "" || state.Ref(field) != person && !slices.ContainsFunc(edit, names) {
+		return false
+	}
+	round := approval.CurrentRound(state)
+	return round == nil || !round.HasApprovalBesides(person, approval.VotesOn(state))
+}
+
+// selfApprovalRefusal returns the reason why the implementer of a record may not take its approving transition m, or nil.
+func (d Approvals) selfApprovalRefusal(state *record.State, m *record.Mutation, edit []record.Mutation, person record.ID) *record.Reason {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	if !hasWorkflow || !d.wouldApproveAlone(state, edit, person) {
+		return nil
+	}
+	if approve, _, asks := machine.Decision(state.Text(m.Field)); !asks || m.Value.AsText() != approve.To {
+		return nil
+	}
+	return record.NewReason(
+		DutiesNotSeparated,
+		i18n.T(
+			"desk.implementerApproves",
+			"As the implementer, you cannot be the only approver. Ask another approver to decide. If there is none, an administrator can assign one, or turn off separation of duties under Configuration → Roles.",
+		),
+		nil,
+	)
+}
+
+// guardImplementer refuses to make the only approver of an approved record its implementer.
+func guardImplementer(c *GuardContext) (*record.Reason, error) {
+	if !c.Desk.Rulebook().Duties.ChangeApproval {
+		return nil, nil
+	}
+	records, approvals := c.Desk.RecordsFrom(c.Reader), c.Desk.Approvals()
+	for id, values := range ValuesSetBy(c.Mutations) {
+		state := records.Get(id)
+		if state == nil {
+			continue
+		}
+		field := approvals.implementerField(state)
+		person := values[field].AsRef()
+		if person != (record.ID{}) && person != state.Ref(field) && approvals.isOnlyApprover(state, person) {
+			return record.NewReason(
+				DutiesNotSeparated,
+				i18n.T(
+					"desk.approverImplements",
+					"This person was the only approver and cannot also be the implementer. Choose another implementer, or request approval again.",
+				),
+				nil,
+			), nil
+		}
+	}
+	return nil, records.Err()
+}
+
+// isOnlyApprover reports whether a record is approved, and nobody but a person or their deputy approved it. An approval that was given by
+// a transition has no vote until the leader has committed it, so the author of the status counts too.
+func (d Approvals) isOnlyApprover(state *record.State, person record.ID) bool {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	round, votes, status := approval.CurrentRound(d.withPredictedRound(state)), approval.VotesOn(state), state.Text(trait.FieldStatus)
+	if !hasWorkflow || round == nil || !machine.IsPastApproval(status) || d.needsNoApproval(state) ||
+		round.HasApprovalBesides(person, votes) {
+		return false
+	}
+	_, justApproved := machine.ApprovalStateBefore(status)
+	return justApproved && state.Origin(trait.FieldStatus).Author == person || slices.ContainsFunc(votes, func(v approval.Vote) bool {
+		return v.Yes && round.CountsVotesOf(v.Round) && (v.By == person || v.Seat == person)
+	})
+}

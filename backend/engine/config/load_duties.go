@@ -1,0 +1,20 @@
+package config
+
+// FileDuties holds the rules for the separation of duties. It has a folder of its own, because the first release rejects unknown keys in
+// roles.yaml but ignores unknown folders.
+const FileDuties = "access/duties.yaml"
+
+// dutiesShape describes FileDuties.
+func dutiesShape() Shape {
+	return Object("",
+		Optional("change_approval", Flag("the implementer of a change is not its only approver")),
+		Optional("access_grants", Flag("nobody approves or records their own access grant")),
+	)
+}
+
+// loadDuties loads the rules for the separation of duties.
+func (l *Loader) loadDuties(file string) {
+	if d := l.Read(file, &l.config.Duties); d != nil {
+		l.Collect(d)
+	}
+}
