@@ -14,7 +14,7 @@ import (
 )
 
 // CodeRestricted means that a record is restricted to a team, and that the reader or this device is outside it.
-const CodeRestricted = desk.RecordHidden
+const CodeRestricted = desk.Restricted
 
 // placeholderTitle stands in for the title of a record that the reader may not see.
 var placeholderTitle = i18n.T("api.restrictedRecord", "Restricted record")

@@ -50,10 +50,10 @@ func (s readersStore) EachOverwritten(ctx context.Context, yield func(record.ID,
 	})
 }
 
-// EachView yields the visible records, without placeholders.
+// EachView yields the visible records.
 func (s readersStore) EachView(ctx context.Context, yield func(*record.State) error) error {
 	return s.all.EachView(ctx, func(state *record.State) error {
-		if s.filter.Hides(state) || state.IsPlaceholder() {
+		if s.filter.Hides(state) {
 			return nil
 		}
 		return yield(state)

@@ -26,7 +26,7 @@ func (r *Replica) History(ctx context.Context, w io.Writer) error {
 	}
 	hidden, withholds := map[record.ID]bool{}, false
 	isWanted := func(id record.ID, field string) bool {
-		if field == "" || field == record.FieldNumber || field == record.FieldPlaceholder { // what a placeholder shows anyway
+		if slices.Contains(contentlessFields, field) || record.IsPlacementField(field) {
 			return true
 		}
 		if _, known := hidden[id]; !known {
@@ -43,6 +43,9 @@ func (r *Replica) History(ctx context.Context, w io.Writer) error {
 	}
 	return r.writeHistory(ctx, w, isWanted)
 }
+
+// contentlessFields are what the space that a record has left keeps of it, besides its placement. "" stands for its creation or erasure.
+var contentlessFields = []string{"", record.FieldNumber, record.FieldArchived, record.FieldPlaceholder, record.FieldRestrictedTo}
 
 // Excerpt is like History for the commits that touch the given records and no others.
 func (r *Replica) Excerpt(ctx context.Context, w io.Writer, records map[record.ID]bool) error {
@@ -98,13 +101,23 @@ func (h *historyWriter) wants(edit *record.Edit, c *store.Commit) bool {
 	if h.isWanted == nil {
 		return true
 	}
+	if edit.IsVacating() {
+		return h.isWanted(edit.Mutations[0].Record, "")
+	}
 	var outcome record.Outcome
-	if c.Redacted || slices.ContainsFunc(edit.Mutations, func(m record.Mutation) bool { return !h.isWanted(m.Record, m.Field) }) ||
-		record.Decode(c.Outcome, &outcome) != nil {
+	isUnwanted := func(m record.Mutation) bool { return !h.isWanted(m.Record, m.Field) }
+	if len(edit.Mutations) == 0 || slices.ContainsFunc(edit.Mutations, isUnwanted) || record.Decode(c.Outcome, &outcome) != nil {
 		return false
 	}
-	return len(edit.Mutations) > 0 &&
-		!slices.ContainsFunc(outcome.Writes, func(w record.Write) bool { return !h.isWanted(w.Record, w.Field) })
+	return !slices.ContainsFunc(outcome.Writes, func(w record.Write) bool {
+		return !h.isWanted(w.Record, w.Field) && !h.isInternal(w.Record)
+	})
+}
+
+// isInternal reports whether a record is only the leader's bookkeeping, such as the counter for record numbers.
+func (h *historyWriter) isInternal(id record.ID) bool {
+	state, err := h.replica.Store.Committed(id)
+	return err == nil && state != nil && record.Internal(state.Kind)
 }
 
 // writeSpace writes the commits of a space up to the frontier f, and then the frontier itself. It fails with store.Trimmed if a commit

@@ -61,7 +61,7 @@ func (s readersStore) History(ctx context.Context, id record.ID) ([]record.Chang
 	return s.Store.History(ctx, id)
 }
 
-// readersWalker leaves hidden records and placeholders out of a walk.
+// readersWalker leaves hidden records out of a walk.
 type readersWalker struct {
 	all    exchange.Walker
 	filter *visibility.Filter
@@ -70,7 +70,7 @@ type readersWalker struct {
 // EachView yields the visible records.
 func (w readersWalker) EachView(ctx context.Context, yield func(*record.State) error) error {
 	return w.all.EachView(ctx, func(state *record.State) error {
-		if w.filter.State(state).IsPlaceholder() {
+		if w.filter.Hides(state) {
 			return nil
 		}
 		return yield(state)

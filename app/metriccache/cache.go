@@ -195,11 +195,8 @@ func ReadFact(ctx context.Context, from Records, at *desk.Desk, id record.ID, no
 	return factOf(ctx, from, at.FactReader(), state, now)
 }
 
-// factOf computes a record's fact, giving reader access to the record's history in the store. A placeholder counts in no metric.
+// factOf computes a record's fact, giving reader access to the record's history in the store.
 func factOf(ctx context.Context, from Records, reader *desk.FactReader, state *record.State, now time.Time) (metrics.Fact, error) {
-	if state.IsPlaceholder() {
-		return metrics.Fact{ID: state.ID}, nil
-	}
 	fact, err := reader.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
 	fact.RestrictedTo = state.RestrictedTo()
 	return fact, err

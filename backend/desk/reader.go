@@ -4,15 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/visibility"
 )
-
-// RecordHidden means that a record is restricted to a team that the reader does not belong to.
-const RecordHidden fault.Code = "restricted"
 
 // Reader says what one reader's desk may show and save.
 type Reader struct {
@@ -70,9 +65,7 @@ func (s readersStore) Append(ctx context.Context, drafts ...record.Draft) ([]rec
 		for i := range draft.Mutations {
 			id := draft.Mutations[i].Record
 			if !checked[id] && s.Filter.HidesID(id) {
-				return nil, fault.New(RecordHidden, "desk.Append", i18n.T(
-					"desk.hiddenRecord", "This record is restricted to a team that you do not belong to. Ask a member to edit it.",
-				))
+				return nil, errRestricted("desk.Append")
 			}
 			checked[id] = true
 		}

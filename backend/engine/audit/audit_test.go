@@ -279,7 +279,8 @@ func TestOtherFilesAreRefused(t *testing.T) {
 func FuzzVerify(f *testing.F) {
 	f.Add([]byte(`{"holdfastAudit":1,"cluster":"c","made":"2026-11-21T12:00:00Z"}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		if report, err := audit.Verify(bytes.NewReader(raw)); err == nil && report.Head.Format != audit.FormatVersion {
+		if report, err := audit.Verify(bytes.NewReader(raw)); err == nil && report.Head.Format != audit.FormatVersion &&
+			!report.Head.IsExcerpt() {
 			t.Errorf("%+v", report)
 		}
 	})

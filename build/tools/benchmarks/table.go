@@ -35,6 +35,14 @@ var measurements = []measurement{
 		"the same of 100,000 problems, against tickets",
 		"app/program", "BenchmarkProblemsBesideTickets/page", "x-tickets", unscaled, "x", 1.2, false, false,
 	},
+	{
+		"the same with every tenth ticket hidden, against none",
+		"app/program", "BenchmarkRestriction/page", "x-unrestricted", unscaled, "x", 1.2, false, false,
+	},
+	{
+		"full-text query with every tenth ticket hidden, against none",
+		"app/program", "BenchmarkRestriction/search", "x-unrestricted", unscaled, "x", 1.2, false, false,
+	},
 	{"full-text query, top 20, p50", "backend/engine/search", "BenchmarkSearch", "p50-ms", unscaled, "ms", 5, false, false},
 	{"full-text query, top 20, p99", "backend/engine/search", "BenchmarkSearch", "p99-ms", unscaled, "ms", 25, false, false},
 	{

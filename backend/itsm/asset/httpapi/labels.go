@@ -100,8 +100,9 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 func assetLabel(v *api.Services, id record.ID) pdf.Label {
 	view := countedAssetView(v, id, nil)
 	serial := ""
-	if row, listed := v.Tables.Row(id); listed {
-		if keys := v.Tables.For(asset.Asset).Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
+	table := v.Tables.For(asset.Asset)
+	if row, listed := table.Row(id); listed {
+		if keys := table.Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
 			serial = keys[0]
 		}
 	}

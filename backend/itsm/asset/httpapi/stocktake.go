@@ -259,11 +259,11 @@ func (t *stocktakeTally) outcome(device *CountedAsset) string {
 // countedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
 func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 	view := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
-	row, listed := v.Tables.Row(id)
+	table := v.Tables.For(asset.Asset)
+	row, listed := table.Row(id)
 	if !listed {
 		return view
 	}
-	table := v.Tables.For(asset.Asset)
 	firstValue := func(field string) string {
 		if keys := table.Values(&row, field); len(keys) > 0 && keys[0] != query.None {
 			return keys[0]

@@ -12,6 +12,7 @@ import { ChatPosts } from './ChatPosts';
 import { CalendarForm } from './CalendarForm';
 import { CategoriesForm } from './CategoriesForm';
 import { DraftImpact } from './DraftImpact';
+import { ExportsForm } from './ExportsForm';
 import { FieldsForm } from './FieldsForm';
 import type { UpdateValue } from './formValue';
 import classes from './sla.module.css';
@@ -72,6 +73,10 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^categories\.yaml$/,
     show: ({ form, change }) => <CategoriesForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^access\/exports\.yaml$/,
+    show: ({ form, change }) => <ExportsForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^fields\/[^/]+\.yaml$/,

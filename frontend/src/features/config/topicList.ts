@@ -37,6 +37,11 @@ export const topics: readonly Topic[] = [
     label: (t) => t.configTopics.signIn,
     synonyms: (t) => t.synonyms.configTopics.signIn,
   },
+  {
+    path: 'access/exports.yaml',
+    label: (t) => t.configTopics.exports,
+    synonyms: (t) => t.synonyms.configTopics.exports,
+  },
   { path: 'workflows/', label: (t) => t.configTopics.workflows, synonyms: (t) => t.synonyms.configTopics.workflows },
   { path: 'fields/', label: (t) => t.configTopics.fields, synonyms: (t) => t.synonyms.configTopics.fields },
   { path: 'forms/', label: (t) => t.configTopics.forms, synonyms: (t) => t.synonyms.configTopics.forms },

@@ -115,7 +115,7 @@ const tokens: KindConfig = {
   icon: IconKey,
   texts: (t) => t.kinds.script_token,
   ...standardRoutes('/connections/tokens'),
-  formFields: ['title', 'acts_as', 'token_rights', 'token_until'],
+  formFields: ['title', 'acts_as', 'token_rights', 'token_kinds', 'token_restricted', 'token_until'],
   columns: ['title', 'acts_as', 'token_rights', 'token_until'],
   initial: { token_rights: 'read' },
   listHeader: ConnectionNav,

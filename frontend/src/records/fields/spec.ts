@@ -65,9 +65,10 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
 
 const peopleKinds: readonly string[] = ['person', 'team', 'site'];
 
-/** Returns the choices for text fields with a fixed set of values: site codes, a site's time zone and a webhook's record types. */
+/** Returns the choices for text fields with a fixed set of values: site codes, a site's time zone and the record types of a webhook or token. */
 function listedChoices(t: Catalogue, meta: Meta | undefined, kind: string, name: string): Choice[] {
-  if (name === 'hook_kinds') return (meta?.kinds ?? []).map((one) => ({ key: one.name, label: t.term(one.label) }));
+  if (name === 'hook_kinds' || name === 'token_kinds')
+    return (meta?.kinds ?? []).map((one) => ({ key: one.name, label: t.term(one.label) }));
   if (name === 'site')
     return (meta?.sites ?? []).map((site) => ({ key: site.code, label: `${site.name} (${site.code})` }));
   if (kind === 'site' && name === 'zone')

@@ -4,6 +4,7 @@ import { api } from '@/bridge/api';
 import { saveDownloads } from '@/bridge/window';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
+import { useMay } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { useAllKinds } from '../kinds';
 import type { RecordColumn } from './columns';
@@ -19,11 +20,13 @@ interface ExportButtonProps {
 
 const formats = ['xlsx', 'csv', 'pdf'] as const;
 
-/** Exports the whole filtered list with its visible columns as XLSX, CSV or PDF. */
+/** Exports the whole filtered list with its visible columns as XLSX, CSV or PDF. It is hidden from those who may not. */
 export function ExportButton({ title, kinds, request, columns }: ExportButtonProps) {
   const t = useText();
   const language = useLanguage();
   const known = useAllKinds().filter((kind) => kinds.includes(kind.kind));
+  const mayExport = useMay('list.export');
+  if (!mayExport) return null;
   const save = (format: (typeof formats)[number]) => {
     // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
     const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');

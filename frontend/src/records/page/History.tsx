@@ -264,7 +264,7 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
         .split(', ')
         .map((source) => describeSampleSource(t, meta, source))
         .join(', ');
-    if (row.field === 'hook_kinds')
+    if (row.field === 'hook_kinds' || row.field === 'token_kinds')
       return text
         .split(', ')
         .map((kind) => t.term(meta?.kinds.find(({ name }) => name === kind)?.label ?? kind))

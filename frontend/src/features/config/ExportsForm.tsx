@@ -1,0 +1,27 @@
+import { Checkbox } from '@mantine/core';
+import { useText } from '@/state/language';
+import type { Mapping, UpdateValue } from './formValue';
+import classes from './sla.module.css';
+
+interface ExportsFormProps {
+  value: Mapping;
+  change: UpdateValue;
+}
+
+/** Edits whether exports, the search for personal data and audit packs need a permission. */
+export function ExportsForm({ value, change }: ExportsFormProps) {
+  const t = useText();
+  return (
+    <section className={classes.section} aria-label={t.configTopics.exports}>
+      <h3 className={classes.title}>{t.configTopics.exports}</h3>
+      <Checkbox
+        label={t.importExport.requirePermission}
+        description={t.importExport.requirePermissionHint}
+        checked={value['require_permission'] === true}
+        onChange={({ currentTarget: { checked } }) => {
+          change((current) => ({ ...current, require_permission: checked }));
+        }}
+      />
+    </section>
+  );
+}
