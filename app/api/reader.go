@@ -40,6 +40,9 @@ func (se *Services) all() *Services { return cmp.Or(se.unfiltered, se) }
 // unknown or inactive. The device's own person is always admitted locally, so that they can read why they cannot work.
 func (se *Services) forRequest(ctx context.Context, op string) (*Services, error) {
 	principal, named := PrincipalFrom(ctx)
+	if !named && ctx.Value(unattendedKey{}) != nil { // anybody with its address can read a feed
+		return se.WithoutRestricted(), nil
+	}
 	if !named || principal.Channel == Local && principal.Person == se.Actor.Person {
 		return se.As(se.Actor.Person), nil
 	}
