@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"sync"
 
 	"holdfast/backend/engine/identity"
@@ -52,3 +53,51 @@ func (o *organisationRecords) Committed(id record.ID) (*record.State, error) {
 	}
 	return state, err
 }
+
+// SpacesToErase returns the restricted spaces that this desktop holds and is known not to be entitled to any more.
+func (s *Service) SpacesToErase() []record.Space {
+	r := s.replica
+	if r.IsNode() {
+		return nil
+	}
+	return slices.DeleteFunc(r.Store.HeldSpaces(), func(space record.Space) bool {
+		return !space.IsRestricted() || r.MayHold(r.device.ID(), space) || !r.isReportedInactive() && !s.isKnownOutsider(space)
+	})
+}
+
+// isKnownOutsider reports whether the records that deny this device a space are conclusive. They are not if one is missing, if the
+// organisation's records are being rebuilt or were abandoned by a recovery, or if a tentative edit restores the membership, as after a
+// recovery from a device that had not heard of it. The device may then hold the only copy.
+func (s *Service) isKnownOutsider(space record.Space) bool {
+	r := s.replica
+	records := r.organisation.current(r.Store)
+	device, err := records.Committed(identity.DeviceRecord(r.device.ID()))
+	if err != nil || device == nil {
+		return false
+	}
+	for _, id := range append(identity.PeopleOf(device), space.Team()) {
+		if state, err := records.Committed(id); err != nil || state == nil {
+			return false
+		}
+	}
+	if aside, err := r.Store.Incomplete(); err != nil || aside != "" && !s.hasOrganisationOfNode() {
+		return false
+	}
+	return !r.Generations.IsAbandoned(r.Store.Frontier(record.Organisation)) &&
+		!identity.MayHold(tentativeRecords{r.Store}, r.device.ID(), space)
+}
+
+// hasOrganisationOfNode reports whether this device has all commits of the organisation that a connected node has.
+func (s *Service) hasOrganisationOfNode() bool {
+	held := s.replica.Store.Frontier(record.Organisation).Commit
+	return slices.ContainsFunc(s.ConnectedNodes(), func(node record.DeviceID) bool {
+		theirs := s.syncer.PeerCommit(node, record.Organisation)
+		return theirs > 0 && held >= theirs
+	})
+}
+
+// tentativeRecords reads records with their tentative edits.
+type tentativeRecords struct{ store *store.Store }
+
+// Committed implements record.Reader.
+func (t tentativeRecords) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }

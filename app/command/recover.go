@@ -69,7 +69,8 @@ func (e *environment) recoverCommand() *cobra.Command {
 	c.Flags().BoolVar(
 		&incomplete, "incomplete", false,
 		e.text(i18n.T(
-			"command.incompleteFlag", "continue even if this folder's database was damaged and may lack data that other devices have",
+			"command.incompleteFlag",
+			"continue even if this folder was damaged or lacks restricted records, so that other devices may have more",
 		)),
 	)
 	addAnywayFlag(e.locale(), c, &anyway)

@@ -128,6 +128,23 @@ func (w *Writer) Refresh(ctx context.Context) {
 	}
 }
 
+// Expire makes the next Refresh rewrite the pack, however recent it is. Settings that cannot be read are left alone, because no pack is
+// written with them.
+func (w *Writer) Expire() error {
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	state, unreadable := w.State()
+	if unreadable != nil || state.Written.IsZero() {
+		return nil
+	}
+	state.Written = time.Time{}
+	raw, err := json.Marshal(state)
+	if err != nil {
+		return err
+	}
+	return writeFault(diskfile.Replace(w.File, raw, 0o600))
+}
+
 func isFolder(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()

@@ -32,6 +32,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 )
@@ -78,6 +79,8 @@ type Program struct {
 	handler func() http.Handler // builds the API at its first use
 	changes *broadcast.Hub
 	ackURL  atomic.Pointer[string] // see ServeAcknowledgements
+	// spacesToErase is set while leaveTeams reopens the site.
+	spacesToErase atomic.Pointer[[]record.Space]
 
 	mu       sync.Mutex // held while the site is opened or closed
 	site     *site      // nil before the first run is done

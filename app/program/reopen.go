@@ -21,8 +21,8 @@ const (
 	siteRetryInterval = 10 * time.Second
 )
 
-// watchSiteAssignment applies changes of the sites that this device is assigned to. It runs as long as the program rather than the
-// site, because it may have to reopen the site.
+// watchSiteAssignment applies changes of the sites that this device is assigned to, and of its people's teams. It runs as long as the
+// program rather than the site, because it may have to reopen the site.
 func (p *Program) watchSiteAssignment(ctx context.Context) {
 	var next time.Time // of the next attempt after a failed one
 	for ctx.Err() == nil {
@@ -31,23 +31,26 @@ func (p *Program) watchSiteAssignment(ctx context.Context) {
 			return
 		}
 		changes := s.store.Subscribe(1)
+		status, unsubscribe := s.cluster.Syncer().Changes() // a node may report that this device's person is inactive
 		wait := siteCheckInterval
 		if until := time.Until(next); until > 0 {
 			wait = until
 		} else if err := p.applySiteAssignment(ctx, s); err != nil {
 			wait, next = siteRetryInterval, time.Now().Add(siteRetryInterval)
 			if ctx.Err() == nil {
-				p.config.Log.Warn("this device could not change its sites yet", "error", err)
+				p.config.Log.Warn("this device could not change its sites or teams yet", "error", err)
 			}
 		}
 		timer := time.NewTimer(wait)
 		select {
 		case <-ctx.Done():
 		case <-changes.C():
+		case <-status:
 		case <-timer.C:
 		}
 		timer.Stop()
 		changes.Close()
+		unsubscribe()
 	}
 }
 
@@ -60,8 +63,11 @@ func (p *Program) currentSite() *site {
 
 // applySiteAssignment renews the certificate when the device's committed record names other sites, then restarts the sync sessions, or
 // reopens the site if one is left or the home site changed. A site to be left is retired in the store at once, but left only when it has
-// no tentative edits. Nodes leave none.
+// no tentative edits. Nodes leave none. Restricted spaces are left first, because their edits are handed over through the site's space.
 func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
+	if spaces := s.cluster.SpacesToErase(); len(spaces) > 0 {
+		return p.leaveTeams(ctx, s, spaces)
+	}
 	identity := s.replica.Trust.Identity()
 	wanted := s.replica.SitesOf(identity.Device)
 	var leaving []record.Space
@@ -119,8 +125,8 @@ func (p *Program) reopenSite(ctx context.Context) error {
 	return nil
 }
 
-// dropForeignSpaces removes the spaces that this device may no longer read. If there are any, it first deletes the search index, the list
-// snapshot and the report cache. A space with tentative edits stays until they are committed. A read-only store only hides them.
+// dropForeignSpaces removes the spaces of sites that this device may no longer read. If there are any, it first deletes the files derived
+// from them. A space with tentative edits stays until they are committed. A read-only store only hides them.
 func (s *site) dropForeignSpaces(ctx context.Context) error {
 	identity := s.replica.Trust.Identity()
 	foreign := slices.DeleteFunc(s.store.Spaces(), func(space record.Space) bool { return space.IsRestricted() || identity.MayRead(space) })
@@ -128,6 +134,23 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 		return nil
 	}
 	// Derived data goes first: once the spaces are gone nothing would look for it, and a crash must not leave it behind.
+	if err := s.removeDerivedFiles(); err != nil {
+		return err
+	}
+	if s.store.ReadOnly() {
+		s.store.Hide(foreign...)
+		return nil
+	}
+	err := s.store.Leave(ctx, foreign...)
+	if fault.Is(err, fault.Conflict) {
+		s.program.config.Log.Warn("this device cannot leave a site yet", "error", err)
+		return nil
+	}
+	return err
+}
+
+// removeDerivedFiles deletes the search index, the list snapshot and the report cache. None of them may be open.
+func (s *site) removeDerivedFiles() error {
 	for _, derived := range []string{"search", projection.SnapshotFolder, metricCacheFile} {
 		if err := os.RemoveAll(s.program.folder.Path(derived)); err != nil {
 			return fault.Wrap(
@@ -142,16 +165,7 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 			)
 		}
 	}
-	if s.store.ReadOnly() {
-		s.store.Hide(foreign...)
-		return nil
-	}
-	err := s.store.Leave(ctx, foreign...)
-	if fault.Is(err, fault.Conflict) {
-		s.program.config.Log.Warn("this device cannot leave a site yet", "error", err)
-		return nil
-	}
-	return err
+	return nil
 }
 
 // standDown closes the site and opens it again after a recovery or a new generation has replaced this node's Raft cluster, so that it

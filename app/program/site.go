@@ -105,8 +105,9 @@ func (s *site) openReplica(ctx context.Context, c cluster.ReplicaConfig) error {
 // bundles and finally the background jobs.
 func (s *site) startServices(ctx context.Context) error {
 	steps := []func(context.Context) error{
-		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenGenerations, s.dropForeignSpaces, s.startDesk,
-		s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports, s.startBundles,
+		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenGenerations, s.dropForeignSpaces, s.eraseRestrictedSpaces,
+		s.startDesk, s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports,
+		s.startBundles,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {

@@ -57,14 +57,14 @@ func newRecovery(c Config) *recovery {
 type RecoverOptions struct {
 	// Key is the cluster's recovery key. Only a node of a cluster that never had one can do without.
 	Key string
-	// Incomplete accepts a folder whose damaged database was rebuilt and may lack data that other devices hold.
+	// Incomplete accepts a folder whose damaged database was rebuilt, or a desktop without some team's restricted records.
 	Incomplete bool
 	// Anyway recovers even though other nodes answer.
 	Anyway bool
 }
 
-// DataIncomplete is the error code of a recovery that was refused because the folder's database was rebuilt, so other devices may hold
-// more.
+// DataIncomplete is the error code of a recovery that was refused because other devices may hold more: the folder's database was
+// rebuilt, or it lacks restricted records.
 const DataIncomplete fault.Code = "data_incomplete"
 
 // Recover makes the device of a data folder the first node of a new generation of its cluster, with all the data that it holds. No
@@ -84,6 +84,9 @@ func (r *recovery) recover(ctx context.Context, options RecoverOptions) (Recover
 		return Recovered{}, err
 	}
 	err := r.checkComplete(options)
+	if err == nil {
+		err = r.checkHoldsRestricted(ctx, options)
+	}
 	if err == nil {
 		err = r.checkNoNodeAnswers(ctx, options.Anyway)
 	}

@@ -90,6 +90,9 @@ func (w *world) addDevice(name string, node bool, spaces []record.Space) error {
 	if w.mover != nil {
 		d.extraKinds = w.mover.kinds()
 	}
+	if w.team.enabled {
+		d.extraKinds = slices.Concat(d.extraKinds, teamKinds)
+	}
 	if node && !w.recovery.hasHappened() {
 		d.memberOf = w.currentCluster()
 	}

@@ -50,7 +50,7 @@ func (w *world) heal() error {
 		if err := w.admissions().registerIfMissing(leader, n); err != nil {
 			return err
 		}
-		if !w.hasConverged(leader) {
+		if !w.hasConverged(leader) || w.teams().checkSettled(leader) != nil {
 			continue
 		}
 		savedNumbers, err := w.saveAllFormerNumbers()
@@ -63,13 +63,13 @@ func (w *world) heal() error {
 		}
 		w.convergedOnce = w.convergedOnce || !savedNumbers && !proposed
 	}
-	return w.convergenceError()
+	return errors.Join(w.convergenceError(), w.teams().checkSettled(leader))
 }
 
 // syncRound delivers all messages in flight, lets the leader decide its pending edits, and applies the result on all nodes.
 func (w *world) syncRound(leader *device) error {
 	for _, d := range w.devices {
-		if err := errors.Join(w.saveFormerNumbers(d), w.network().poll(d)); err != nil {
+		if err := errors.Join(w.saveFormerNumbers(d), w.teams().leaveIfOutsider(d), w.network().poll(d)); err != nil {
 			return err
 		}
 	}

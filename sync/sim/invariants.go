@@ -43,7 +43,7 @@ func (ch checker) checkAll() error {
 	if ch.moving {
 		all = append(all, ch.mover.check(ch.world, n, outcomes, revocations))
 	}
-	all = append(all, ch.checkCounters(n, outcomes), ch.admissions().checkHistory(n))
+	all = append(all, ch.checkCounters(n, outcomes), ch.admissions().checkHistory(n), ch.team.leak, ch.teams().checkNotes(n))
 	for _, o := range outcomes {
 		ch.tally[string(o.Result)]++
 	}

@@ -83,14 +83,18 @@ func (n network) connect(a, b *device) error {
 		}
 	}
 	l := &link{slow: n.chance(15)}
+	var configs [2]session.Config
 	for i, d := range []*device{a, b} {
-		l.ends[i] = &endpoint{device: d, link: l}
-		l.ends[i].session = session.New(session.Config{
+		configs[i] = session.Config{
 			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil,
 			Generation: d.raftGeneration(), Generations: generations[i], Devices: admissionRoster{n.admissions(), d},
 			Snapshots: session.SnapshotsOf(d.store), SnapshotAbove: 1 + n.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
-		}, d.store)
+		}
+	}
+	n.teams().addToSessions([2]*device{a, b}, &configs)
+	for i, d := range []*device{a, b} {
+		l.ends[i] = &endpoint{device: d, link: l, session: session.New(configs[i], d.store)}
 	}
 	n.links = append(n.links, l)
 	for _, e := range l.ends {
@@ -103,6 +107,7 @@ func (n network) connect(a, b *device) error {
 func (n network) send(from *endpoint, messages []session.Message) {
 	to := from.peer()
 	for _, m := range messages {
+		n.teams().checkSent(from.device, to.device, m)
 		frame, err := session.Encode(m)
 		if err != nil {
 			panic(err) // A session has just built this message, so it must encode.

@@ -103,7 +103,10 @@ func (r raft) leadOnAllNodes() error {
 // proposeEntries lets a node propose a few entries for each of its spaces, each on top of the previous ones. All of them may be
 // rejected.
 func (r raft) proposeEntries(n *device) error {
-	for _, space := range n.spaces {
+	if err := r.teams().deliverEnvelopes(n); err != nil {
+		return err
+	}
+	for _, space := range r.teams().spacesOf(n) {
 		a := newPlannedState(n, space)
 		for range 1 + r.rand.IntN(3) {
 			more, err := r.proposeEntry(n, a, 1+r.rand.IntN(20))

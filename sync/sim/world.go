@@ -27,6 +27,7 @@ type Config struct {
 	Nodes      int         // zero means two
 	RareEvents int         // how many of the rare events may occur, oldest first; zero means all
 	Dir        string      // an empty folder for the stores
+	Teams      bool        // membership of a team changes; this replaces the usual events and the rare ones
 	mover      ticketMover // nil disables ticket moves
 }
 
@@ -46,7 +47,11 @@ func Run(ctx context.Context, cfg Config) (report Report, err error) {
 	if err := w.addInitialDevices(cfg); err != nil {
 		return Report{}, err
 	}
-	w.scheduleRareEvents(cfg.Steps, cmp.Or(cfg.RareEvents, len(rareEvents)))
+	if !cfg.Teams {
+		w.scheduleRareEvents(cfg.Steps, cmp.Or(cfg.RareEvents, len(rareEvents)))
+	} else if err := w.teams().found(); err != nil {
+		return Report{}, w.withTrace(err)
+	}
 	err = w.simulate(cfg.Steps)
 	return Report{w.tally, w.trace}, err
 }
@@ -54,7 +59,7 @@ func Run(ctx context.Context, cfg Config) (report Report, err error) {
 // simulate runs the random steps, heals the world and checks the invariants.
 func (w *world) simulate(steps int) error {
 	for at := range steps {
-		if err := errors.Join(w.runDueEvents(at), w.step()); err != nil {
+		if err := errors.Join(w.runDueEvents(at), w.step(), w.team.leak); err != nil {
 			return w.withTrace(err)
 		}
 	}
@@ -99,6 +104,7 @@ type world struct {
 	admission     admission
 	gizmos        map[record.Space][]record.ID
 	recovery      recovery
+	team          teamState
 	mover         ticketMover
 	moving        bool // tickets are moved between sites
 	convergedOnce bool // healing has converged once, so every surviving edit is back
@@ -118,6 +124,7 @@ func newWorld(ctx context.Context, cfg Config) *world {
 		due: map[int][]rareEvent{}, revocation: newRevocation(), gizmos: map[record.Space][]record.ID{}, raftClusters: []*raftCluster{{}},
 		recovery: newRecovery(cfg.Seed),
 		mover:    cfg.mover,
+		team:     teamState{enabled: cfg.Teams, erased: map[*device]bool{}},
 	}
 }
 
@@ -156,7 +163,11 @@ func (w *world) step() error {
 			return err
 		}
 	}
-	for _, event := range events {
+	possible := events
+	if w.team.enabled {
+		possible = teamEvents
+	}
+	for _, event := range possible {
 		if w.chance(event.percent) {
 			w.tally[event.name]++
 			return event.happens(w)
@@ -165,12 +176,15 @@ func (w *world) step() error {
 	return nil
 }
 
-// events are what may happen in a step. They are tried in this order, and the first one drawn runs.
-var events = []struct {
+// event is something that may happen in a step.
+type event struct {
 	name    string
 	percent int
 	happens func(*world) error
-}{
+}
+
+// events are what may happen in a step. They are tried in this order, and the first one drawn runs.
+var events = []event{
 	{"crash", 2, func(w *world) error { return w.faults().crash() }},
 	{"restart", 1, func(w *world) error { return w.faults().restart() }},
 	{"clone", 1, func(w *world) error { return w.faults().cloneDesktop() }},

@@ -373,5 +373,11 @@ func (s *Store) trimJournal() {
 	if err := s.journal.trim(done, s.syncDatabase); err != nil {
 		s.cfg.Log.Warn("the journal could not be trimmed; this will be retried", "error", err)
 	}
+	if !s.isScrubbed.Swap(true) {
+		if err := s.scrubJournal(); err != nil {
+			s.isScrubbed.Store(false)
+			s.cfg.Log.Warn("restricted edits could not be erased from the journal; this will be retried", "error", err)
+		}
+	}
 	s.health.journalBytes.Store(s.journal.totalBytes())
 }

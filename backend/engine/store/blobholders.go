@@ -56,8 +56,13 @@ func (b *Blobs) StoredAt(h record.Hash) (time.Time, error) {
 }
 
 // SetHolder records that another device holds a blob, replacing any earlier holder. It ignores blobs that are not present, so that a
-// peer cannot fill the disk with such records.
+// peer cannot fill the disk with such records. A blob that was kept only for this upload is deleted; see Store.MarkHandedOver.
 func (b *Blobs) SetHolder(h record.Hash, by record.DeviceID) error {
+	if b.isKeptForUpload(h) {
+		if err := b.endUpload(h); err != nil {
+			return err
+		}
+	}
 	if holder, known := b.Holder(h); known && holder == by || !b.Has(h) {
 		return nil
 	}

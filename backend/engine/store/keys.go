@@ -26,7 +26,7 @@ import (
 //	I       space                       importMarker                                           local
 //	N       key of a committed row      staged value that will replace that row                local
 //	O       space, edit id              Commit of this device's edit, kept after log trimming  local
-//	L       space, device, incarnation  committedSequence when the space was left              local
+//	L       space, device, incarnation  committedSequence when left, or as far as handed over  local
 //	M       name                        metadata value                                         local
 //	J                                   redo marker: the number of redo rows                   local
 //	K       number                      redo rows                                              local

@@ -28,6 +28,12 @@ func (s *Store) checkNotRetired(space record.Space) error {
 	if !slices.Contains(s.retired, space) {
 		return nil
 	}
+	if space.IsRestricted() {
+		return fault.New(fault.Forbidden, "store.Append", i18n.T(
+			"store.teamLeft",
+			"This device may no longer hold this team's restricted records, so nothing was saved. Contact an administrator if it should.",
+		))
+	}
 	return fault.New(
 		fault.Forbidden,
 		"store.Append",
@@ -42,18 +48,19 @@ func (s *Store) checkNotRetired(space record.Space) error {
 // Leave deletes everything stored for the spaces: records, history, log, other devices' tentative edits, and blobs that no other space
 // references. The remaining rows are copied to a new database so that no trace stays on disk. After a crash the spaces are either
 // intact or gone, except that blobs are deleted first; calling Leave again finishes the job. If this device has uncommitted edits in
-// the spaces, Leave does nothing and returns a conflict.
+// the spaces that were not handed over (see MarkHandedOver), Leave does nothing and returns a conflict.
 func (s *Store) Leave(ctx context.Context, spaces ...record.Space) error {
 	if err := s.deleteSpaces(ctx, spaces); err != nil {
 		return err
 	}
+	s.isScrubbed.Store(false)
 	s.rotate.Store(true) // the journal may still hold committed edits of the spaces
 	signal(s.trimSignal)
 	return s.Settle(ctx)
 }
 
 // deleteSpaces is Leave without the journal cleanup: it deletes the blobs that only these spaces use, then rebuilds the database
-// without their rows. It returns a conflict if this device has tentative edits in them.
+// without their rows. It returns a conflict if this device has tentative edits in them that were not handed over.
 func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 	const op = "store.Leave"
 	s.writing.Lock()
@@ -61,27 +68,22 @@ func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 	if err := s.repairIfBroken(); err != nil {
 		return err
 	}
-	s.mu.RLock()
-	for key := range s.pending.tails {
-		if key.Device == s.device && slices.Contains(spaces, key.space) {
-			s.mu.RUnlock()
-			return fault.New(
-				fault.Conflict, op,
-				i18n.T(
-					"store.pendingInSpace",
-					"This device has edits in “{{.space}}” that are not committed yet, so it keeps that data until they are.", "space",
-					key.space,
-				),
-			)
-		}
+	if own := s.EditsToHandOver(spaces...); len(own) > 0 {
+		return fault.New(
+			fault.Conflict, op,
+			i18n.T(
+				"store.pendingInSpace",
+				"This device has edits in “{{.space}}” that are not committed yet, so it keeps that data until they are.", "space",
+				own[0].Space,
+			),
+		)
 	}
-	s.mu.RUnlock()
 	files, err := s.blobsExclusiveTo(spaces)
 	if err != nil {
 		return err
 	}
 	// Delete the blobs first: once the rows are gone, nothing refers to them.
-	if err := s.blobs.remove(files); err != nil {
+	if err := s.blobs.remove(slices.DeleteFunc(files, s.blobs.isKeptForUpload)); err != nil {
 		return err
 	}
 	return s.rebuild(func(fresh *database) error {
@@ -142,7 +144,7 @@ func (s *Store) saveLeftSequences(w *rowCopier, spaces []record.Space) error {
 }
 
 // decidedSequence returns the highest sequence of one of this device's incarnations that no longer needs the journal, because it is
-// committed or was committed when its space was left. The caller holds mu or has exclusive access.
+// committed, was committed when its space was left, or was handed over. The caller holds mu or has exclusive access.
 func (s *Store) decidedSequence(at spaceIncarnation) uint64 {
 	sequence := s.committedSequence(at.space, at.Incarnation).Sequence
 	err := s.db.View(func(txn *readTxn) error {
@@ -193,13 +195,13 @@ func (s *Store) blobsExclusiveTo(spaces []record.Space) ([]record.Hash, error) {
 	return exclusive, err
 }
 
-// remove deletes blobs together with their partial and damaged copies.
+// remove deletes blobs together with their partial and damaged copies and the note of who else holds them.
 func (b *Blobs) remove(hashes []record.Hash) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, hash := range hashes {
 		delete(b.partial, hash)
-		for _, path := range []string{b.path(hash), b.partialPath(hash), b.damagedPath(hash)} {
+		for _, path := range []string{b.path(hash), b.partialPath(hash), b.damagedPath(hash), b.holderPath(hash)} {
 			if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return folderFault(err, "store.Leave", path)
 			}

@@ -2,6 +2,9 @@ package store
 
 import (
 	"context"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,5 +80,50 @@ func commitIn(t *testing.T, s *Store, space record.Space) {
 	must(t, err)
 	if !applied {
 		t.Fatal("the entry was refused")
+	}
+}
+
+// A leaver's tentative edits block the erasure only until they are handed over, and do not return from the journal, even if an edit of
+// another space keeps their segment alive.
+func TestHandedOverEditsAreErasedAndTheirFilesWaitForANode(t *testing.T) {
+	ctx := context.Background()
+	const secret = "Zanzibar-payroll-leak"
+	space := record.RestrictedSpace("LYO", newID())
+	device, dir := newSigner("A"), t.TempDir()
+	s := openStore(t, configIn(dir, device))
+	file, _, err := s.Blobs().Put(ctx, strings.NewReader("a file that only this device has"))
+	must(t, err)
+	restricted, waiting := draftOf(newID(), true, secret), newID()
+	restricted.Space, restricted.Blobs = space, []record.Hash{file}
+	_, err = s.Append(ctx, draftOf(waiting, true, "Not committed"), restricted)
+	must(t, err)
+	if referring, err := s.Blobs().SpacesReferringTo(file); err != nil || !slices.Equal(referring, []record.Space{space}) {
+		t.Errorf("the file belongs to %v: %v", referring, err)
+	}
+	if err := s.Leave(ctx, space); !fault.Is(err, fault.Conflict) {
+		t.Fatalf("the space was left with an edit that nobody else has: %v", err)
+	}
+	must(t, s.MarkHandedOver(ctx, s.EditsToHandOver(space)))
+	must(t, s.Close())
+	s = openStore(t, configIn(dir, device))
+	if again := s.EditsToHandOver(space); len(again) > 0 {
+		t.Errorf("after a restart, %d edits would be handed over again", len(again))
+	}
+	must(t, s.Leave(ctx, space))
+	must(t, s.Close())
+	if found := diskfiletest.FilesContaining(t, dir, secret); len(found) > 0 {
+		t.Errorf("the edit is still in %v", found)
+	}
+	must(t, os.RemoveAll(filepath.Join(dir, databasesName))) // so that only the journal can bring back the other edit
+	s = openStore(t, configIn(dir, device))
+	if s.PendingCount() != 1 || titleOf(t, s, waiting) != "Not committed" {
+		t.Errorf("%d edits are tentative, in %v", s.PendingCount(), s.Spaces())
+	}
+	if !s.Blobs().Has(file) {
+		t.Fatal("the only copy of a file was deleted")
+	}
+	must(t, s.Blobs().SetHolder(file, newSigner("node").ID()))
+	if s.Blobs().Has(file) {
+		t.Error("the file stays although a node has it")
 	}
 }

@@ -160,8 +160,11 @@ func editIDOfCommit(row []byte) (record.EditID, error) {
 const valueFilesMax = 8
 
 // CollectGarbage reclaims disk space from Badger's value log. It needs some free space itself and fails as disk_full without it. Call
-// it about once a day, while idle.
+// it about once a day, while idle. It also deletes the files of handed-over edits that no node has asked for.
 func (s *Store) CollectGarbage(ctx context.Context) error {
+	if err := s.blobs.endOverdueUploads(ctx); err != nil {
+		return err
+	}
 	r, err := s.reader()
 	if err != nil {
 		return err

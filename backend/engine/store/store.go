@@ -69,6 +69,7 @@ type Store struct {
 	requests         chan *appendRequest
 	trimSignal       chan struct{} // asks the appender to trim the journal
 	rotate           atomic.Bool   // asks it to start a new segment first
+	isScrubbed       atomic.Bool   // the journal is known to hold nothing of a restricted space that was left
 	purgeSignal      chan struct{} // asks purgeLoop to remove erased data from the disk
 	chainCheckpoints sync.Map      // the chain hash after each chainCheckpoint
 	reissueSignal    chan struct{} // asks the appender to reissue lost edits

@@ -1,0 +1,83 @@
+package program
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/app/drafts"
+	"holdfast/app/upgrade"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+)
+
+// leaveTeams erases restricted spaces that this device may no longer hold. It first hands this device's tentative edits in them over to
+// the nodes, and then reopens the site, which erases the spaces. After a crash at any point, the next start does the rest.
+func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space) error {
+	if err := s.store.CheckWritable(); err != nil { // on a full disk, the site could be closed but not reopened
+		return err
+	}
+	s.store.Retire(spaces...)
+	if edits := s.store.EditsToHandOver(spaces...); len(edits) > 0 {
+		if err := s.desk.HandOver(ctx, edits); err != nil {
+			return err
+		}
+		if err := s.store.MarkHandedOver(context.WithoutCancel(ctx), edits); err != nil {
+			return err
+		}
+	}
+	p.spacesToErase.Store(&spaces)
+	defer p.spacesToErase.Store(nil)
+	if err := p.reopenSite(ctx); err != nil {
+		return err
+	}
+	reopened := p.currentSite()
+	if reopened == nil {
+		return nil
+	}
+	if slices.ContainsFunc(spaces, func(space record.Space) bool { return len(reopened.store.EditsToHandOver(space)) > 0 }) {
+		return fault.New(fault.Conflict, "program.leaveTeams", i18n.T(
+			"program.teamNotLeft", "Restricted records could not be erased from this device yet. Holdfast will try again.",
+		))
+	}
+	reopened.services.EmergencyPack.Refresh(ctx)
+	return nil
+}
+
+// eraseRestrictedSpaces erases the spaces that leaveTeams has chosen, before any service reads the store. Everything derived from them
+// goes first, because nothing would look for it once they are gone.
+func (s *site) eraseRestrictedSpaces(ctx context.Context) error {
+	chosen := s.program.spacesToErase.Load()
+	if chosen == nil || s.store.ReadOnly() || len(s.store.EditsToHandOver(*chosen...)) > 0 {
+		return nil
+	}
+	if err := s.dropDraftsIn(*chosen); err != nil {
+		return err
+	}
+	if err := s.removeDerivedFiles(); err != nil {
+		return err
+	}
+	if err := upgrade.RemoveCopy(s.program.config.Data); err != nil {
+		return err
+	}
+	if err := s.newPackWriter().Expire(); err != nil {
+		return err
+	}
+	return s.store.Leave(ctx, *chosen...)
+}
+
+// dropDraftsIn deletes the drafts of the records in the spaces, because a draft starts from a field's text.
+func (s *site) dropDraftsIn(spaces []record.Space) error {
+	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
+		recordID, _, _ := strings.Cut(draft.Key, "/")
+		id, err := uuid.Parse(recordID)
+		if err != nil {
+			return false, nil // the draft of a new record's form
+		}
+		state, err := s.store.View(id)
+		return err == nil && state != nil && slices.Contains(spaces, state.Space), err
+	})
+}
