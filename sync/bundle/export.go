@@ -158,7 +158,7 @@ func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 		}
 		at := slices.IndexFunc(frontiers, func(f record.Frontier) bool { return f.Space == space })
 		switch {
-		case at >= 0 && frontiers[at].Commit == 0:
+		case at >= 0 && frontiers[at].Commit == 0, at < 0 && space.IsRestricted():
 			return none, nil // it has nothing yet
 		case at >= 0 && !e.request.For.IsZero() && e.cfg.isAbandoned(frontiers[at]):
 			return frontiers[at], nil // it needs a snapshot, which only a node can provide

@@ -50,6 +50,21 @@ func Save(ctx context.Context, values MetaStore, device record.DeviceID, reporte
 	return values.SetMeta(ctx, prefix+device.String(), raw)
 }
 
+// ForgetRestricted drops a device's frontiers of all restricted spaces but those in kept. A device erases such a space when it may no
+// longer hold it, and needs all of it if it rejoins.
+func ForgetRestricted(ctx context.Context, values MetaStore, device record.DeviceID, kept []record.Space) error {
+	known, err := Load(values, device)
+	isErased := func(f record.Frontier) bool { return f.Space.IsRestricted() && !slices.Contains(kept, f.Space) }
+	if err != nil || !slices.ContainsFunc(known, isErased) {
+		return err
+	}
+	raw, err := record.Encode(slices.DeleteFunc(known, isErased))
+	if err != nil {
+		return err
+	}
+	return values.SetMeta(ctx, prefix+device.String(), raw)
+}
+
 // Load returns the frontiers that a device last reported, or nil if it never did.
 func Load(values MetaStore, device record.DeviceID) ([]record.Frontier, error) {
 	raw, err := values.Meta(prefix + device.String())

@@ -85,6 +85,22 @@ func TestOneFileInThreeEditsTravelsOnce(t *testing.T) {
 	b.assertHasBlob(t, content)
 }
 
+// Knowing the hash of a restricted file is not enough to get it, and a desktop does not reveal that hash.
+func TestAWithheldBlobIsNeitherServedNorRequested(t *testing.T) {
+	a, b := newSide(t, "A"), newSide(t, "B")
+	hash := a.put(t, randomContent(9, 100))
+	a.append(t, note(hash))
+	withheld := func(record.Hash) bool { return true }
+	a.withholdsBlob = withheld
+	if said := syncStores(t, a, b, -1); said[session.KindBlobWant] != 1 || said[session.KindBlobHave] != 0 || b.store.Blobs().Has(hash) {
+		t.Errorf("the file was served or announced: %v", said)
+	}
+	a.withholdsBlob, b.withholdsBlob = nil, withheld
+	if said := syncStores(t, a, b, -1); said[session.KindBlobWant] != 0 {
+		t.Errorf("the file was requested: %v", said)
+	}
+}
+
 // corruptBlobs finds its files damaged after the first chunk.
 type corruptBlobs struct{ session.Blobs }
 

@@ -28,6 +28,7 @@ type side struct {
 	node          bool
 	blobs         session.Blobs     // nil: the store's own
 	onPeerHasBlob func(record.Hash) // called for each blob that the peer holds
+	withholdsBlob func(record.Hash) bool
 }
 
 func newSide(t testing.TB, name string) *side {
@@ -99,7 +100,7 @@ func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 		}
 		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
 			Devices: roster, Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, OnPeerHasBlob: s.onPeerHasBlob, Trusted: peer.node,
-			CommitsFromRaft: s.node},
+			CommitsFromRaft: s.node, WithholdsBlob: s.withholdsBlob},
 			s.store)
 	}
 	type parcel struct {

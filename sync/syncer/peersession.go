@@ -227,7 +227,11 @@ func (s *Syncer) savePeerProgress(t *peerSession) {
 		space.Theirs.Space = space.Space
 		frontiers = append(frontiers, space.Theirs)
 	}
-	if err := peerprogress.Save(context.Background(), s.cfg.Store, t.peer.Device, frontiers); err != nil {
+	ctx := context.Background()
+	if err := errors.Join(
+		peerprogress.Save(ctx, s.cfg.Store, t.peer.Device, frontiers),
+		peerprogress.ForgetRestricted(ctx, s.cfg.Store, t.peer.Device, t.restricted),
+	); err != nil {
 		s.cfg.Log.Warn("a peer's sync progress could not be saved", "peer", t.peer.Device, "error", err)
 	}
 }
