@@ -147,7 +147,7 @@ func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
 		return false
 	}
 	if space.IsRestricted() {
-		return r.MayHold(device, space) && r.MayRead(device, record.RestrictedSpace(space.Site(), record.ID{}))
+		return r.MayHold(device, space) && r.MayRead(device, space.Unrestricted())
 	}
 	state, err := r.Store.Committed(identity.DeviceRecord(device))
 	if err == nil && state != nil {

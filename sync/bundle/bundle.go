@@ -93,7 +93,7 @@ func (c *Config) mayHold(space record.Space) bool {
 	if !space.IsRestricted() || identity.Role == enrol.Node {
 		return identity.MayRead(space)
 	}
-	return identity.MayRead(record.RestrictedSpace(space.Site(), record.ID{})) && c.MayRead(identity.Device, space)
+	return identity.MayRead(space.Unrestricted()) && c.MayRead(identity.Device, space)
 }
 
 // Part is the unencrypted metadata of one file of a bundle. Its signature is valid, but only the certificate inside proves who the

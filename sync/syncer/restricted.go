@@ -12,7 +12,7 @@ import (
 func (s *Syncer) selectRestricted(peer enrol.Identity) *restricted.Selection {
 	self := s.cfg.Credentials.Identity()
 	return restricted.Select(s.cfg.Store, func(space record.Space) bool {
-		site := record.RestrictedSpace(space.Site(), record.ID{})
+		site := space.Unrestricted()
 		return s.cfg.MayHold != nil && self.MayRead(site) && peer.MayRead(site) && s.cfg.MayHold(peer.Device, space) &&
 			(self.Role == enrol.Node || s.cfg.MayHold(self.Device, space))
 	})
