@@ -104,7 +104,7 @@ func (s *restrictedSite) workWithoutTheNode(t *testing.T) string {
 
 	s.b.resume(t)
 	s.nodes[0].start(t)
-	awaitConverged(t, s.allDevices()...)
+	awaitConverged(t, s.a, s.b)
 	s.awaitOutsidersUpToDate(t, s.outsiders...)
 	for _, d := range s.outsiders {
 		if found := foldertest.FilesWith(t, d.folder, foldertest.Marker); len(found) > 0 {
@@ -128,7 +128,7 @@ func (s *restrictedSite) restrictAnExistingTicket(t *testing.T) {
 	s.a.set(t, id, record.FieldRestrictedTo, s.team)
 	s.awaitNoMarker(t, s.outsiders...)
 	s.awaitOutsidersUpToDate(t, s.outsiders...)
-	awaitConverged(t, s.allDevices()...)
+	awaitConverged(t, s.a, s.b)
 	await(t, "the member keeps the file", syncTimeout, func() bool { return s.b.hasFile(id) })
 }
 
@@ -137,9 +137,9 @@ func (s *restrictedSite) joinByBundle(t *testing.T, id string) {
 	t.Helper()
 	s.outsider.pause(t)
 	s.setMember(t, "add", s.outsider)
-	awaitConverged(t, s.allDevices()...)
+	awaitConverged(t, s.a, s.b)
 	file := filepath.Join(t.TempDir(), "welcome.bundle")
-	mustRun(t, "bundle", "export", "--data", s.nodes[0].folder, file)
+	mustRun(t, "bundle", "export", "--data", s.a.folder, file)
 	mustRun(t, "bundle", "import", "--data", s.outsider.folder, file)
 	if title := s.outsider.ticket(t, id).Title; !strings.Contains(title, foldertest.Marker) || !s.outsider.hasFile(id) {
 		t.Errorf("the new member sees %q, and has its file: %t", title, s.outsider.hasFile(id))
