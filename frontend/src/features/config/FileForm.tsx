@@ -24,6 +24,7 @@ import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
+import { RestrictionsForm } from './RestrictionsForm';
 import { DryRun } from './DryRun';
 import { CannedResponseForm } from './CannedResponseForm';
 
@@ -77,6 +78,10 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^access\/exports\.yaml$/,
     show: ({ form, change }) => <ExportsForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^restrictions\/defaults\.yaml$/,
+    show: ({ form, change }) => <RestrictionsForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^fields\/[^/]+\.yaml$/,

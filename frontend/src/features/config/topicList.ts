@@ -30,6 +30,11 @@ export const topics: readonly Topic[] = [
     label: (t) => t.configTopics.priorities,
     synonyms: (t) => t.synonyms.configTopics.priorities,
   },
+  {
+    path: 'restrictions/defaults.yaml',
+    label: (t) => t.configTopics.restrictions,
+    synonyms: (t) => t.synonyms.configTopics.restrictions,
+  },
   { path: 'calendars/', label: (t) => t.configTopics.calendars, synonyms: (t) => t.synonyms.configTopics.calendars },
   { path: 'sla/', label: (t) => t.configTopics.sla, synonyms: (t) => t.synonyms.configTopics.sla },
   {

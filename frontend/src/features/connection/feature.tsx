@@ -33,10 +33,11 @@ const mailboxes: KindConfig = {
     'tenant',
     'client_id',
     'team',
+    'restrict_tickets_to',
     'language',
   ],
   initial: { sign_in: 'password' },
-  alwaysShownFields: ['paused'],
+  alwaysShownFields: ['restrict_tickets_to', 'paused'],
   topSections: [ConnectionStatus, SecretInput, MessageLog],
   list,
 };
@@ -79,7 +80,7 @@ const webhooks: KindConfig = {
   ...standardRoutes('/connections/webhooks'),
   formFields: ['title', 'url', 'hook_kinds'],
   initial: { hook_kinds: ['incident', 'request'] },
-  alwaysShownFields: ['paused'],
+  alwaysShownFields: ['hook_teams', 'paused'],
   topSections: [ConnectionStatus, GeneratedSecret, MessageLog],
   list,
 };
