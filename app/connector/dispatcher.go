@@ -70,7 +70,7 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, connecti
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: connections}
+	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: connections, drafted: map[record.ID]bool{}}
 	for i := range commits {
 		batch.addCommit(&commits[i])
 	}
@@ -96,6 +96,7 @@ type deliveryBatch struct {
 	records          *desk.RecordCache
 	outgoing         []*record.State
 	drafts           []record.Draft
+	drafted          map[record.ID]bool // the deliveries in drafts
 	hasRelevantEdits bool
 	err              error
 }
@@ -105,8 +106,16 @@ type deliveryBatch struct {
 func (b *deliveryBatch) addCommit(commit *store.Commit) {
 	var outcome record.Outcome
 	edit, err := record.Open(commit.Sealed)
-	if commit.Redacted || err != nil || integrationservice.IsSilent(edit) ||
-		record.DecodeOutcome(commit.Outcome, &outcome) != nil {
+	if commit.Redacted || err != nil {
+		return
+	}
+	if edit.IsTransfer() {
+		b.addOvertakenMail(edit.Mutations[0].Record, commit.Time)
+	}
+	if delivery, isDelivered := record.DeliveryIn(edit.Mutations); isDelivered {
+		edit = delivery.AsOriginal(edit) // notices name the edit of its author
+	}
+	if integrationservice.IsSilent(edit) || record.DecodeOutcome(commit.Outcome, &outcome) != nil {
 		return
 	}
 	b.hasRelevantEdits = true
@@ -130,6 +139,22 @@ func (b *deliveryBatch) addCommit(commit *store.Commit) {
 		b.addMailDeliveries(state, edit.ID, connections)
 		b.addChatDeliveries(state, edit)
 		b.addStatusDeliveries(state, edit.ID, commit.Time, connections)
+	}
+}
+
+// overtakenMax is how long before a record's transfer to another space its edits may still lack their mail.
+const overtakenMax = 5 * time.Minute
+
+// addOvertakenMail adds the missing mail for the last edits of a record that changed its space at a time. The transfer erases those edits
+// from the log, possibly before they were read, as when a rule restricts a new ticket.
+func (b *deliveryBatch) addOvertakenMail(id record.ID, transferred clock.Stamp) {
+	state, mailboxes := b.records.Get(id), integrationservice.OutgoingMailboxes(b.records)
+	if state == nil || len(mailboxes) == 0 || b.desk.Kinds().Has(state.Kind, trait.Internal) {
+		return
+	}
+	since := clock.Later(transferred.Time().Add(-overtakenMax), mailboxes[0].Created.At.Time().Add(-time.Millisecond))
+	for _, edit := range integrationservice.EditsSince(b.desk, id, since) {
+		b.addMailDeliveries(state, edit, mailboxes)
 	}
 }
 
@@ -182,7 +207,7 @@ func (b *deliveryBatch) mailboxFor(about *record.State, connections []*record.St
 // survey that via does not send. For a mail, to is the recipient and payload the notice's key. Otherwise to is zero, and payload is a
 // webhook's JSON body or a chat post's template.
 func (b *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, payload string) {
-	if via == nil || b.records.Get(id) != nil ||
+	if via == nil || b.records.Get(id) != nil || b.drafted[id] ||
 		notification.OccasionOfKey(payload) == notification.Survey && via.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
@@ -195,6 +220,6 @@ func (b *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, 
 		},
 	})
 	if b.err = cmp.Or(b.err, err); err == nil {
-		b.drafts = append(b.drafts, draft)
+		b.drafts, b.drafted[id] = append(b.drafts, draft), true
 	}
 }

@@ -74,7 +74,6 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 		}
 		request.Only = append(request.Only, targets...)
 	}
-	request.Only = v.withoutHidden(table, request.Only)
 	for _, phase := range phases {
 		request.Filters[query.FacetPhase] = append(request.Filters[query.FacetPhase], string(phase))
 	}
@@ -88,21 +87,6 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 		}
 	}
 	return lines, offset+pageSize < page.Total, nil
-}
-
-// withoutHidden removes from tickets, in place, the restricted ones that the visitor does not follow, so that no page counts them.
-func (v *visit) withoutHidden(table *query.Table, tickets []record.ID) []record.ID {
-	teams := slices.DeleteFunc(table.Keys(record.FieldRestrictedTo), func(key string) bool { return key == query.None })
-	if len(teams) == 0 {
-		return tickets
-	}
-	restricted := map[record.ID]bool{}
-	for _, id := range table.Matching(map[string][]string{record.FieldRestrictedTo: teams}) {
-		restricted[id] = true
-	}
-	return slices.DeleteFunc(tickets, func(id record.ID) bool {
-		return restricted[id] && (v.records.Get(id) == nil || !v.follows(v.records.Get(id)))
-	})
 }
 
 // homePage shows the visitor's pending approvals and their newest unclosed tickets, up to pageSize. Members also see the current outages.

@@ -14,9 +14,6 @@ import (
 	"holdfast/backend/engine/sitemove"
 )
 
-// confidentialWord is planted in restricted records.
-const confidentialWord = "Zanzibar"
-
 // siteWithHR returns a site whose user is the only member of the team HR, and the team's id.
 func siteWithHR(t *testing.T) (p *apptest.App, hr string) {
 	t.Helper()
@@ -70,10 +67,11 @@ func TestFormsAndCategoriesRestrictTheirTickets(t *testing.T) {
 func TestRestrictingAKindRestrictsItsExistingRecords(t *testing.T) {
 	p, hr := siteWithHR(t)
 	existing, archived := p.Create(t, "licence", apptest.Fields{"title": "Office"}), p.Create(t, "licence", apptest.Fields{"title": "Old"})
+	risk := p.Create(t, "risk", apptest.Fields{"title": "Fraud"})
 	p.CommitMutations(t, uuid.MustParse(archived), record.Mutation{Op: record.OpArchive})
-	p.PublishFile(t, config.FileRestrictions, "kinds:\n  - {kind: licence, team: HR}\n")
+	p.PublishFile(t, config.FileRestrictions, "kinds:\n  - {kind: licence, team: HR}\n  - {kind: risk, team: HR}\n")
 	p.RunJobs(t, "restricted-kinds")
-	for _, id := range []string{existing, archived, p.Create(t, "licence", apptest.Fields{"title": "New"})} {
+	for _, id := range []string{existing, archived, risk, p.Create(t, "risk", apptest.Fields{"title": "New"})} {
 		waitForTeamSpace(t, p, id, hr)
 	}
 	p.AssertRefused(t, "/records/"+existing+"/changes", setRestriction(nil), "restricts all records of this type")
@@ -174,7 +172,7 @@ func TestContentIsNotCopiedOutOfARestrictedRecord(t *testing.T) {
 	apptest.AssertContains(t, attention, open)
 	apptest.AssertOmits(t, attention, confidentialWord)
 
-	change := p.Create(t, "change", apptest.Fields{"title": confidentialWord, "restricted_to": hr})
+	change := p.Create(t, "change", apptest.Fields{"title": confidentialWord, "type": "normal", "restricted_to": hr})
 	minute := apptest.Fields{"change": change, "text": "Agreed"}
 	p.AssertRefused(t, "/meetings/"+p.Create(t, "meeting", apptest.Fields{"title": "CAB"})+"/minutes", minute, "the minutes are not")
 	closed := p.Create(t, "meeting", apptest.Fields{"title": "CAB", "restricted_to": hr})

@@ -89,6 +89,9 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 				i18n.T("asset.someNotFound", "One of these assets was not found. It may belong to a site that this device does not sync."),
 			)
 		}
+		if state, err := v.Store.View(id); err != nil || state == nil || state.RestrictedTo() != (record.ID{}) {
+			row.Title = cmp.Or(row.Number, row.Provisional) // everybody can read the receipt
+		}
 		names = append(names, row.Title)
 		intents = append(intents, desk.Intent{Record: id, Mutations: handOverMutations(v, in, person.ID)})
 		handed = append(handed, record.Ref(id))

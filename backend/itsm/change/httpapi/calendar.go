@@ -65,12 +65,14 @@ func (s routes) registerChangeCalendar(router huma.API) {
 	)
 }
 
-// changeCalendar returns an iCalendar feed of the changes, maintenance windows and blackouts from feedDaysBack to feedDaysAhead.
+// changeCalendar returns an iCalendar feed of the changes, maintenance windows and blackouts from feedDaysBack to feedDaysAhead. It
+// leaves out restricted changes, because the feed ends up in other calendars.
 func (s routes) changeCalendar(ctx context.Context, _ *api.None) (*huma.StreamResponse, error) {
 	v, err := s.Services(ctx, "api.changeCalendar")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
+	v = v.WithoutRestricted()
 	today := v.Now().Truncate(24 * time.Hour)
 	from, to := today.AddDate(0, 0, -feedDaysBack), today.AddDate(0, 0, feedDaysAhead)
 	var events []icalendar.Event

@@ -123,6 +123,7 @@ func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.
 func renderPack(
 	ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer,
 ) (emergencypack.Files, error) {
+	r = r.WithoutRestricted().NewReadContext() // whoever finds the pack can read it
 	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), settings.Site, localizer)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err

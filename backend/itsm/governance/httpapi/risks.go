@@ -125,6 +125,7 @@ const minRecurrences = 3
 // riskProposals suggests risks for services with repeated outages, failing controls and unreliable suppliers. Nothing is saved.
 func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (reportingapi.Proposals, error) {
 	p := reportingapi.NewProposer(r, localizer, governance.KindRisk)
+	r = p.ReadContext
 	proposeOutageRisks(p)
 	for _, state := range r.Cache.Find(governance.KindControl, nil) {
 		control := evaluateControl(ctx, r, state, localizer)

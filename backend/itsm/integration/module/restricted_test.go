@@ -14,6 +14,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/app/remote/channels/channelstest"
+	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
@@ -85,15 +86,15 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 	for _, sender := range []string{"carl@k.example", "otto@northlake.example"} {
 		o.Receive(t, integrationtest.Message(sender, "Subject: About INC-LYO-00001", "What is this?"))
 	}
-	if tickets := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: INC-LYO-00001", "Thank you")); len(tickets) != 3 {
+	if tickets := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: INC-LYO-00001", "More details")); len(tickets) != 3 {
 		t.Errorf("want a new ticket for each outsider who quotes the number, and none for the requester, got %d", len(tickets)-1)
 	}
 	mails = o.Sent(t, 5)
-	apptest.AssertOmits(t, mailsTo(mails, "carl@k.example")+mailsTo(mails, "otto@northlake.example"), marker, "Thank you")
+	apptest.AssertOmits(t, mailsTo(mails, "carl@k.example")+mailsTo(mails, "otto@northlake.example"), marker, "More details")
 
 	signIn := portalLogin(t, o)
 	requester, colleague, page := signIn("eva@k.example"), signIn("carl@k.example"), "records/"+id
-	seen := requester.open(page, "text=Any+news", marker+" complaint", marker+" answer", marker+".txt", "Thank you", "Any news")
+	seen := requester.open(page, "text=Any+news", marker+" complaint", marker+" answer", marker+".txt", "More details", "Any news")
 	apptest.AssertOmits(t, seen, "internal", "What is this?")
 	apptest.AssertOmits(t, requester.open("tickets", "", marker), "About INC")
 	apptest.AssertOmits(t, colleague.open("tickets", "", "About INC")+colleague.open("", "")+colleague.open("status", ""), marker)
@@ -133,6 +134,25 @@ func TestARestrictingMailboxKeepsMailOffOtherTickets(t *testing.T) {
 		if state.Space.Team().String() != hr {
 			t.Errorf("the %s is in the space %s", state.Kind, state.Space)
 		}
+	}
+}
+
+func TestTheRequesterGetsAReceiptHoweverTheTicketIsRestricted(t *testing.T) {
+	apptest.Parallel(t)
+	server, node := remotetest.StartSMTP(t), apptest.New(t, apptest.Joinable())
+	outsider := node.AddDesktop(t, "Otto")
+	integrationtest.Connect(t, node, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": server.Address})
+	hr, eva := addHR(t, node), node.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example"})
+	node.PublishFile(t, "automation/hr.yaml", "label: HR\nwhen: [created]\nthen:\n  fields: {restricted_to: HR}\n")
+	node.Settle(t)
+	outsider.CatchUpWith(t, node)
+	outsider.CreateIncident(t, apptest.Fields{"title": marker + " sealed", "caller": eva, "restricted_to": hr})
+	byRule := node.CreateIncident(t, apptest.Fields{"title": marker + " by rule", "caller": eva})
+	site := &integrationtest.MailSite{App: node, SMTP: server}
+	waittest.True(t, "the rule", func() bool { return node.Record(t, byRule).Space.IsRestricted() })
+	mails := site.Sent(t, 2)
+	if apptest.AssertContains(t, mailsTo(mails, "eva@k.example"), marker+" sealed", marker+" by rule"); len(mails) != 2 {
+		t.Errorf("want two receipts, got %d", len(mails))
 	}
 }
 

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -13,12 +14,26 @@ import (
 )
 
 // silentActions are the actions that trigger no notifications.
-var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert, desk.ActionAdvance}
+var silentActions = []string{
+	desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert, desk.ActionAdvance, record.ActionReserve,
+	record.ActionTransfer, record.ActionSeal,
+}
 
-// IsSilent reports whether an edit triggers neither emails nor webhook calls: its action is among silentActions, such as an import, or it
-// only writes the alert log.
+// IsSilent reports whether an edit triggers neither emails nor webhook calls: its action is among silentActions, such as an import, it
+// clears what a restricted record has left behind, or it only writes the alert log.
 func IsSilent(edit *record.Edit) bool {
-	return slices.Contains(silentActions, edit.Action) || desk.OnlyLogsAlerts(edit)
+	return slices.Contains(silentActions, edit.Action) || edit.IsVacating() || desk.OnlyLogsAlerts(edit)
+}
+
+// EditsSince returns the edits of a record that were made after a time and are not silent. It returns none if the history cannot be read.
+func EditsSince(d *desk.Desk, id record.ID, since time.Time) (edits []record.EditID) {
+	rows, _ := d.History(id)
+	for _, row := range rows {
+		if row.At.Time().After(since) && !slices.Contains(silentActions, row.Action) && !slices.Contains(edits, row.Edit) {
+			edits = append(edits, row.Edit)
+		}
+	}
+	return edits
 }
 
 // IsSubscribed reports whether a webhook wants events for a kind. A webhook that lists no kinds gets those of tickets.

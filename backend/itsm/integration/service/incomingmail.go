@@ -66,9 +66,11 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID),
 		connection.FieldSender:    record.Text(a.From.Email),
 		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome),
-		connection.FieldNoReceipt: record.Flag(a.NoReceipt), record.FieldRestrictedTo: record.Ref(drafts[0].Space.Team()),
+		connection.FieldNoReceipt: record.Flag(a.NoReceipt),
 	}}
-	if outcome != connection.SetAside {
+	if outcome == connection.SetAside { // any other mail follows the restriction of its ticket
+		mailRecord.Fields[record.FieldRestrictedTo] = record.Ref(drafts[0].Space.Team())
+	} else {
 		mailRecord.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
 	}
 	if !a.Invitation.From.IsZero() {

@@ -40,7 +40,7 @@ func (r *mailRouter) findThread() thread {
 	var nearest thread
 	for _, reference := range r.References {
 		found := r.threadByMessageID(reference)
-		if found.about == nil || found.about.Space == record.Organisation || !r.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
+		if found.about == nil || found.about.Space.Site() == "" || !r.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
 			continue
 		}
 		if nearest.about == nil {

@@ -63,8 +63,9 @@ type Proposer struct {
 }
 
 // NewProposer starts an empty list of suggested records, such as improvements or risks. Their ids derive from scope, the year and their
-// key, so an accepted one is not suggested again that year.
+// key, so an accepted one is not suggested again that year. It reads no restricted records, because a suggestion quotes its source.
 func NewProposer(r *api.ReadContext, localizer api.Localizer, scope string) *Proposer {
+	r = r.WithoutRestricted().NewReadContext()
 	return &Proposer{ReadContext: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }
 

@@ -58,7 +58,7 @@ func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput
 // RenderScheduledReport renders a saved report as of now, as a mail attachment. If its schedule was set on a desktop, it covers only that
 // desktop's sites and the report's own site, so that it reveals nothing that the desktop could not see. Otherwise it covers all sites.
 func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
-	r := v.NewReadContext()
+	r := v.WithoutRestricted().NewReadContext() // the file is stored on the report, and mailed to its watchers
 	if device := r.Cache.Get(
 		identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device),
 	); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {

@@ -70,9 +70,6 @@ func systemActions() map[string]desk.SystemAction {
 		desk.ActionCopyEntries: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || desk.HasAllEntries(c.State, c.Edit.Mutations), nil // no record: its arrival was refused
 		}},
-		actionRestrictFormer: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
-			return c.State == nil || c.State.RestrictedTo() == c.Edit.Mutations[0].Value.AsRef(), nil
-		}},
 		desk.ActionForward: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isForwardingObsolete(c.Reader, c.State) }},
 	}
 }

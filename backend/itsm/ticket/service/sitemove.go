@@ -45,10 +45,6 @@ func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	return here == nil, err
 }
 
-// actionRestrictFormer is the action of the system edit that restricts a moved ticket's record at its former site, after the ticket has been
-// restricted at the new one.
-const actionRestrictFormer = "restrict_former"
-
 // MoveTicket saves the edit that marks a ticket as moved to another site, and returns the ticket at its old site. The leader decides
 // whether the move is allowed, because it knows which sites the device serves, and then creates the ticket at the new site.
 func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, site string) (*record.State, error) {
@@ -151,10 +147,6 @@ func moveEditsFor(
 		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionForward, []record.Mutation{{
 			Op: record.OpSet, Record: old.ID, Field: sitemove.FieldMovedAs, Value: now, Seen: old.SeenIn(sitemove.FieldMovedAs),
 		}}))
-	}
-	if team := here.RestrictedTo(); team != (record.ID{}) && team != old.RestrictedTo() {
-		restriction := old.SetMutation(record.FieldRestrictedTo, record.Ref(team))
-		drafts = append(drafts, desk.SystemDraft(old.Space, actionRestrictFormer, []record.Mutation{restriction}))
 	}
 	childEdits, err := moveChildren(d, r, old, here, recent)
 	return append(drafts, childEdits...), err
@@ -338,9 +330,9 @@ func describeValue(
 		return value.AsRef().String(), false, nil
 	}
 	if !desk.KeepsRestriction(state, old) {
-		return cmp.Or(state.Text(trait.FieldNumber), state.ID.String()), true, nil
+		return cmp.Or(state.Text(trait.FieldNumber), state.ID.String()), state.Space.Site() != "", nil
 	}
-	return cmp.Or(state.Shown(kind.Title).AsText(), state.ID.String()), state.Space != record.Organisation, nil
+	return cmp.Or(state.Shown(kind.Title).AsText(), state.ID.String()), state.Space.Site() != "", nil
 }
 
 // formatValue returns a value other than a reference as text in the organisation's language, or "" if it is empty.
