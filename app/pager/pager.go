@@ -182,7 +182,14 @@ func (r *round) isSender(id record.ID) bool {
 func (r *round) canSend(device, ticket *record.State) bool {
 	return device.ID == r.device || slices.Contains(r.contact.Connected, device.ID) &&
 		(device.Text(identity.FieldRole) == identity.RoleNode || ticket.Space == record.Organisation ||
-			slices.Contains(identity.SitesOf(device), ticket.Space.Site()))
+			slices.Contains(identity.SitesOf(device), ticket.Space.Site()) && r.mayHold(device, ticket))
+}
+
+// mayHold reports whether everybody who works on a desktop may read a ticket, so that it is synced there.
+func (r *round) mayHold(device, ticket *record.State) bool {
+	return !slices.ContainsFunc(identity.PeopleOf(device), func(person record.ID) bool {
+		return !identity.MayRead(r.committed.Reader(), person, ticket)
+	})
 }
 
 // isAvailable reports whether some device can send about a ticket through the channel with the id: the leader, or else this device or a

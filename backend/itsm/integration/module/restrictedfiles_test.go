@@ -17,7 +17,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	hr, start, drive := addHR(t, o.App), o.Clock.Now().Add(time.Hour), t.TempDir()
 	for title, team := range map[string]any{marker: hr, "Ordinary": nil} {
 		o.Create(t, "asset", apptest.Fields{"name": title, "class": "network_device", "restricted_to": team})
-		o.Create(t, "change", apptest.Fields{"title": title, "starts_at": start, "ends_at": start.Add(time.Hour), "restricted_to": team})
+		o.Create(t, "change", apptest.Fields{"title": title, "start": start, "end": start.Add(time.Hour), "restricted_to": team})
 		id := o.CreateIncident(t, apptest.Fields{"title": title, "category": title, "restricted_to": team})
 		o.Comment(t, id, "notes", title)
 		o.Attach(t, id, title+".txt", "text/plain", []byte(title))
@@ -31,7 +31,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	}
 	files := []string{string(written), o.Body(t, "/continuity/pack/page"), o.Body(t, changeapi.ChangeCalendarPath)}
 	o.Create(t, "report", apptest.Fields{
-		"title": "Monthly", "report_schedule": "last_month", "figure": "created", "figure_by": "category", "figure_period": "this_year",
+		"title": "Monthly", "report_schedule": "last_month", "figure": "created", "figure_by": "category", "figure_period": "30d",
 		"report_format": "csv", "watchers": []string{addAgent(t, o.App, "otto")},
 	})
 	mails := o.Sent(t, 1)

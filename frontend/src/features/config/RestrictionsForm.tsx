@@ -20,13 +20,18 @@ interface RestrictionsFormProps {
 export function RestrictionsForm({ value, change }: RestrictionsFormProps) {
   const t = useText();
   const kinds = (useQuery(queries.kinds()).data ?? [])
-    .filter(({ traits, fields }) => traits.includes('confidential') && fields.some(({ name }) => name === restrictionField))
+    .filter(
+      ({ traits, fields }) => traits.includes('confidential') && fields.some(({ name }) => name === restrictionField),
+    )
     .map(({ name, many }) => ({ value: name, label: t.term(many) }));
   const forms = (useQuery(queries.config()).data?.files ?? []).flatMap(({ path, label }) => {
     const key = /^forms\/([^/]+)\.yaml$/.exec(path)?.[1];
     return key === undefined ? [] : [{ value: key, label: t.term(label ?? key) }];
   });
-  const categories = choicesOf(useMeta(), 'incident', 'category').map(({ key, label }) => ({ value: key, label: t.term(label) }));
+  const categories = choicesOf(useMeta(), 'incident', 'category').map(({ key, label }) => ({
+    value: key,
+    label: t.term(label),
+  }));
   return (
     <>
       <Defaults list="kinds" subject="kind" options={kinds} value={value} change={change} />

@@ -700,6 +700,7 @@ export interface Messages {
     chatRules: string;
     exports: string;
     signIn: string;
+    restrictions: string;
   };
   connections: {
     runNow: string;
@@ -957,6 +958,25 @@ export interface Messages {
     find: string;
     more: (values: { count: number }) => string;
     number: string;
+  };
+  defaultRestrictions: {
+    kinds: {
+      title: string;
+      hint: string;
+      add: string;
+    };
+    forms: {
+      title: string;
+      hint: string;
+      add: string;
+    };
+    categories: {
+      title: string;
+      hint: string;
+      add: string;
+    };
+    teamFor: (values: { name: string }) => string;
+    chooseTeam: string;
   };
   devicePeople: {
     add: string;
@@ -3906,6 +3926,7 @@ export interface Messages {
       chatRules: string;
       exports: string;
       signIn: string;
+      restrictions: string;
     };
   };
   tasks: {
