@@ -1,0 +1,36 @@
+import { Configuration } from '../pages/configuration';
+import { accessibilityViolations } from '../support/accessibility';
+import { expect, journey } from '../support/world';
+
+journey('an administrator restricts a record type, a form and a category without YAML', async ({ world }) => {
+  const { device, frame, page } = await world.site('A', { starter: true });
+  const { person } = await device.call<{ person: { id: string } }>('GET', '/me');
+  await device.call('POST', '/records/team', { fields: { title: 'HR', members: [person.id] } });
+  const configuration = new Configuration(page);
+  const text = configuration.text('restrictions/defaults.yaml');
+  const choose = async (label: string, option: string) => {
+    await page.getByRole('combobox', { name: label }).click();
+    await page.getByRole('option', { name: option, exact: true }).click();
+  };
+  await frame.goTo('Configuration');
+  await page.getByRole('link', { name: 'Default restrictions' }).click();
+  await choose('Add record type', 'Budgets');
+  await choose('Team for Budgets', 'HR');
+  await expect(text).toHaveValue(/kind: budget/);
+  await page.getByRole('button', { name: 'Remove Budgets' }).click();
+  await expect(text).not.toHaveValue(/budget/);
+  await choose('Add record type', 'Data breaches');
+  await choose('Team for Data breaches', 'HR');
+  await choose('Add request form', 'Request a laptop');
+  await choose('Team for Request a laptop', 'HR');
+  await choose('Add category', 'Security');
+  await choose('Team for Security', 'HR');
+  await expect(text).toHaveValue(/kind: data_breach[^]*form: laptop[^]*category: security/);
+  expect(await accessibilityViolations(page, true)).toEqual([]);
+  await configuration.save();
+  await configuration.review();
+  await configuration.publish('Restrict to HR');
+  await expect
+    .poll(() => device.call('GET', '/restriction?kind=incident&category=security'))
+    .toMatchObject({ default: { title: 'HR' } });
+});
