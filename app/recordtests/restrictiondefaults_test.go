@@ -51,7 +51,9 @@ func TestFormsAndCategoriesRestrictTheirTickets(t *testing.T) {
 	if team := p.Record(t, later).RestrictedTo(); team != (record.ID{}) {
 		t.Errorf("a ticket of another category is restricted to %s", team)
 	}
-	choose := func(category string) apptest.Fields { return apptest.Fields{"op": "set", "field": "category", "value": category} }
+	choose := func(category string) apptest.Fields {
+		return apptest.Fields{"op": "set", "field": "category", "value": category}
+	}
 	p.AssertRefused(t, "/records/"+later+"/changes", apptest.EditBody(choose("web")), "must be restricted to the team “Nobody”")
 	p.AssertRefused(t, "/records/incident",
 		apptest.CreateBody("title", "X", "caller_name", "Eva", "channel", "phone", "category", "web"), "the team “Nobody”")
@@ -66,7 +68,8 @@ func TestFormsAndCategoriesRestrictTheirTickets(t *testing.T) {
 
 func TestRestrictingAKindRestrictsItsExistingRecords(t *testing.T) {
 	p, hr := siteWithHR(t)
-	existing, archived := p.Create(t, "licence", apptest.Fields{"title": "Office"}), p.Create(t, "licence", apptest.Fields{"title": "Old"})
+	licence := apptest.Fields{"title": "Office", "program": "Office", "seats": 5}
+	existing, archived := p.Create(t, "licence", licence), p.Create(t, "licence", licence)
 	risk := p.Create(t, "risk", apptest.Fields{"title": "Fraud"})
 	p.CommitMutations(t, uuid.MustParse(archived), record.Mutation{Op: record.OpArchive})
 	p.PublishFile(t, config.FileRestrictions, "kinds:\n  - {kind: licence, team: HR}\n  - {kind: risk, team: HR}\n")
@@ -148,8 +151,10 @@ func TestAnApprovalThatWaitsForOutsidersIsReportedAndNotBypassed(t *testing.T) {
 
 func TestContentIsNotCopiedOutOfARestrictedRecord(t *testing.T) {
 	p, hr := siteWithHR(t)
-	secret := apptest.Fields{"title": confidentialWord, "restricted_to": hr, "impact": "1", "urgency": "1"}
-	parent, child, open := p.CreateIncident(t, secret), p.CreateIncident(t, secret), p.CreateIncident(t, apptest.Fields{})
+	fields := apptest.Fields{"service": p.CreateLiveService(t, "Payroll"), "impact": "1", "urgency": "1"}
+	open := p.CreateIncident(t, fields)
+	fields["title"], fields["restricted_to"] = confidentialWord, hr
+	parent, child := p.CreateIncident(t, fields), p.CreateIncident(t, fields)
 	for _, pair := range [][2]string{{parent, open}, {open, parent}} {
 		merge := apptest.EditBody(apptest.Fields{"op": "set", "field": "merged_into", "value": pair[1]})
 		p.AssertRefused(t, "/records/"+pair[0]+"/changes", merge, "not restricted to the same team")

@@ -74,6 +74,9 @@ func (d *Desk) OutsiderEdits() (drafts []record.Draft, err error) {
 	}
 	wanted := map[string][]string{record.FieldRestrictedTo: teams, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
 	for _, kind := range d.Kinds().Having(trait.Assignable) {
+		if !d.Restrictions().isRestrictable(kind) || !d.Kinds().Has(kind, trait.HasWorkflow) {
+			continue // its list lacks the filters
+		}
 		for _, state := range records.Find(kind, wanted) {
 			drafts = append(drafts, d.unassignOutsider(d.store, state)...)
 		}

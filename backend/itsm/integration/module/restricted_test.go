@@ -66,7 +66,9 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 	if o.WaitCommitted(t); state.Space.Team().String() != hr {
 		t.Fatalf("the mailbox's ticket is in the space %s", state.Space)
 	}
-	mention := func(person string) apptest.Fields { return apptest.Fields{"op": "add", "field": "mentioned", "value": person} }
+	mention := func(person string) apptest.Fields {
+		return apptest.Fields{"op": "add", "field": "mentioned", "value": person}
+	}
 	for _, person := range []string{otto, carl} {
 		o.Edit(t, id, apptest.Fields{"op": "add", "field": "watchers", "value": person})
 	}

@@ -17,7 +17,9 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	hr, start, drive := addHR(t, o.App), o.Clock.Now().Add(time.Hour), t.TempDir()
 	for title, team := range map[string]any{marker: hr, "Ordinary": nil} {
 		o.Create(t, "asset", apptest.Fields{"name": title, "class": "network_device", "restricted_to": team})
-		o.Create(t, "change", apptest.Fields{"title": title, "start": start, "end": start.Add(time.Hour), "restricted_to": team})
+		o.Create(t, "change", apptest.Fields{
+			"title": title, "type": "normal", "start": start, "end": start.Add(time.Hour), "restricted_to": team,
+		})
 		id := o.CreateIncident(t, apptest.Fields{"title": title, "category": title, "restricted_to": team})
 		o.Comment(t, id, "notes", title)
 		o.Attach(t, id, title+".txt", "text/plain", []byte(title))
