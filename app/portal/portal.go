@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"holdfast/app/connector"
+	"holdfast/app/signin"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/connection"
@@ -22,8 +23,8 @@ type Config struct {
 
 type portal struct {
 	Config
-	links   signInLinks
-	limiter rateLimiter
+	links   signin.Tokens[string] // the addresses of the links that were mailed and not used yet
+	limiter signin.Limiter
 }
 
 const (
@@ -94,7 +95,7 @@ func (p *portal) pageHandler(level access, handle func(*visit) error) http.Handl
 		}
 		switch {
 		case level != anybody && v.person == nil:
-			v.setSignedCookie(returnCookie, strings.NewReplacer("/vote", "", "/survey", "", "/feed", "").Replace(r.URL.Path), linkLifetime)
+			v.setSignedCookie(returnCookie, strings.NewReplacer("/vote", "", "/survey", "", "/feed", "").Replace(r.URL.Path), signin.Window)
 			err = v.redirect("sign-in")
 		case level == members && !v.IsMember():
 			err = errPageNotFound

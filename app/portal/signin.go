@@ -2,8 +2,10 @@ package portal
 
 import (
 	"cmp"
+	"net"
 	"strings"
 
+	"holdfast/app/signin"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -47,6 +49,15 @@ func (v *visit) rejectSignIn(reason i18n.Text) error {
 	return v.signInPage()
 }
 
+// allowSignInAttempt counts a sign-in attempt and reports whether it is within the rate limits. If not, it sets v.ErrorMessage.
+func (v *visit) allowSignInAttempt(name string) bool {
+	ip, _, _ := net.SplitHostPort(v.r.RemoteAddr)
+	if !v.portal.limiter.AllowAttempt(ip, name, v.services.Now()) {
+		v.ErrorMessage = signin.TooManyAttempts
+	}
+	return v.ErrorMessage.IsZero()
+}
+
 // requestSignInLink mails a sign-in link, subject to the rate limits, if the address is an active person's or a new one in the
 // organisation's domains. Other addresses get no mail but the same response, which therefore does not reveal who is known.
 func (v *visit) requestSignInLink() error {
@@ -74,7 +85,7 @@ func (v *visit) sendLink(address string) error {
 		"portal.signInMail",
 		"Use the link below to sign in. It is valid for 15 minutes and can be used once. If you did not request it, you can ignore this email.",
 	)) +
-		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.issue(address, v.services.Now()) + ">"
+		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.Issue(address, v.services.Now()) + ">"
 	if err := v.node.SendNow(
 		v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Localize(i18n.T("portal.signInSubject", "Your sign-in link")), text,
 	); err != nil {
@@ -104,7 +115,7 @@ func (v *visit) linkPage() error {
 // signInByLink consumes a mailed link and starts a session for its address. If the link confirms an OIDC sign-in from this browser, it
 // also ties that account to the person.
 func (v *visit) signInByLink() error {
-	address, valid := v.portal.links.redeem(v.r.PathValue("token"), v.services.Now())
+	address, valid := v.portal.links.Redeem(v.r.PathValue("token"), v.services.Now())
 	if !valid {
 		return v.rejectSignIn(i18n.T("portal.linkExpired", "This link has expired or has already been used. Please request a new one."))
 	}
@@ -122,17 +133,12 @@ func (v *visit) signInByDirectory() error {
 	if !connection.IsActive(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
 		return v.signInPage()
 	}
-	directory, err := v.node.OpenDirectory(v.r.Context(), v.directory())
-	if err != nil {
-		return internalError(err)
-	}
-	defer directory.Close()
-	entry, err := directory.SignIn(v.FormValue("login"), v.r.PostForm.Get("password"), v.services.Now())
+	entry, err := signin.CheckPassword(v.r.Context(), v.node, v.directory(), v.FormValue("login"), v.r.PostForm.Get("password"))
 	if err != nil {
 		return internalError(err)
 	}
 	if entry == nil {
-		return v.rejectSignIn(i18n.T("portal.wrongPassword", "The user name or password is incorrect."))
+		return v.rejectSignIn(signin.WrongPassword)
 	}
 	user := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
 	return v.startSession(user, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))

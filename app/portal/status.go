@@ -100,7 +100,7 @@ func (v statusVisit) resetFeed() error {
 // saveOwnSubscription saves mutations of the visitor's own record and redirects to the status page. It counts against their rate limit, and
 // fails with fault.Invalid beyond it.
 func (v statusVisit) saveOwnSubscription(person *record.State, mutations []record.Mutation) error {
-	if !v.portal.limiter.allow(person.ID.String(), messagesMax, v.services.Now()) {
+	if !v.portal.limiter.Allow(person.ID.String(), messagesMax, v.services.Now()) {
 		return fault.New(fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."))
 	}
 	if err := v.savePerson(person, mutations); err != nil {

@@ -26,7 +26,7 @@ const (
 	// commitWait is how long a visitor waits for a ticket number. If the Raft cluster is unreachable, they get a provisional one.
 	commitWait    = 2 * time.Second
 	filesMax      = 20
-	messagesMax   = 60 // per visitor within linkLifetime
+	messagesMax   = 60 // per visitor within signin.Window
 	titleRunesMax = 200
 )
 
@@ -57,7 +57,7 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 			i18n.T("portal.tooManyFiles", "You can attach up to 20 files at a time. Please go back and remove some files."),
 		)
 	}
-	if !v.portal.limiter.allow(v.person.ID.String(), messagesMax, v.services.Now()) {
+	if !v.portal.limiter.Allow(v.person.ID.String(), messagesMax, v.services.Now()) {
 		return nil, fault.New(
 			fault.Invalid, "portal", i18n.T("portal.tooManyAttempts", "Too many attempts. Please try again in 15 minutes."),
 		)
