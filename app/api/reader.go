@@ -54,7 +54,11 @@ func (se *Services) forRequest(ctx context.Context, op string) (*Services, error
 	}
 	scope := principal.tokenScope()
 	if scope == nil {
-		return se.As(principal.Person), nil
+		own := se.As(principal.Person)
+		if records := own.Desk.Records(); principal.Channel == Browser { // the node's site says nothing about where the person works
+			own.Actor.Site = records.SiteOf(cmp.Or(records.Get(principal.Person), &record.State{}), se.Actor.Site)
+		}
+		return own, nil
 	}
 	member := record.ID{}
 	if scope.Restricted {

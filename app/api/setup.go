@@ -111,6 +111,7 @@ func (s deviceRoutes) getSetup(ctx context.Context, _ *None) (*Body[Setup], erro
 	}
 	if setup.Person = v.Ref(v.Actor.Person); principal.Channel != Local {
 		setup.DataFolder, setup.UnconfirmedSecrets = "", false
+		s.describeSite(&setup, v)
 	}
 	setup.UnconfirmedSecrets = setup.UnconfirmedSecrets && s.checkMaySeeSecrets(ctx) == nil
 	return Respond(setup, nil)
@@ -125,14 +126,19 @@ func (s deviceRoutes) currentSetup() (Setup, error) {
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
 		setup.Ready, setup.Person = true, v.Ref(v.Actor.Person)
-		setup.Site = &SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
-		if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
-			setup.Zone, setup.Site.Zone = zone.String(), zone.String()
-		}
+		s.describeSite(&setup, v)
 	}
 	secrets, err := s.program.UnconfirmedSecrets()
 	setup.UnconfirmedSecrets = !secrets.IsEmpty()
 	return setup, err
+}
+
+// describeSite sets the actor's site in setup, and its time zone, or else this computer's.
+func (s deviceRoutes) describeSite(setup *Setup, v *Services) {
+	setup.Zone, setup.Site = s.program.ComputerZone().String(), &SiteName{Code: v.Actor.Site, Name: v.SiteName(v.Actor.Site)}
+	if zone, set := v.Desk.SiteZone(v.Actor.Site); set {
+		setup.Zone, setup.Site.Zone = zone.String(), zone.String()
+	}
 }
 
 // getUnconfirmedSecrets responds with the recovery code and recovery key that nobody has confirmed writing down yet, if any.

@@ -16,6 +16,13 @@ import (
 const contentSecurityPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; " +
 	"font-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
+// SetPageHeaders sets the security headers of the interface's page and files.
+func SetPageHeaders(head http.Header) {
+	head.Set("Content-Security-Policy", contentSecurityPolicy)
+	head.Set("X-Content-Type-Options", "nosniff")
+	head.Set("Referrer-Policy", "no-referrer")
+}
+
 // Interface serves the API below api.Base and the interface's files elsewhere. A path that is not a file is a client-side route and
 // gets index.html.
 func Interface(operations http.Handler, files fs.FS) http.Handler {
@@ -26,9 +33,7 @@ func Interface(operations http.Handler, files fs.FS) http.Handler {
 			return
 		}
 		head := w.Header()
-		head.Set("Content-Security-Policy", contentSecurityPolicy)
-		head.Set("X-Content-Type-Options", "nosniff")
-		head.Set("Referrer-Policy", "no-referrer")
+		SetPageHeaders(head)
 		name := strings.TrimPrefix(path.Clean(r.URL.Path), "/")
 		if info, err := fs.Stat(files, name); name != "" && (err != nil || info.IsDir()) {
 			r = r.Clone(r.Context())

@@ -11,8 +11,10 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/app/portal"
 	"holdfast/app/program"
+	"holdfast/app/workspace"
 	"holdfast/backend/core/i18n"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
+	"holdfast/frontend"
 )
 
 // gatewayFlags configure how other programs reach a running Holdfast. Without them, none can.
@@ -71,7 +73,8 @@ func addAckFlags(locale i18n.Locale, c *cobra.Command, l *program.AckListener) {
 	)
 }
 
-// serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts, acknowledgement links and the portal.
+// serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts, acknowledgement links, the portal and
+// browser access.
 func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gateway, error) {
 	secret, err := p.GatewaySecret()
 	if err != nil {
@@ -84,6 +87,7 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	config.Portal = func(address string) http.Handler {
 		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
 	}
+	config.Workspace = workspace.New(workspace.Config{Node: p.Connector, Operations: p.Handler(), Files: frontend.Assets()})
 	for _, endpoint := range gatewayEndpoints {
 		config.Endpoints[endpoint.name] = endpoint.serve(p)
 	}

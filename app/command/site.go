@@ -413,6 +413,10 @@ func (e *environment) announceReady(info readyInfo, url, file string) error {
 				w, w.text(i18n.T("command.gatewayPortal", "Self-service portal, once it is set up under Integrations:")),
 				info.Gateway[gateway.PortalName],
 			)
+			fmt.Fprintln(
+				w, w.text(i18n.T("command.gatewaySignIn", "Browser access for agents, once it is set up under Integrations:")),
+				info.Gateway[gateway.SignInName],
+			)
 		}
 		w.println(i18n.T("command.pressToStop", "Press Ctrl+C to stop."))
 	})

@@ -44,7 +44,17 @@ type Config struct {
 	Acknowledgements http.Handler
 	// Portal, if set, creates the handler for the portal's address, which ends in connection.PortalPath.
 	Portal func(address string) http.Handler
-	Log    *slog.Logger
+	// Workspace, if set, is offered the requests for api.Base and "/", and those for paths that no other endpoint has.
+	Workspace Workspace
+	Log       *slog.Logger
+}
+
+// Workspace serves the full interface to people who sign in with a browser.
+type Workspace interface {
+	// Serve answers a request and returns true, or returns false without having written anything.
+	Serve(w http.ResponseWriter, r *http.Request) bool
+	// Close ends the event streams.
+	Close()
 }
 
 // Gateway is the HTTP server for other programs.
@@ -64,6 +74,10 @@ const (
 	connectionsMax = 256 // further ones wait, so that the node has file descriptors left for its own work
 )
 
+// StreamsMax is how many event streams a Workspace may hold open. The gateway accepts that many connections besides connectionsMax, so that
+// people who are signed in never use up those of other clients.
+const StreamsMax = 512
+
 // Serve starts the gateway. It fails with fault.Invalid for a bad certificate and with fault.Unavailable for an unusable address.
 func Serve(c Config) (*Gateway, error) {
 	listener, origin, err := listen(c)
@@ -82,6 +96,9 @@ func Serve(c Config) (*Gateway, error) {
 	g.server = &http.Server{
 		Handler: http.HandlerFunc(g.route), ReadHeaderTimeout: headerTimeout, IdleTimeout: headerTimeout, ReadTimeout: requestTimeout,
 		WriteTimeout: requestTimeout, MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
+	}
+	if c.Workspace != nil {
+		g.server.RegisterOnShutdown(c.Workspace.Close)
 	}
 	g.serving.Go(func() {
 		if err := g.server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -116,7 +133,7 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 			),
 		)
 	}
-	listener = netutil.LimitListener(listener, connectionsMax)
+	listener = netutil.LimitListener(listener, connectionsMax+StreamsMax)
 	host, _, _ := net.SplitHostPort(c.Address) // Listen has already accepted the address
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
 	if host == "" || net.ParseIP(host).IsUnspecified() {
@@ -147,6 +164,7 @@ const (
 	AlertsName           = "alerts"
 	ScriptsName          = "api"
 	PortalName           = "portal"
+	SignInName           = "sign-in"
 	AcknowledgementsName = "ack"
 )
 
@@ -159,26 +177,39 @@ func (g *Gateway) Addresses() map[string]string {
 	for _, endpoint := range g.public {
 		addresses[endpoint.name] = g.origin + endpoint.path
 	}
+	if g.config.Workspace != nil {
+		addresses[SignInName] = g.origin + connection.SignInPath
+	}
 	return addresses
 }
 
-// route passes a request to the public endpoint for its path, or to the named endpoint if the URL has its secret. Anything else gets
-// 404 and the connection is closed.
+// route passes a request to the public endpoint for its path, or to the named endpoint if the URL has its secret. The workspace
+// is asked first where it shares a path with scripts or the portal. Anything else gets 404 and the connection is closed.
 func (g *Gateway) route(w http.ResponseWriter, r *http.Request) {
 	for _, endpoint := range g.public {
 		if strings.HasPrefix(r.URL.Path+"/", endpoint.path) || endpoint.name == PortalName && r.URL.Path == "/" {
-			endpoint.handler.ServeHTTP(w, r)
+			if isShared := endpoint.name == ScriptsName || r.URL.Path == "/"; !isShared || !g.serveWorkspace(w, r) {
+				endpoint.handler.ServeHTTP(w, r)
+			}
 			return
 		}
 	}
 	key, name, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
 	endpoint := g.config.Endpoints[name]
+	if endpoint == nil && g.serveWorkspace(w, r) {
+		return
+	}
 	if endpoint == nil || !hmac.Equal([]byte(key), []byte(g.urlSecret(name))) {
 		w.Header().Set("Connection", "close")
 		http.Error(w, "Not found. Holdfast prints the gateway's URLs when it starts.", http.StatusNotFound)
 		return
 	}
 	endpoint.ServeHTTP(w, r)
+}
+
+// serveWorkspace offers a request to the workspace, and reports whether it has answered.
+func (g *Gateway) serveWorkspace(w http.ResponseWriter, r *http.Request) bool {
+	return g.config.Workspace != nil && g.config.Workspace.Serve(w, r)
 }
 
 // Close stops the gateway, giving requests in progress a few seconds to finish.

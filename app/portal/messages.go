@@ -23,6 +23,7 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.userName", "User name"),
 	i18n.T("portal.password", "Password"),
 	i18n.T("portal.signIn", "Sign in"),
+	i18n.T("portal.agentSignIn", "Sign in as an agent or approver"),
 	i18n.T("portal.withoutPassword", "Or sign in without a password:"),
 	i18n.T("portal.email", "Email address"),
 	i18n.T("portal.sendLink", "Send sign-in link"),

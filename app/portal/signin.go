@@ -37,8 +37,9 @@ func (v *visit) directory() *record.State {
 
 // signInPage shows the sign-in methods that are set up: mailed link, directory and OIDC.
 func (v *visit) signInPage() error {
-	methods := struct{ Mail, Directory, Provider bool }{
+	methods := struct{ Mail, Directory, Provider, Agents bool }{
 		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
+		integrationservice.ActiveBrowserAccess(v.services.Desk.CommittedRecords()) != nil,
 	}
 	return v.render("sign-in", v.Localize(i18n.T("portal.signIn", "Sign in")), methods)
 }

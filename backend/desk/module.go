@@ -143,10 +143,12 @@ type FieldRules struct {
 // GuardStage is the point in the validation of an edit at which a guard runs. The first refusal is the one that its author sees.
 type GuardStage int
 
-// The stages, in the order in which they run. Edits of the system pass only the first and the third.
+// The stages, in the order in which they run. Edits of the system pass only BeforeSave and AuthorsDevice.
 const (
 	// BeforeSave runs on the author's device for an edit of an existing record, before permissions are checked. It refuses with an error.
 	BeforeSave GuardStage = iota
+	// Authorisation runs once for every edit of a person, imports included, after the roles have allowed it.
+	Authorisation
 	// Ownership runs for each mutation of an existing record, after the roles have allowed it. It protects what others have attested.
 	Ownership
 	// AuthorsDevice runs once, on the author's device only. Conflicts that arise between devices are shown to people afterwards.

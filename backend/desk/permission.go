@@ -290,6 +290,10 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 			return record.NewReason("forbidden", decision.Reason, nil), nil
 		}
 	}
+	edit := GuardContext{Reader: r, Author: author, Action: action, Mutations: mutations}
+	if reason, err := d.guard(Authorisation, edit); reason != nil || err != nil {
+		return reason, err
+	}
 	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
 		return reason, err
 	}

@@ -76,6 +76,7 @@ type Walker interface {
 var clusterKinds = []string{
 	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
+	connection.KindBrowserAccess, connection.KindSignInMethod,
 }
 
 // Write exports every record as a line of JSON, except placeholders and those of clusterKinds. People and services come first, so that a

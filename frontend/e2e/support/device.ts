@@ -65,9 +65,10 @@ export class Device {
     return `${url}/?token=${token}`;
   }
 
-  /** Enables the gateway from the next start on. */
-  openGateway(): Promise<void> {
+  /** Enables the gateway from the next start on. With the path of a PEM file that holds a certificate and its key, it uses HTTPS. */
+  openGateway(certificate?: string): Promise<void> {
     this.args.push('--gateway', '127.0.0.1:0');
+    if (certificate !== undefined) this.args.push('--gateway-certificate', certificate);
     return Promise.resolve();
   }
 

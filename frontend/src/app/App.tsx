@@ -9,6 +9,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { refetchOnChange } from '@/bridge/refetch';
 import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
+import { inBrowserSession } from '@/bridge/session';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { RecoverySecrets } from '@/features/setup/RecoverySecrets';
@@ -27,6 +28,7 @@ import { cssVariables, localisedTheme } from '@/ui/theme';
 import { kindConfigs } from './features';
 import { newRouter } from './routes';
 import { SignInGate } from './SignInGate';
+import { SessionLock } from './SessionLock';
 import { Toasts } from './Toasts';
 import { useResponseLanguage } from './useResponseLanguage';
 
@@ -67,6 +69,7 @@ function ThemedApp() {
         <SignInGate history={router.history}>
           <SetupGate router={router} />
         </SignInGate>
+        {inBrowserSession() && <SessionLock />}
         <Toasts
           navigate={(path) => {
             router.history.push(path);

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from '@tanstack/react-router';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import classes from './frame.module.css';
@@ -16,7 +17,7 @@ export function Notices() {
   // The Sync screen lists these notices itself.
   const pathname = useLocation({ select: (location) => location.pathname });
   const unread = (data?.notices ?? []).filter((notice) => !read.includes(notice.sentence));
-  if (pathname === '/sync') return null;
+  if (pathname === '/sync' || inBrowserSession()) return null;
   return unread.map((notice) => (
     <section key={notice.name} className={classes.outage} aria-label={t.frame.notice.title}>
       <IconAlertTriangle size={16} stroke={1.5} aria-hidden />

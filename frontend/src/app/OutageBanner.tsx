@@ -2,6 +2,7 @@ import { IconPlugConnectedX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useOutageSentence } from '@/state/outage';
@@ -28,6 +29,15 @@ export function OutageBanner() {
     ...(data.waiting > 0 ? [t.frame.outage.waiting({ count: data.waiting })] : []),
     t.frame.outage.undecided,
   ];
+  if (inBrowserSession())
+    return (
+      <section className={classes.outage} aria-label={t.frame.chip.notCommitting}>
+        <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
+        <span>
+          {t.browserAccess.nodeCutOff} {t.frame.outage.undecided}
+        </span>
+      </section>
+    );
   const isExcluded = data.shutOut === true || data.inactive === true || data.leftBehind === true;
   return (
     <section className={classes.outage} aria-label={t.frame.outage.title}>

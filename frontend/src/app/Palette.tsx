@@ -20,6 +20,7 @@ import type { SearchHit } from '@/bridge/api.gen';
 import { helpQueries } from '@/bridge/help';
 import { queries } from '@/bridge/queries';
 import { isTicketKind } from '@/bridge/ticketKinds';
+import { inBrowserSession } from '@/bridge/session';
 import { formatSearch } from '@/lib/search';
 import { useStore } from '@/lib/store';
 import { parseInstant, relativeTime } from '@/lib/time';
@@ -236,6 +237,13 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       run: go(place.to, place.search),
     };
   };
+  const offlineCommand: Item = {
+    id: 'offline',
+    group: t.palette.commands,
+    icon: IconCloudOff,
+    title: paused ? t.palette.workOnline : t.palette.workOffline,
+    run: toggleOffline,
+  };
   const commands: Item[] = [
     {
       id: 'new',
@@ -246,13 +254,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       run: openNewTicket(),
     },
     ...creatableKinds.map(createItem),
-    {
-      id: 'offline',
-      group: t.palette.commands,
-      icon: IconCloudOff,
-      title: paused ? t.palette.workOnline : t.palette.workOffline,
-      run: toggleOffline,
-    },
+    ...(inBrowserSession() ? [] : [offlineCommand]),
     ...lockCommands.map(({ id, icon, title, run }) => ({ id, group: t.palette.commands, icon, title, run })),
     {
       id: 'light',

@@ -14,6 +14,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { InitialSyncProgress, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { formatClockTime, parseInstant } from '@/lib/time';
@@ -41,7 +42,10 @@ export function chipAppearance(
   isConnected: boolean,
   since: string,
 ): ChipAppearance {
-  if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, label: t.frame.chip.unreachable };
+  if (!isConnected) {
+    const label = inBrowserSession() ? t.browserAccess.noConnection : t.frame.chip.unreachable;
+    return { tone: 'bad', icon: IconPlugConnectedX, label };
+  }
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, label: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.revoked };
   if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, label: t.frame.chip.inactive };
@@ -57,6 +61,9 @@ export function chipAppearance(
     const label = status.outage.cause === 'no_node' ? t.frame.chip.noNode : t.frame.chip.notCommitting;
     return { tone: 'risk', icon: IconAlertTriangle, label };
   }
+  // In a browser session it is the node that is offline, not the person.
+  if (inBrowserSession() && (status.state === 'cut_off' || status.state === 'paused'))
+    return { tone: 'risk', icon: IconAlertTriangle, label: t.frame.chip.notCommitting };
   switch (status.state) {
     case 'cut_off':
       return {
@@ -161,9 +168,11 @@ function SyncSummary({ status, close }: { status: SyncStatus; close: () => void 
   return (
     <div className={classes.short} role="group" aria-label={t.frame.short.title}>
       <p>
-        {status.state === 'sharing' && hasNoPeers(status)
-          ? t.frame.short.saving
-          : errorMessage(t, status.state, status.sentence)}
+        {inBrowserSession()
+          ? t.browserAccess.servedBy({ node: status.device.name })
+          : status.state === 'sharing' && hasNoPeers(status)
+            ? t.frame.short.saving
+            : errorMessage(t, status.state, status.sentence)}
       </p>
       <dl>
         <dt>{t.frame.short.waiting}</dt>
@@ -173,7 +182,9 @@ function SyncSummary({ status, close }: { status: SyncStatus; close: () => void 
         <dt>{t.frame.short.peers}</dt>
         <dd>{reachable.length === 0 ? t.frame.short.nobody : reachable.join(', ')}</dd>
       </dl>
-      <Switch label={t.frame.short.workOffline} checked={status.state === 'paused'} onChange={toggle} />
+      {!inBrowserSession() && (
+        <Switch label={t.frame.short.workOffline} checked={status.state === 'paused'} onChange={toggle} />
+      )}
       <div style={{ display: 'flex', gap: 8 }}>
         {status.decisions > 0 && (
           <Button

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
+import { inBrowserSession } from '@/bridge/session';
 import type { Message } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
@@ -38,7 +39,7 @@ const stops: readonly { to: string; text: Message }[] = [
   },
   {
     to: '/sync',
-    text: (t) => t.tour.sync,
+    text: (t) => (inBrowserSession() ? t.browserAccess.tourEnd : t.tour.sync),
   },
 ];
 

@@ -3,11 +3,13 @@ import { IconKeyboard } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { Initials } from '@/ui/badges';
 import classes from './frame.module.css';
 import { useLockCommands } from './useLockCommands';
+import { SessionMenuItems } from './SessionMenuItems';
 
 /** A menu that names the current user and device, opens the settings or the shortcut overview, and locks the computer. */
 export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
@@ -31,7 +33,9 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
       <Menu.Dropdown>
         <Menu.Label>
           {name !== '' && <div>{t.frame.signedInAs({ person: name })}</div>}
-          {sync !== undefined && <div>{t.frame.deviceAt({ device: sync.device.name, site: sync.device.site })}</div>}
+          {sync !== undefined && !inBrowserSession() && (
+            <div>{t.frame.deviceAt({ device: sync.device.name, site: sync.device.site })}</div>
+          )}
         </Menu.Label>
         <Menu.Item onClick={() => void navigate({ to: '/settings' })}>{t.settings.title}</Menu.Item>
         <Menu.Item
@@ -47,6 +51,7 @@ export function UserMenu({ showShortcuts }: { showShortcuts: () => void }) {
             {title}
           </Menu.Item>
         ))}
+        {me !== null && <SessionMenuItems person={me.id} />}
       </Menu.Dropdown>
     </Menu>
   );

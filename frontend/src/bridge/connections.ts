@@ -7,11 +7,13 @@ export const connectionQueries = {
   alertLog: (id: string) => liveQuery('/records/{id}/alert-log', { path: { id } }),
   notifications: () => liveQuery('/notifications', {}, ({ wishes }) => wishes.quietFrom !== ''),
   pageAnswers: () => liveQuery('/pages/answers', {}),
+  signInMethods: (id: string) => liveQuery('/people/{id}/sign-in-methods', { path: { id } }),
   onCall: () => liveQuery('/on-call', {}, () => true),
 };
 
 export const connectionApi = {
   setSecret: (id: string, secret = '') => post('/connections/{id}/secret', { path: { id }, body: { secret } }),
+  createSetupLink: (id: string) => post('/people/{id}/setup-link', { path: { id } }),
   setRotaOrder: (id: string, members: readonly string[]) =>
     put('/on-call/{id}/order', { path: { id }, body: { members } }),
   saveNotificationSettings: (body: BodyOf<'/notifications/wishes', 'put'>) => put('/notifications/wishes', { body }),

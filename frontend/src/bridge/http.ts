@@ -1,5 +1,6 @@
 import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
 import type { Failure, FailureDetail, paths, RecordView } from './api.gen';
+import { inBrowserSession, sessionHeader, waitForSignIn } from './session';
 
 /** A failed request. `code` is stable; `unreachable` means that the program did not respond. */
 export class ApiError extends Error {
@@ -103,7 +104,10 @@ class RecordedRequest extends Request {
   }
 }
 
-/** Sends a request. Throws an ApiError unless it succeeds, or the signal's reason when it is aborted. */
+/**
+ * Sends a request. Throws an ApiError unless it succeeds, or the signal's reason when it is aborted. If a browser session has ended, the
+ * gateway has not run the request, so it is sent again once the person has signed in.
+ */
 async function send(request: Request): Promise<Response> {
   let response: Response;
   const [address, init] = request instanceof RecordedRequest ? [request.address, request.init] : [request];
@@ -114,6 +118,10 @@ async function send(request: Request): Promise<Response> {
     throw new ApiError('', 'unreachable', 0);
   }
   if (response.ok) return response;
+  if (response.status === 401 && inBrowserSession()) {
+    await waitForSignIn(request.method !== 'GET');
+    return send(request);
+  }
   throw await readError(response);
 }
 
@@ -137,7 +145,7 @@ async function readError(response: Response): Promise<ApiError> {
 
 const client = createClient<Paths>({
   baseUrl: apiBase,
-  headers: { Accept: 'application/json' },
+  headers: { Accept: 'application/json', ...sessionHeader() },
   credentials: 'same-origin',
   querySerializer: serializeQuery,
   Request: RecordedRequest,

@@ -1,4 +1,5 @@
 import { Tooltip } from '@mantine/core';
+import { inBrowserSession } from '@/bridge/session';
 import { useText } from '@/state/language';
 import classes from './PendingDot.module.css';
 
@@ -6,7 +7,7 @@ import classes from './PendingDot.module.css';
 export function PendingDot() {
   const t = useText();
   return (
-    <Tooltip label={t.common.pendingHint} multiline w={240}>
+    <Tooltip label={inBrowserSession() ? t.browserAccess.pendingHint : t.common.pendingHint} multiline w={240}>
       <span className={classes.dot} role="img" aria-label={t.common.pending} />
     </Tooltip>
   );

@@ -1,6 +1,7 @@
 import { Button, Kbd, Skeleton } from '@mantine/core';
 import { IconAlertTriangle, IconLock, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
 import { type ReactNode, use, useEffect } from 'react';
+import { inBrowserSession } from '@/bridge/session';
 import { errorMessage } from '@/lib/i18n';
 import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
@@ -44,12 +45,13 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
   const Title = screen ? 'h1' : 'div';
   const { message, code } = describeError(error);
   const isUnreachable = code === 'unreachable';
+  const unreachableHelp = inBrowserSession() ? t.browserAccess.unreachableHelp : t.errors.unreachableHelp;
   const StateIcon = isUnreachable ? IconPlugConnectedX : IconAlertTriangle;
   return (
     <div className={classes.state} role="alert">
       <StateIcon className={classes.bad} size={32} stroke={1.5} aria-hidden />
       <Title className={classes.title}>{isUnreachable ? t.errors.unreachableTitle : t.errors.loadFailed}</Title>
-      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : errorMessage(t, code, message)}</div>
+      <div className={classes.text}>{isUnreachable ? unreachableHelp : errorMessage(t, code, message)}</div>
       {retry !== undefined && (
         <div className={classes.keys}>
           <Button variant="default" onClick={retry}>

@@ -74,7 +74,7 @@ const (
 	ReadWrite = "write"
 )
 
-// Kinds returns the record kinds of connections (mailbox, directory, webhook, portal and API token) and of their bookkeeping.
+// Kinds returns the record kinds of connections and API tokens, of their bookkeeping, and of sign-in methods.
 func Kinds() []record.Kind {
 	by := func(ways ...string) []record.Condition { return []record.Condition{{Field: FieldSignIn, Values: ways}} }
 	server := []record.Definition{
@@ -139,6 +139,8 @@ func Kinds() []record.Kind {
 			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
+		connectionKind(KindBrowserAccess, "Browser access", server, browserAccessFields()),
+		signInMethodKind(),
 	}, bookkeepingKinds()...)
 }
 
@@ -159,7 +161,8 @@ func SecretAudience(state *record.State) string {
 	audience := []string{state.ID.String()}
 	fields := map[string][]string{
 		KindMailbox: {FieldSignIn, FieldIMAP, FieldSMTP, FieldCertificate}, KindDirectory: {FieldURL, FieldCertificate},
-		KindPortal: {FieldIssuer, FieldCertificate}, KindChannel: {FieldChannelType, FieldURL, FieldBodyTemplate, FieldCertificate},
+		KindBrowserAccess: {FieldIssuer, FieldCertificate},
+		KindPortal:        {FieldIssuer, FieldCertificate}, KindChannel: {FieldChannelType, FieldURL, FieldBodyTemplate, FieldCertificate},
 	}
 	for _, field := range fields[state.Kind] {
 		audience = append(audience, strconv.Quote(state.Text(field)))
@@ -191,10 +194,10 @@ func Jobs(state *record.State) (jobs []string) {
 	return jobs
 }
 
-// ServedKinds returns the kinds of connection that run on server nodes: mailboxes, portals, directories, webhooks and notification
-// channels.
+// ServedKinds returns the kinds of connection that run on server nodes: mailboxes, portals, directories, webhooks, notification
+// channels and browser access.
 func ServedKinds() []string {
-	return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook, KindChannel}
+	return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook, KindChannel, KindBrowserAccess}
 }
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.

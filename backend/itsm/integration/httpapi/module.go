@@ -21,12 +21,13 @@ func register(router huma.API, server *api.Server) {
 	s.registerConnections(router)
 	s.registerChannels(router)
 	s.registerAlertLog(router)
+	s.registerSignInMethods(router)
 }
 
 // routeClasses says who may call each of these routes.
 var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
 		"alert-log", "list-channels", "list-connections", "paging-order", "save-channel", "set-paging-order", "set-secret",
-		"test-channel", "traffic",
+		"test-channel", "traffic", "list-sign-in-methods", "create-setup-link",
 	},
 }

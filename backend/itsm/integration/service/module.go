@@ -11,8 +11,12 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds: append(connection.Kinds(), channel.Definition()),
-		// The first stage also covers imports, and the second one records that the same edit creates.
-		Guards:  []desk.Guard{{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog}},
+		Rules: signInRules(),
+		Guards: []desk.Guard{
+			{Stage: desk.Authorisation, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
+			// The first stage also covers imports, and the second one records that the same edit creates.
+			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
+		},
 		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}},
 	}
 }

@@ -36,6 +36,7 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
   // The sync status is refetched when an outage begins, whereas the connections are refetched only after edits.
   const isStale = useQuery(queries.sync()).data?.outage !== undefined;
   if (view.paused) return <ToneBadge tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
+  if (view.connection.kind === 'browser_access') return <span>{t.browserAccess.served}</span>;
   if (isStale && view.connection.kind === 'portal') return <ToneBadge {...stateBadges.stale} label={messages.stale} />;
   if (view.jobs.length === 0 && view.connection.kind === 'channel') return <span>{t.channels.modemStatus}</span>;
   if (view.jobs.length === 0)
@@ -87,6 +88,7 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
     >
       <ConnectionJobs view={connection} />
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
+      {record.kind === 'browser_access' && <p className="muted">{t.browserAccess.setupHint}</p>}
       {record.kind === 'channel' && mayRetry && <p className="muted">{t.channels.runNowHint}</p>}
     </Section>
   );

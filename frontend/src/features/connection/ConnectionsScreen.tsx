@@ -23,9 +23,9 @@ export function ConnectionNav() {
   );
 }
 
-const connectionKinds = ['mailbox', 'portal', 'directory', 'webhook', 'channel'] as const;
+const connectionKinds = ['mailbox', 'portal', 'browser_access', 'directory', 'webhook', 'channel'] as const;
 
-/** Lists the mailboxes, portal, directories, webhooks and notification channels with their status. */
+/** Lists the mailboxes, portal, browser access, directories, webhooks and notification channels with their status. */
 export function ConnectionsScreen() {
   const t = useText();
   const query = useQuery(connectionQueries.all());
@@ -46,7 +46,7 @@ export function ConnectionsScreen() {
   );
 }
 
-/** Lists the connections of one kind with their status and a button to add one. A second portal is not offered. */
+/** Lists the connections of one kind with their status and a button to add one. The portal and browser access exist only once. */
 function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[number]; all: readonly ConnectionView[] }) {
   const t = useText();
   const kind = useKind(name);
@@ -63,7 +63,7 @@ function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[numbe
             </div>
           </li>
         ))}
-        {(name !== 'portal' || all.length === 0) && (
+        {((name !== 'portal' && name !== 'browser_access') || all.length === 0) && (
           <li>
             <NewButton kind={name} />
           </li>

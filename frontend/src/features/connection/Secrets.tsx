@@ -29,15 +29,15 @@ function useSecret({ record }: SectionProps) {
 
 /**
  * A form that sends a connection's secret, issued by the other system, to the server to be stored. The typed text is never saved as a
- * draft, so it does not reach the disk unencrypted. Renders nothing without permission, or for a portal without OIDC.
+ * draft, so it does not reach the disk unencrypted. Renders nothing without permission, or for a portal or browser access without OIDC.
  */
 export function SecretInput(props: SectionProps) {
   const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
   const [typed, setTyped] = useState('');
   const signInMethod = fieldNamed(props.record, 'sign_in')?.value;
-  const portal = props.record.kind === 'portal';
-  if (!may || (portal && (fieldNamed(props.record, 'oidc_issuer')?.value ?? '') === '')) return null;
+  const usesOidc = ['portal', 'browser_access'].includes(props.record.kind);
+  if (!may || (usesOidc && (fieldNamed(props.record, 'oidc_issuer')?.value ?? '') === '')) return null;
   return (
     <Section title={messages.secret}>
       <form
@@ -58,7 +58,7 @@ export function SecretInput(props: SectionProps) {
             required
             label={
               messages.secrets[
-                signInMethod === 'google' ? 'key' : portal || signInMethod === 'microsoft' ? 'client' : 'password'
+                signInMethod === 'google' ? 'key' : usesOidc || signInMethod === 'microsoft' ? 'client' : 'password'
               ]
             }
             description={has ? messages.kept : messages.sealed}

@@ -1,6 +1,7 @@
 import {
   IconAddressBook,
   IconBellRinging,
+  IconBrowser,
   IconKey,
   IconMail,
   IconPlugConnected,
@@ -58,6 +59,35 @@ const portals: KindConfig = {
     'client_id',
   ],
   alwaysShownFields: ['url', 'house_domains', 'paused'],
+  topSections: [ConnectionStatus, SecretInput],
+  list,
+};
+
+const browserAccess: KindConfig = {
+  kind: 'browser_access',
+  icon: IconBrowser,
+  texts: (t) => t.kinds.browser_access,
+  ...standardRoutes('/connections/browser-access'),
+  formFields: [
+    'title',
+    'url',
+    'portal_directory',
+    'oidc_issuer',
+    'client_id',
+    'idle_minutes',
+    'session_hours',
+    'tls_proxies',
+  ],
+  initial: { title: 'Holdfast', idle_minutes: 30, session_hours: 10 },
+  alwaysShownFields: [
+    'portal_directory',
+    'oidc_issuer',
+    'client_id',
+    'idle_minutes',
+    'session_hours',
+    'tls_proxies',
+    'paused',
+  ],
   topSections: [ConnectionStatus, SecretInput],
   list,
 };
@@ -134,10 +164,10 @@ const mails: KindConfig = {
 };
 
 const label = (t: Catalogue) => t.navigation.integrations;
-const connectionKinds = [mailboxes, portals, directories, webhooks, channels];
+const connectionKinds = [mailboxes, portals, browserAccess, directories, webhooks, channels];
 
 /** These kinds have no pages of their own. They are shown as part of their connection. */
-const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].map((kind) => ({
+const internalKinds = ['connection_secret', 'connection_progress', 'delivery', 'sign_in_method'].map((kind) => ({
   kind,
   icon: IconPlugConnected,
   texts: (t: Catalogue) => t.kinds.integration,

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { PackSettings } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
+import { inBrowserSession } from '@/bridge/session';
 import { formatDateTime } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
@@ -18,17 +19,21 @@ import { Loaded } from '@/ui/states';
 /** Configures the contents of this device's emergency pack and exports it. */
 export function EmergencyPackScreen() {
   const t = useText();
-  const query = useQuery(continuityQueries.pack());
+  const query = useQuery({ ...continuityQueries.pack(), enabled: !inBrowserSession() });
   return (
     <ContinuityPage title={t.continuity.tabs.pack}>
-      <Loaded query={query}>{(saved) => <PackSettingsForm settings={saved} />}</Loaded>
+      {inBrowserSession() ? (
+        <PackSettingsForm settings={{}} />
+      ) : (
+        <Loaded query={query}>{(saved) => <PackSettingsForm settings={saved} />}</Loaded>
+      )}
     </ContinuityPage>
   );
 }
 
 /**
  * Edits and saves the emergency pack's site, role, encryption and folder, and exports the pack as PDF or HTML. The HTML export is disabled
- * while encryption settings are unsaved.
+ * while encryption settings are unsaved. A browser session gets only the PDF, because the settings are those of the node's computer.
  */
 function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settings: PackSettings }) {
   const t = useText();
@@ -101,56 +106,62 @@ function PackSettingsForm({ settings: { written, trouble, ...saved } }: { settin
         <Button onClick={() => void savePdf(t, name, continuityFiles.packPdf(language, settings))}>
           {messages.savePdf}
         </Button>
-        <Button
-          variant="default"
-          disabled={hasUnsavedEncryption}
-          onClick={() => void savePdf(t, name, continuityFiles.packPage(language, settings), 'html')}
-        >
-          {messages.saveUsbCopy}
-        </Button>
+        {!inBrowserSession() && (
+          <Button
+            variant="default"
+            disabled={hasUnsavedEncryption}
+            onClick={() => void savePdf(t, name, continuityFiles.packPage(language, settings), 'html')}
+          >
+            {messages.saveUsbCopy}
+          </Button>
+        )}
         {hasUnsavedEncryption && <span className="muted">{messages.saveFirst}</span>}
       </Group>
-      <Checkbox
-        label={messages.encrypt}
-        description={messages.encryptHint}
-        checked={settings.encrypted === true}
-        onChange={(event) => {
-          change({ encrypted: event.currentTarget.checked });
-        }}
-      />
-      {settings.encrypted === true && (
-        <TextInput
-          label={messages.passphrase}
-          description={saved.encrypted === true ? messages.passphraseKept : messages.passphraseHint}
-          autoComplete="off"
-          spellCheck={false}
-          value={settings.passphrase ?? ''}
-          onChange={(event) => {
-            change({ passphrase: event.currentTarget.value });
-          }}
-        />
-      )}
-      <TextInput
-        label={messages.folder}
-        description={messages.folderHint}
-        error={trouble !== undefined && trouble}
-        value={settings.folder ?? ''}
-        onChange={(event) => {
-          change({ folder: event.currentTarget.value });
-        }}
-      />
-      <Button
-        variant="default"
-        mr="auto"
-        disabled={save.isPending}
-        onClick={() => {
-          save.mutate();
-        }}
-      >
-        {messages.saveSettings}
-      </Button>
-      {written !== undefined && (
-        <span className="muted">{messages.written({ time: formatDateTime(new Date(written), language) })}</span>
+      {!inBrowserSession() && (
+        <>
+          <Checkbox
+            label={messages.encrypt}
+            description={messages.encryptHint}
+            checked={settings.encrypted === true}
+            onChange={(event) => {
+              change({ encrypted: event.currentTarget.checked });
+            }}
+          />
+          {settings.encrypted === true && (
+            <TextInput
+              label={messages.passphrase}
+              description={saved.encrypted === true ? messages.passphraseKept : messages.passphraseHint}
+              autoComplete="off"
+              spellCheck={false}
+              value={settings.passphrase ?? ''}
+              onChange={(event) => {
+                change({ passphrase: event.currentTarget.value });
+              }}
+            />
+          )}
+          <TextInput
+            label={messages.folder}
+            description={messages.folderHint}
+            error={trouble !== undefined && trouble}
+            value={settings.folder ?? ''}
+            onChange={(event) => {
+              change({ folder: event.currentTarget.value });
+            }}
+          />
+          <Button
+            variant="default"
+            mr="auto"
+            disabled={save.isPending}
+            onClick={() => {
+              save.mutate();
+            }}
+          >
+            {messages.saveSettings}
+          </Button>
+          {written !== undefined && (
+            <span className="muted">{messages.written({ time: formatDateTime(new Date(written), language) })}</span>
+          )}
+        </>
       )}
     </Stack>
   );

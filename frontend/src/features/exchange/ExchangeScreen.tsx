@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ImportFormat } from '@/bridge/types';
 import { saveText } from '@/bridge/window';
+import { inBrowserSession } from '@/bridge/session';
 import { formatFileProgress, formatFileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { dayOf } from '@/lib/days';
@@ -172,9 +173,9 @@ function ExportSection() {
   const run = useMutation({
     mutationFn: async () => {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
-      const { figures: usage } = await api.filePolicy();
-      const includeFiles = usage.bytes <= maxAttachmentBytes;
-      if (!includeFiles) toast({ tone: 'idle', message: t.importExport.filesTooLarge });
+      // A browser session cannot ask how large the node's attachments are, and the file is built in memory.
+      const includeFiles = !inBrowserSession() && (await api.filePolicy()).figures.bytes <= maxAttachmentBytes;
+      if (!includeFiles && !inBrowserSession()) toast({ tone: 'idle', message: t.importExport.filesTooLarge });
       return saveText(
         { title: t.importExport.exportTitle, name, kind: t.importExport.exportKind, extensions: ['jsonl'] },
         await api.exportAll(includeFiles),
@@ -188,7 +189,7 @@ function ExportSection() {
   });
   return (
     <div className={classes.form}>
-      <p className="muted">{t.importExport.exportHint}</p>
+      <p className="muted">{inBrowserSession() ? t.browserAccess.exportHint : t.importExport.exportHint}</p>
       <div className={classes.line}>
         <Button
           variant="default"

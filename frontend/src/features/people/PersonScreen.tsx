@@ -12,6 +12,7 @@ import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
+import { SignInMethods } from '@/entities/connection/SignInMethods';
 import { AssignedAssets } from '@/entities/handover/AssignedAssets';
 import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
@@ -79,6 +80,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {kind === 'person' && <AssignedAssets person={record} />}
           {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}
+          {kind === 'person' && <SignInMethods person={record.id} />}
         </>
       )}
     </RecordPage>

@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { errorMessage, languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { usePrefs, useSavePrefs } from '@/state/prefs';
@@ -23,17 +24,18 @@ import { SignInSettings } from './SignInSettings';
 /** Shows this device's settings, links to the site-wide settings, a health check and version information. */
 export function SettingsScreen() {
   const t = useText();
+  const isLocal = !inBrowserSession();
   return (
     <Page title={t.settings.title} narrow>
       <Appearance />
       <SignInSettings />
       <Notifications />
       <PagingChannels />
-      <FilePolicy />
-      <NearbyDiscovery />
+      {isLocal && <FilePolicy />}
+      {isLocal && <NearbyDiscovery />}
       <RelatedLinks />
-      <HealthCheck />
-      <Diagnostics />
+      {isLocal && <HealthCheck />}
+      {isLocal && <Diagnostics />}
       <About />
     </Page>
   );
@@ -57,7 +59,10 @@ function Appearance() {
   const prefs = usePrefs();
   const save = useSavePrefs();
   return (
-    <Section title={t.settings.appearance} hint={t.settings.deviceHint}>
+    <Section
+      title={t.settings.appearance}
+      hint={inBrowserSession() ? t.browserAccess.settingsHint : t.settings.deviceHint}
+    >
       <div className={classes.rows}>
         <SettingRow label={t.settings.theme}>
           <SegmentedControl
@@ -267,12 +272,14 @@ function About() {
   return (
     <Section title={t.settings.about} hint={t.settings.noTelemetry}>
       <dl className={classes.rows}>
-        {facts.map(([name, value]) => (
-          <div key={name} className={classes.line}>
-            <dt className={classes.label}>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
+        {facts
+          .filter(([name]) => name !== t.settings.dataFolder || !inBrowserSession())
+          .map(([name, value]) => (
+            <div key={name} className={classes.line}>
+              <dt className={classes.label}>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
       </dl>
     </Section>
   );

@@ -1,5 +1,6 @@
 import { IconSettings } from '@tabler/icons-react';
 import type { Feature } from '@/records/feature';
+import { PasskeysScreen } from './PasskeysScreen';
 import { SettingsScreen } from './SettingsScreen';
 
 export const settings: Feature = {
@@ -13,5 +14,8 @@ export const settings: Feature = {
       administrative: true,
     },
   ],
-  screens: [{ path: '/settings', show: SettingsScreen }],
+  screens: [
+    { path: '/settings', show: SettingsScreen },
+    { path: '/settings/passkeys', show: PasskeysScreen },
+  ],
 };

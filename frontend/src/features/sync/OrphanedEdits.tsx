@@ -4,6 +4,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { PendingEdit } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
+import { inBrowserSession } from '@/bridge/session';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
@@ -60,15 +61,17 @@ export function OrphanedEdits({ edits, blockedCount }: { edits: PendingEdit[]; b
         </div>
       ))}
       <Group gap={6}>
-        <ConfirmButton
-          size="compact-xs"
-          variant="filled"
-          label={t.pendingEdits.discard}
-          confirm={t.pendingEdits.discardEdits}
-          message={t.pendingEdits.confirmDiscard}
-          onConfirm={discard}
-          objectName={title}
-        />
+        {!inBrowserSession() && (
+          <ConfirmButton
+            size="compact-xs"
+            variant="filled"
+            label={t.pendingEdits.discard}
+            confirm={t.pendingEdits.discardEdits}
+            message={t.pendingEdits.confirmDiscard}
+            onConfirm={discard}
+            objectName={title}
+          />
+        )}
         {enteredText !== '' && (
           <CopyButton value={enteredText}>
             {({ copied, copy }) => (

@@ -4,6 +4,7 @@ import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/bridge/session';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -20,9 +21,12 @@ import { PendingEdits } from './PendingEdits';
 const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
 export type SyncTab = (typeof tabs)[number];
 
-/** Returns the tab that the text names, defaulting to the overview. */
+/** The tabs on offer. The overview concerns the device's own computer, with its backups and bundles, so a browser session lacks it. */
+const offeredTabs = () => tabs.filter((tab) => tab !== 'overview' || !inBrowserSession());
+
+/** Returns the tab that the text names, defaulting to the overview or, in a browser session, to the conflicts. */
 export function readSyncTab(text: string): SyncTab {
-  return tabs.find((tab) => tab === text) ?? 'overview';
+  return offeredTabs().find((tab) => tab === text) ?? (inBrowserSession() ? 'decisions' : 'overview');
 }
 
 /** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. */
@@ -56,7 +60,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
               }}
             >
               <Tabs.List mb="md" aria-label={t.sync.tabs}>
-                {tabs.map((name) => (
+                {offeredTabs().map((name) => (
                   <Tabs.Tab key={name} value={name}>
                     {t.sync[name]}
                     {(counts[name] ?? 0) > 0 ? ` (${String(counts[name])})` : ''}
@@ -64,7 +68,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                 ))}
               </Tabs.List>
               <Tabs.Panel value="overview">
-                <SyncOverview status={status} openTab={onTab} />
+                {!inBrowserSession() && <SyncOverview status={status} openTab={onTab} />}
               </Tabs.Panel>
               <Tabs.Panel value="waiting">
                 <PendingEdits status={status} />
@@ -113,7 +117,9 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
     >
       <div>
         <p className={classes.state} role="status">
-          {errorMessage(t, status.state, status.sentence)}
+          {inBrowserSession()
+            ? t.browserAccess.servedBy({ node: status.device.name })
+            : errorMessage(t, status.state, status.sentence)}
         </p>
         {status.decisions > 0 && openConflicts !== undefined && (
           <Button size="compact-sm" mt={4} onClick={openConflicts}>
@@ -123,7 +129,9 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
         {status.leftBehind === true && <p className="muted">{t.deviceSites.rejoinElsewhere}</p>}
         {status.embedded && (status.peers ?? []).length === 0 && <p className="muted">{t.sync.embeddedHint}</p>}
       </div>
-      <Switch label={t.sync.workOffline} description={t.sync.workOfflineHint} checked={paused} onChange={toggle} />
+      {!inBrowserSession() && (
+        <Switch label={t.sync.workOffline} description={t.sync.workOfflineHint} checked={paused} onChange={toggle} />
+      )}
     </div>
   );
 }

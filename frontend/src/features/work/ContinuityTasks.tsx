@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
+import { inBrowserSession } from '@/bridge/session';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
@@ -16,7 +17,8 @@ import { Section } from '@/ui/page';
 export function ContinuityTasks() {
   const t = useText();
   const language = useLanguage();
-  const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.active()).data ?? {};
+  const { majors = [], exercises = [], confirm, pack: devicePack } = useQuery(continuityQueries.active()).data ?? {};
+  const pack = inBrowserSession() ? undefined : devicePack;
   const relevantMajors = majors.filter((entry) => entry.yours || entry.major.status === 'candidate');
   if (relevantMajors.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
   return (

@@ -157,6 +157,48 @@ export interface Messages {
     untested: (values: { count: number }) => string;
     times: (values: { count: number }) => string;
   };
+  browserAccess: {
+    ended: string;
+    endedHint: string;
+    signInAgain: string;
+    otherPerson: string;
+    signOut: string;
+    signOutFailed: string;
+    passkeys: string;
+    methods: string;
+    methodsHint: (values: { address: string }) => string;
+    notOpen: string;
+    noMethods: string;
+    types: {
+      passkey: string;
+      account: string;
+      link: string;
+    };
+    createdBy: (values: { person: string }) => string;
+    addPasskey: string;
+    createLink: string;
+    linkHint: string;
+    remove: string;
+    removeWarning: string;
+    removeLinkWarning: string;
+    noConnection: string;
+    servedBy: (values: { node: string }) => string;
+    nodeCutOff: string;
+    unreachableHelp: string;
+    pendingHint: string;
+    draftSaved: string;
+    settingsHint: string;
+    tourEnd: string;
+    served: string;
+    setupHint: string;
+    fieldHelp: {
+      url: string;
+      portal_directory: string;
+      oidc_issuer: string;
+      tls_proxies: string;
+    };
+    exportHint: string;
+  };
   bundles: {
     title: string;
     hint: string;
@@ -709,6 +751,7 @@ export interface Messages {
     hints: {
       mailbox: string;
       portal: string;
+      browser_access: string;
       directory: string;
       webhook: string;
       channel: string;
@@ -1787,6 +1830,12 @@ export interface Messages {
       emptyTitle: string;
     };
     portal: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+    };
+    browser_access: {
       singular: string;
       plural: string;
       create: string;

@@ -1,3 +1,4 @@
+import { inBrowserSession } from '@/bridge/session';
 import { useDraftWarning } from '@/state/drafts';
 import { useText } from '@/state/language';
 
@@ -7,7 +8,7 @@ export function DraftHint({ draftKey, className }: { draftKey: string; className
   const warning = useDraftWarning(draftKey);
   return (
     <span className={className} style={warning === undefined ? undefined : { color: 'var(--hf-bad)' }}>
-      {warning ?? t.common.draftSaved}
+      {warning ?? (inBrowserSession() ? t.browserAccess.draftSaved : t.common.draftSaved)}
     </span>
   );
 }

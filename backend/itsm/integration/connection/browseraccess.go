@@ -1,0 +1,120 @@
+package connection
+
+import (
+	"cmp"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+)
+
+// KindBrowserAccess is the record that turns on the full interface at the nodes' gateways.
+const KindBrowserAccess = "browser_access"
+
+// Fields of browser access, besides FieldURL, FieldDirectory, FieldIssuer, FieldClient and FieldCertificate.
+const (
+	FieldIdleMinutes  = "idle_minutes"
+	FieldSessionHours = "session_hours"
+	FieldProxies      = "tls_proxies" // the IP addresses or CIDR ranges of the reverse proxies that terminate TLS
+)
+
+// SignInPath is the URL path below which a gateway serves the sign-in pages for agents.
+const SignInPath = "/sign-in/"
+
+// The defaults and limits of a session's timeouts.
+const (
+	defaultIdleMinutes  = 30
+	idleMinutesMin      = 5
+	idleMinutesMax      = 24 * 60
+	defaultSessionHours = 10
+	sessionHoursMax     = 7 * 24
+)
+
+// browserAccessFields defines the settings of browser access.
+func browserAccessFields() []record.Definition {
+	return []record.Definition{
+		{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+		{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindDirectory},
+		{Name: FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: FieldIdleMinutes, Label: "Idle timeout (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger},
+		{Name: FieldSessionHours, Label: "Maximum session length (hours)", Rule: record.RuleRegister, Type: record.TypeInteger},
+		{Name: FieldProxies, Label: "TLS proxy addresses", Rule: record.RuleSet, Type: record.TypeText},
+	}
+}
+
+// SessionTimeouts returns how long a browser session may be idle, and how long it may last at most.
+func SessionTimeouts(access *record.State) (idle, absolute time.Duration) {
+	minutes := cmp.Or(access.Shown(FieldIdleMinutes).AsInteger(), defaultIdleMinutes)
+	hours := cmp.Or(access.Shown(FieldSessionHours).AsInteger(), defaultSessionHours)
+	return time.Duration(minutes) * time.Minute, time.Duration(hours) * time.Hour
+}
+
+// BrowserOrigin returns the origin of an address as browsers write it, or nil unless it uses HTTPS or is on loopback. An address without a
+// scheme uses HTTPS.
+func BrowserOrigin(written string) *url.URL {
+	if written = strings.ToLower(strings.TrimSpace(written)); !strings.Contains(written, "://") {
+		written = "https://" + written
+	}
+	address, err := url.Parse(written)
+	if err != nil || !isSecure(address) || address.User != nil || strings.Trim(address.Path, "/") != "" {
+		return nil
+	}
+	defaultPort := map[string]string{"https": ":443", "http": ":80"}[address.Scheme]
+	return &url.URL{Scheme: address.Scheme, Host: strings.TrimSuffix(address.Host, defaultPort)}
+}
+
+// isSecure reports whether traffic to a URL is encrypted or stays on one computer.
+func isSecure(address *url.URL) bool {
+	ip, _ := netip.ParseAddr(address.Hostname()) // a host name is no loopback address
+	isLoopback := ip.IsLoopback() || address.Hostname() == "localhost"
+	return address.Hostname() != "" && (address.Scheme == "https" || address.Scheme == "http" && isLoopback)
+}
+
+// parseProxy reads an IP address or a CIDR range. The result is not valid for anything else.
+func parseProxy(written string) netip.Prefix {
+	if ip, err := netip.ParseAddr(written); err == nil {
+		return netip.PrefixFrom(ip, ip.BitLen())
+	}
+	network, _ := netip.ParsePrefix(written)
+	return network
+}
+
+// IsDeclaredProxy reports whether an IP address belongs to one of the TLS proxies that the settings of browser access name.
+func IsDeclaredProxy(access *record.State, ip netip.Addr) bool {
+	return slices.ContainsFunc(access.Texts(FieldProxies), func(written string) bool { return parseProxy(written).Contains(ip.Unmap()) })
+}
+
+// ValidateBrowserSetting returns what is wrong with a value for a field of browser access, or the empty text.
+func ValidateBrowserSetting(field string, value record.Value) i18n.Text {
+	if len(value) == 0 {
+		return i18n.Text{}
+	}
+	switch number := value.AsInteger(); field {
+	case FieldURL:
+		if BrowserOrigin(value.AsText()) == nil {
+			return i18n.T("integration.browserAddress", "Enter an HTTPS address without a path, such as https://holdfast.example.org.")
+		}
+	case FieldIssuer:
+		if issuer, err := url.Parse(value.AsText()); value.AsText() != "" && (err != nil || !isSecure(issuer)) {
+			return i18n.T("integration.browserIssuer", "The OIDC issuer must be an HTTPS address.")
+		}
+	case FieldProxies:
+		if network := parseProxy(value.AsText()); !network.IsValid() || network.Bits() == 0 {
+			return i18n.T("integration.browserProxy", "Enter the proxy's IP address or network, such as 10.0.0.5 or 10.0.0.0/28.")
+		}
+	case FieldIdleMinutes:
+		if number < idleMinutesMin || number > idleMinutesMax {
+			return i18n.T("integration.browserIdle", "The idle timeout must be between 5 and 1,440 minutes.")
+		}
+	case FieldSessionHours:
+		if number < 1 || number > sessionHoursMax {
+			return i18n.T("integration.browserSession", "The maximum session length must be between 1 and 168 hours.")
+		}
+	}
+	return i18n.Text{}
+}

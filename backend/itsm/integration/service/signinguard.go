@@ -1,0 +1,103 @@
+package service
+
+import (
+	"slices"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/integration/connection"
+)
+
+// signInRules reserve browser access for administrators, and leave it to guardSignIn who may edit a sign-in method.
+func signInRules() map[string]desk.KindRules {
+	return map[string]desk.KindRules{
+		connection.KindBrowserAccess: {Permission: func(*record.Mutation) string { return policy.RoleGrant }},
+		connection.KindSignInMethod:  {IsUnrestricted: func(m *record.Mutation) bool { return !m.Op.Redacts() }},
+	}
+}
+
+// guardSignIn refuses an edit through which its author could sign in to browser access as somebody else.
+func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
+	records := c.Desk.RecordsFrom(c.Reader)
+	created := map[record.ID]string{}
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		state, kind := records.Get(m.Record), created[m.Record]
+		if state != nil {
+			kind = state.Kind
+		} else if m.Op == record.OpCreate {
+			kind, created[m.Record] = m.Kind, m.Kind
+		}
+		var reason *record.Reason
+		switch {
+		case m.Op.Redacts():
+		case kind == connection.KindSignInMethod:
+			reason = checkSignInMethod(records, c.Author, state, m)
+		case state != nil && redirectsSignIn(records, state, m) && !IsAdministrator(records, c.Author):
+			reason = desk.Forbidden(i18n.T(
+				"integration.signInTrusted",
+				"Sign-in to browser access relies on this value, so only an administrator can change it.",
+			))
+		}
+		if reason != nil {
+			return reason, records.Err()
+		}
+	}
+	return nil, records.Err()
+}
+
+// guardBrowserSettings refuses an invalid value for a setting of browser access.
+func guardBrowserSettings(c *desk.GuardContext) (*record.Reason, error) {
+	m := c.Mutation
+	problem := connection.ValidateBrowserSetting(m.Field, m.Value)
+	if problem.IsZero() || m.Op == record.OpRemove || m.Op.Redacts() {
+		return nil, nil
+	}
+	createsAccess := func(other record.Mutation) bool { return other.Record == m.Record && other.Kind == connection.KindBrowserAccess }
+	state := c.Records.Get(m.Record)
+	if state != nil && state.Kind == connection.KindBrowserAccess || slices.ContainsFunc(c.Mutations, createsAccess) {
+		return desk.Invalid(problem), nil
+	}
+	return nil, c.Records.Err()
+}
+
+// checkSignInMethod lets people create setup links and remove sign-in methods for themselves, and administrators for anybody. Only nodes
+// write credentials. state is nil if the edit creates the record.
+func checkSignInMethod(records *desk.RecordCache, author record.ID, state *record.State, m *record.Mutation) *record.Reason {
+	owner := author
+	linkFields := []string{identity.FieldTitle, identity.FieldPerson, connection.FieldLinkHash, connection.FieldLinkUntil}
+	switch {
+	case state != nil && (m.Op == record.OpArchive || m.Op == record.OpSettle && m.Field == "") && len(m.With) == 0:
+		owner = state.Ref(identity.FieldPerson)
+	case state == nil && (m.Op == record.OpCreate || m.Op == record.OpSet && slices.Contains(linkFields, m.Field)) && len(m.With) == 0:
+		if m.Field == identity.FieldPerson {
+			owner = m.Value.AsRef()
+		}
+	default:
+		return desk.Forbidden(i18n.T(
+			"integration.signInMethodFixed", "A sign-in method cannot be edited or restored. Create a new setup link instead.",
+		))
+	}
+	if owner == author || IsAdministrator(records, author) {
+		return nil
+	}
+	return desk.Forbidden(i18n.T("integration.signInMethodOfOther", "Only an administrator can manage another person's sign-in methods."))
+}
+
+// redirectsSignIn reports whether a mutation changes which account signs in as an agent or approver: a field by which accounts are matched
+// to such a person, or the server of the directory that checks passwords. Paused browser access counts, because it can be resumed.
+func redirectsSignIn(records *desk.RecordCache, state *record.State, m *record.Mutation) bool {
+	switch state.Kind {
+	case identity.Person:
+		return desk.Overwrites(state, m, matchedFields...) && hasAgentOrApproverRole(records.Desk().Rulebook(), state) &&
+			len(records.Find(connection.KindBrowserAccess, nil)) > 0
+	case connection.KindDirectory:
+		usesIt := func(access *record.State) bool { return access.Ref(connection.FieldDirectory) == state.ID }
+		return desk.Overwrites(state, m, connection.FieldURL, connection.FieldCertificate, connection.FieldBase, connection.FieldFilter) &&
+			slices.ContainsFunc(records.Find(connection.KindBrowserAccess, nil), usesIt)
+	}
+	return false
+}
