@@ -2395,6 +2395,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/people/{id}/setup-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a single-use link with which a person adds a passkey or links their OIDC account */
+        post: operations["create-setup-link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/people/{id}/sign-in-methods": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a person's passkeys, linked accounts and setup links */
+        get: operations["list-sign-in-methods"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/personal-data": {
         parameters: {
             query?: never;
@@ -9190,6 +9224,11 @@ export interface components {
             /** @description the IANA time zone in which times are shown and read: the site's, or else this computer's */
             zone: string;
         };
+        SetupLink: {
+            /** Format: date-time */
+            until: string;
+            url: string;
+        };
         ShiftView: {
             /** Format: date-time */
             end: string;
@@ -9200,6 +9239,21 @@ export interface components {
         ShownWhen: {
             field: string;
             values: string[] | null;
+        };
+        SignInMethod: {
+            /** Format: date-time */
+            created: string;
+            /** @description who created the setup link */
+            creator?: components["schemas"]["Ref"];
+            id: string;
+            name: string;
+            /** @enum {string} */
+            type: "passkey" | "account" | "link";
+        };
+        SignInMethods: {
+            /** @description the sign-in page; omitted if browser access is off or not open to the person */
+            address?: string;
+            methods: components["schemas"]["SignInMethod"][];
         };
         Signature: {
             /** Format: date-time */
@@ -10365,8 +10419,11 @@ export type ServiceStatus = components['schemas']['ServiceStatus'];
 export type ServiceView = components['schemas']['ServiceView'];
 export type Settings = components['schemas']['Settings'];
 export type Setup = components['schemas']['Setup'];
+export type SetupLink = components['schemas']['SetupLink'];
 export type ShiftView = components['schemas']['ShiftView'];
 export type ShownWhen = components['schemas']['ShownWhen'];
+export type SignInMethod = components['schemas']['SignInMethod'];
+export type SignInMethods = components['schemas']['SignInMethods'];
 export type Signature = components['schemas']['Signature'];
 export type SiteCheckResult = components['schemas']['SiteCheckResult'];
 export type SiteName = components['schemas']['SiteName'];
@@ -15347,6 +15404,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecordDetail"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "create-setup-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetupLink"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-sign-in-methods": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInMethods"];
                 };
             };
             /** @description An error, with a code and a message for users */
