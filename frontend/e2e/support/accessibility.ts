@@ -38,8 +38,8 @@ async function scan(page: Page, whole: boolean): Promise<string[]> {
 
 async function setColorScheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-  // The portal switches its colour scheme by CSS alone.
-  if (!page.url().includes('/portal/'))
+  // The portal and the gateway's sign-in pages switch their colour scheme by CSS alone.
+  if (!/\/(portal|sign-in)\//.test(page.url()))
     await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme);
   // Colours change over one frame even with reduced motion.
   await page.evaluate(
