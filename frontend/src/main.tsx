@@ -5,12 +5,15 @@ import './ui/global.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app/App';
+import { inBrowserSession } from './bridge/session';
+import { startPersonalStorage } from './state/personalStorage';
 import { printInLightTheme } from './state/print';
 import { typeAheadAtStartup } from './state/typeAhead';
 import { restoreZoom } from './state/zoom';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
+if (inBrowserSession()) startPersonalStorage(); // the next person may sign in with the same browser
 restoreZoom();
 printInLightTheme();
 if (location.pathname === '/tickets/new') typeAheadAtStartup('new-ticket');
