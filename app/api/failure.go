@@ -63,7 +63,7 @@ var httpStatusByCode = map[fault.Code]int{
 	desk.ReasonMissing: http.StatusUnprocessableEntity, desk.ReasonMoved: http.StatusConflict, desk.SubjectChanged: http.StatusConflict,
 	desk.OnHold:         http.StatusConflict,
 	desk.ApprovalOpen:   http.StatusConflict,
-	CodeRestricted:      http.StatusForbidden,
+	desk.Restricted:     http.StatusForbidden,
 	CodeLocalOnly:       http.StatusForbidden,
 	desk.PersonInactive: http.StatusForbidden,
 	desk.NotAChoice:     http.StatusUnprocessableEntity,

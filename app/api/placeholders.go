@@ -13,9 +13,6 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// CodeRestricted means that a record is restricted to a team, and that the reader or this device is outside it.
-const CodeRestricted = desk.Restricted
-
 // placeholderTitle stands in for the title of a record that the reader may not see.
 var placeholderTitle = i18n.T("api.restrictedRecord", "Restricted record")
 
@@ -59,9 +56,9 @@ func placeholderRow(v *Services, state *record.State) query.Row {
 
 // placeholderView returns all that somebody outside a restricted record's team may know of it: its id, kind, site and number.
 func placeholderView(v *Services, state *record.State) RecordView {
-	row, site := placeholderRow(v, state), state.Space.Site()
+	row, space := placeholderRow(v, state), state.Space.Unrestricted()
 	view := RecordView{
-		ID: row.ID.String(), Kind: row.Kind, Space: string(record.SiteSpace(site)), Site: site, Provisional: row.Provisional,
+		ID: row.ID.String(), Kind: row.Kind, Space: string(space), Site: space.Site(), Provisional: row.Provisional,
 		Title: row.Title, Fields: []FieldView{}, DuplicateOf: []Ref{}, Placeholder: true,
 	}
 	if row.Number != "" {
@@ -84,13 +81,13 @@ func placeholderByNumber(v *Services, number string) *record.State {
 	return state.Placeholder()
 }
 
-// withheldRecord is the cause of a CodeRestricted fault. FailureFrom adds its view to the response.
+// withheldRecord is the cause of a desk.Restricted fault. FailureFrom adds its view to the response.
 type withheldRecord struct{ view RecordView }
 
 // Error names the record by its id.
 func (w *withheldRecord) Error() string { return "the record " + w.view.ID + " is restricted" }
 
-// checkReadable returns a CodeRestricted fault if the reader gets only the record's placeholder.
+// checkReadable returns a desk.Restricted fault if the reader gets only the record's placeholder.
 func checkReadable(v *Services, op string, state *record.State) error {
 	if !isWithheld(v, state) {
 		return nil
@@ -101,7 +98,7 @@ func checkReadable(v *Services, op string, state *record.State) error {
 			"api.restrictedNumber", "{{.number}} is a restricted record. Only the members of its team can open it.", "number", number,
 		)
 	}
-	return fault.Wrap(&withheldRecord{placeholderView(v, state)}, CodeRestricted, op, message)
+	return fault.Wrap(&withheldRecord{placeholderView(v, state)}, desk.Restricted, op, message)
 }
 
 // Label returns the title of the referenced record. A placeholder's number follows its title, which all placeholders have in common.

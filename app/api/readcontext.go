@@ -90,7 +90,7 @@ func (r *ReadContext) RecordSummaries(states []*record.State) []RecordSummary {
 }
 
 // FindAny returns the record of any kind with the id in text, through the request's cache. It fails if the id is invalid or unknown,
-// and with CodeRestricted if the reader may not see the record.
+// and with desk.Restricted if the reader may not see the record.
 func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := ParseID(text)
 	if err == nil && r.Cache.Get(id) == nil {

@@ -279,7 +279,7 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 }
 
 // LoadRecord returns the site's services and the record with the id in text. A missing record fails as in NotFoundError, and
-// one that the reader may not see with CodeRestricted.
+// one that the reader may not see with desk.Restricted.
 func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *record.State, error) {
 	v, err := s.Services(ctx, op)
 	if err != nil {

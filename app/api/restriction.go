@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -92,7 +91,7 @@ func spaceLabel(v *Services, space record.Space) i18n.Text {
 	if !space.IsRestricted() {
 		return i18n.Verbatim(string(space))
 	}
-	within, team := cmp.Or(space.Site(), string(record.Organisation)), v.Ref(space.Team())
+	within, team := string(space.Unrestricted()), v.Ref(space.Team())
 	if team == nil || team.Title == "" {
 		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", within)
 	}

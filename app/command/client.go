@@ -242,7 +242,7 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 		return nil, fault.New(fault.Code(problem.Code), cmp.Or(problem.Op, "command.call"), describeViolations(problem.Errors, c.flags))
 	}
 	if problem.Record != nil {
-		return nil, fault.Wrap(&restrictedRecord{*problem.Record}, api.CodeRestricted, problem.Op, i18n.Verbatim(problem.Detail))
+		return nil, fault.Wrap(&restrictedRecord{*problem.Record}, desk.Restricted, problem.Op, i18n.Verbatim(problem.Detail))
 	}
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, i18n.Verbatim(problem.Detail))
 }

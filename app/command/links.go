@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 )
@@ -55,7 +56,7 @@ func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, i
 		return nil, err
 	}
 	var otherLinks api.LinkList
-	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); fault.Is(err, api.CodeRestricted) {
+	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); fault.Is(err, desk.Restricted) {
 		otherLinks.Links, err = linksSeenFrom(ctx, conn, other, id)
 		if err != nil {
 			return nil, err

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// restrictedRecord is the cause of an api.CodeRestricted fault. It holds all that the user may know of the record.
+// restrictedRecord is the cause of a desk.Restricted fault. It holds all that the user may know of the record.
 type restrictedRecord struct{ placeholder api.RecordView }
 
 // Error names the record by its id.

@@ -111,9 +111,9 @@ func TestAnOutsiderCanCreateARestrictedRecord(t *testing.T) {
 
 func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 	p, _, team := withTeamHR(t)
-	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: problem, team: HR}\n")
-	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=problem"); !options.Available || options.Default.ID != team {
-		t.Errorf("the options of a problem are %+v", options)
+	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: contract, team: HR}\n")
+	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=contract"); !options.Available || options.Default.ID != team {
+		t.Errorf("the options of a contract are %+v", options)
 	}
 	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=incident"); options.Default != nil {
 		t.Errorf("an incident is restricted to %+v", options.Default)

@@ -96,7 +96,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		return slices.IndexFunc(kinds, func(k record.Kind) bool { return k.Name == kind })
 	}
 	slices.SortFunc(states, func(a, b *record.State) int {
-		return cmp.Or(cmp.Compare(rank(a.Kind), rank(b.Kind)), cmp.Compare(numberingSpace(a.Space), numberingSpace(b.Space)),
+		return cmp.Or(cmp.Compare(rank(a.Kind), rank(b.Kind)), cmp.Compare(a.Space.Unrestricted(), b.Space.Unrestricted()),
 			cmp.Compare(a.Shown("number").AsText(), b.Shown("number").AsText()), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	out := json.NewEncoder(to)

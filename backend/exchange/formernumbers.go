@@ -18,7 +18,7 @@ type numberSeries struct {
 // predicted.
 func (d *Directory) noteNumber(state *record.State) {
 	if number := state.Shown(record.FieldNumber).AsText(); number != "" {
-		series := numberSeries{numberingSpace(state.Space), state.Kind}
+		series := numberSeries{state.Space.Unrestricted(), state.Kind}
 		d.lastNumbers[series] = max(d.lastNumbers[series], sequenceNumber(number))
 	}
 }
@@ -54,7 +54,7 @@ func (s *formerNumberSource) Next() (Item, error) {
 	}
 	series := numberSeries{s.space, item.Kind}
 	if item.Space != "" {
-		series.space = numberingSpace(item.Space)
+		series.space = item.Space.Unrestricted()
 	}
 	s.last[series]++
 	if item.Number == "" || len(item.Mutations) == 0 || s.keepsNumber(item.Number, kind.Prefix, series) {

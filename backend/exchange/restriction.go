@@ -11,14 +11,6 @@ func recordRestricted() i18n.Text {
 	return i18n.T("exchange.recordRestricted", "The record already exists and is restricted to a team that you are not a member of.")
 }
 
-// numberingSpace returns the space whose sequence numbers the records of a space. Restricted records share their site's numbers.
-func numberingSpace(space record.Space) record.Space {
-	if space.IsRestricted() {
-		return space.Unrestricted()
-	}
-	return space
-}
-
 // resolveRestriction returns a reference to the team that a cell of the restriction column names. Unlike resolve, it creates no team,
 // which would have no members to read the record. problem is set unless exactly one team matches.
 func (r nameResolver) resolveRestriction(item *Item, cell string) (value record.Value, problem i18n.Text, err error) {

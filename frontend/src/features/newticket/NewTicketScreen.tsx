@@ -342,6 +342,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
             w={240}
           />
         )}
+        <NewRestriction
+          {...restriction}
+          onChange={(team) => {
+            setValue(restrictionField, team);
+          }}
+        />
         {restored && draft.id !== '' && (
           <span className={classes.restored}>
             {t.newTicket.restored}{' '}
@@ -432,12 +438,6 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           ),
         )}
       </div>
-      <NewRestriction
-        {...restriction}
-        onChange={(team) => {
-          setValue(restrictionField, team);
-        }}
-      />
       <Group gap={8} className={classes.actions ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {t.newTicket.create}

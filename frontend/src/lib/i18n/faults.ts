@@ -12,6 +12,8 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   conflict: 'again',
   forbidden: 'understood',
   restricted: 'understood',
+  restriction_unavailable: 'understood',
+  restriction_team_unknown: 'understood',
   unavailable: 'again',
   unreachable: 'again',
   internal: 'copy',

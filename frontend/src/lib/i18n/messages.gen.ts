@@ -1221,6 +1221,8 @@ export interface Messages {
     conflict: string;
     forbidden: string;
     restricted: string;
+    restriction_unavailable: string;
+    restriction_team_unknown: string;
     unavailable: string;
     unreachable: string;
     internal: string;

@@ -70,7 +70,7 @@ export function NewRestriction({ facts, chosen, onChange, className = '' }: NewR
       </div>
     );
   return (
-    <div className={`${classes.stack ?? ''} ${className}`}>
+    <div className={`${classes.stack ?? ''} ${classes.row ?? ''} ${className}`}>
       {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {hasUnknownDefault && <RestrictionWarning>{describeError(options.error).message}</RestrictionWarning>}
       {(!isUnavailable || team !== '') && (
