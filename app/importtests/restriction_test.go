@@ -37,7 +37,9 @@ func TestATableRestrictsRecordsButNeverLiftsARestriction(t *testing.T) {
 	}
 	apptest.AssertContains(t, fmt.Sprint(result.Errors), "Legal", "not a known team")
 	id := onlyRestrictedIncident(t, p, team)
-	p.ImportTable(t, "incident", headings+"T1,Dismissal of Ben,\n", api.ImportCorrections{})
+	if plan := p.ImportTable(t, "incident", headings+"T1,Dismissal of Ben,\n", api.ImportCorrections{}).Plan; plan.Change != 1 {
+		t.Fatalf("the second import plans %+v", plan)
+	}
 	p.WaitForField(t, id, "title", "Dismissal of Ben")
 	if state := p.Record(t, id); state.Space.Team().String() != team || state.Ref("restricted_to").String() != team {
 		t.Errorf("the record is in %s and restricted to %s", state.Space, state.Ref("restricted_to"))

@@ -323,6 +323,9 @@ func (t *Table) queueRow(row tabular.Row) error {
 	if match != nil && !(t.seen[match.ID] && t.recordMatcher().isDistinctPerson(row.Cells)) {
 		existing, item.Record, item.Space = match, match.ID, match.Space
 	}
+	if existing != nil && existing.Space.IsRestricted() {
+		item.Space = existing.Space
+	}
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind = t.kind.Name
 	var skip i18n.Text
