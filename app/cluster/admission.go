@@ -179,6 +179,12 @@ func (a Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 func (a Admin) issueInvite(ctx context.Context, request enrol.InviteRequest, recoveryKey string) (enrol.Invite, error) {
 	const op = "program.Invite"
 	if a.issuer == nil {
+		// A laptop's grant was given for its owner, not for whoever shares it.
+		if recoveryKey == "" && request.IssuedBy != a.replica.Actor().Person {
+			if err := a.checkMayInvite(ctx, op); err != nil {
+				return enrol.Invite{}, err
+			}
+		}
 		return a.inviteOffline(ctx, request, recoveryKey)
 	}
 	if err := a.checkMayInvite(ctx, op); err != nil {

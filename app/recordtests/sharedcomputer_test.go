@@ -265,6 +265,7 @@ func TestColleagueWhoWasAddedOfflineIsTheAuthorOfTheirEdits(t *testing.T) {
 	cems.AssertRefused(t, "/records/"+ben+"/changes", apptest.EditBody(
 		apptest.Fields{"op": "add", "field": "roles", "value": "administrator"},
 	), "forbidden") // Ben has his own roles, not the owner's
+	cems.AssertRefused(t, "/sync/invites", api.InviteRequest{Role: "desktop", Hours: 1, Person: cem}, "Your roles do not allow")
 	if cems.Desk().Decider().Ready(cems.Store(), cems.Store().PendingOf(uuid.MustParse(id))[0]) {
 		t.Error("the leader would decide Ben's edit before the one that adds him")
 	}

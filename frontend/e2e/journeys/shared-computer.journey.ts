@@ -108,6 +108,16 @@ journey('two people work on one computer while the node is down', async ({ world
   await note.press('Escape');
   await ticket.say('note', 'The patch is approved');
 
+  // The program locks by itself, as after the idle time, while a dialog without a draft is open.
+  await open(page, '/sync?tab=devices');
+  await press(page, /^Edit.*Desktop B/);
+  await page.getByRole('dialog').getByRole('textbox').first().fill('Crisis room');
+  await b.device.call('POST', '/sign-in/lock', {});
+  await enterPin(page, pins[ada]);
+  await expect(page.getByRole('dialog', { name: 'Unsaved text' }).getByRole('textbox')).toHaveValue('Crisis room');
+  await press(page, 'Discard text');
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+
   await b.frame.openPalette();
   await b.frame.searchPalette('Lock Holdfast');
   await page.getByRole('option', { name: 'Lock Holdfast', exact: true }).click();

@@ -31,6 +31,7 @@ import { useNotifications } from './notifications';
 import { Tour } from './Tour';
 import { useDeepLinks } from './useDeepLinks';
 import { TimeZoneLabel } from './TimeZoneLabel';
+import { UnsavedTextDialog } from './UnsavedTextDialog';
 import { UserMenu } from './UserMenu';
 
 type Overlay = 'palette' | 'shortcuts' | null;
@@ -85,6 +86,7 @@ export function Frame() {
           setOverlay('shortcuts');
         }}
       />
+      <UnsavedTextDialog />
       <ShortcutSheet
         opened={overlay === 'shortcuts'}
         close={() => {

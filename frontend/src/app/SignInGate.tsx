@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { RouterHistory } from '@tanstack/react-router';
-import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import type { LocalSignIn } from '@/bridge/api.gen';
 import { setExpectedUser } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
@@ -10,7 +10,8 @@ import { useStore } from '@/lib/store';
 import { fetchDrafts } from '@/state/draftSync';
 import { useText } from '@/state/language';
 import { readPersonal, startPersonalStorage, writePersonal } from '@/state/personalStorage';
-import { discardPage, isLocking, reportActivity, signInQuery } from '@/state/signIn';
+import { discardPage, hidePage, isLocking, reportActivity, signInQuery } from '@/state/signIn';
+import { watchTyping } from '@/state/unsavedText';
 
 /** The key of the screen that a person had open last. */
 const screenKey = 'screen';
@@ -30,11 +31,14 @@ export function SignInGate({ history, children }: { history: RouterHistory; chil
     shown !== undefined &&
     (isBlocked || (shown.enabled ? signedIn !== shown.user : signedIn !== undefined && signedIn !== shown.user));
   if (!isBlocked && !hasEnded && shown !== status) setShown(status);
-  const isHidden = useStore(isLocking) || hasEnded;
-  useEffect(() => {
-    if (hasEnded) void discardPage();
+  const isHidden = useStore(isLocking);
+  // A layout effect still finds the form fields, and hides them before the next paint.
+  useLayoutEffect(() => {
+    if (!hasEnded || isLocking.get()) return;
+    hidePage();
+    void discardPage();
   }, [hasEnded]);
-  usePersonalPage(isHidden ? undefined : signedIn, history);
+  usePersonalPage(isHidden || hasEnded ? undefined : signedIn, history);
 
   const enter = async (next: LocalSignIn) => {
     await fetchDrafts().catch(() => undefined); // the application loads them again and reports a failure
@@ -44,7 +48,7 @@ export function SignInGate({ history, children }: { history: RouterHistory; chil
     await client.invalidateQueries({ queryKey: keys.prefs });
   };
   if (!isFetched || isHidden) return null;
-  return isBlocked ? <SignInScreen status={status} onSignedIn={enter} /> : children;
+  return isBlocked && !hasEnded ? <SignInScreen status={status} onSignedIn={enter} /> : children;
 }
 
 /**
@@ -61,6 +65,7 @@ function usePersonalPage(person: string | undefined, history: RouterHistory): vo
     maskNotifications(mask);
     const stops = [
       reportActivity(),
+      watchTyping(),
       history.subscribe(({ location }) => {
         writePersonal(screenKey, location.href);
       }),

@@ -4,6 +4,7 @@ import { get, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { createStore } from '@/lib/store';
 import { flushDrafts } from './draftSync';
+import { rescueUnsavedText } from './unsavedText';
 import { uploads } from './uploads';
 
 /** How often a page asks whether the program has locked the computer. */
@@ -23,8 +24,14 @@ export function useSignIn(): LocalSignIn | undefined {
   return useQuery(signInQuery).data;
 }
 
-/** True once the user has asked to lock the computer. The page then shows nothing until it has reloaded. */
+/** True once the page's session is ending. The page then shows nothing until it has reloaded. */
 export const isLocking = createStore(false);
+
+/** Rescues the text of unsaved forms, and hides the application. */
+export function hidePage(): void {
+  rescueUnsavedText();
+  isLocking.set(true);
+}
 
 /** How long locking waits for edits and attachments that are being saved, and how often it looks. */
 const savingMsMax = 5000;
@@ -33,7 +40,7 @@ const savingPollMs = 25;
 /** Saves what is being typed, locks the computer and reloads the page. With `isSwitching`, the sign-in screen suggests nobody. */
 export async function lockComputer(client: QueryClient, isSwitching: boolean): Promise<void> {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur(); // some inputs save when they lose the focus
-  isLocking.set(true);
+  hidePage();
   const isSaving = () => client.isMutating() > 0 || uploads.get().some(({ error }) => error === null);
   const deadline = performance.now() + savingMsMax;
   do await new Promise((resolve) => setTimeout(resolve, savingPollMs));

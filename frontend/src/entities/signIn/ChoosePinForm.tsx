@@ -46,7 +46,7 @@ export function ChoosePinForm({ status, person, proof, onChosen, onCancel }: Cho
             label={t.signIn.code}
             description={t.signIn.codeHint}
             value={given}
-            autoComplete="off"
+            autoComplete="one-time-code"
             spellCheck={false}
             autoFocus
             onChange={(event) => {

@@ -3555,6 +3555,12 @@ export interface Messages {
     signIn: string;
     switchUser: string;
     title: string;
+    unsaved: {
+      discard: string;
+      hint: string;
+      keep: string;
+      title: string;
+    };
     wait: (values: { count: number }) => string;
     whoAreYou: string;
   };
