@@ -181,3 +181,22 @@ func TestRecoveryOnADesktopWithoutRestrictedRecords(t *testing.T) {
 		return state.Text("title")
 	})
 }
+
+// A device that lacks the team's record, as during a first sync, cannot tell that it is an outsider.
+func TestAMissingTeamErasesNothing(t *testing.T) {
+	ana := apptest.New(t, apptest.Joinable())
+	ben := ana.AddDesktop(t, "Ben")
+	ben.CatchUpWith(t, ana)
+	ben.GoOffline(t)
+	ben.Store().SetRouter(func(all []record.Draft) ([]record.Draft, []int, error) { return all, nil, nil })
+	space := record.RestrictedSpace(ben.Actor().Site, uuid.New())
+	if _, err := ben.Store().Append(t.Context(), record.Draft{
+		Space: space, Author: ben.Actor().Person, Action: "create",
+		Mutations: []record.Mutation{{Op: record.OpCreate, Record: uuid.New(), Kind: "incident"}},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	if doomed := ben.Cluster().SpacesToErase(); len(doomed) > 0 || ben.Store().PendingIn(space) != 1 {
+		t.Errorf("the device erases %v, and has %d edits left", doomed, ben.Store().PendingIn(space))
+	}
+}

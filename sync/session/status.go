@@ -14,7 +14,7 @@ type Status struct {
 	// NoLeader is true if the peer is a node and reports that it knows no Raft leader.
 	NoLeader bool
 	// Covered is true if the peer has confirmed that it holds everything that this side held at the last step, in every space of
-	// Config.Spaces. A restricted space that the peer does not share is left out.
+	// Config.Spaces. A restricted space that a desktop does not share is left out.
 	Covered bool
 	// Received counts the data messages from the peer, and Delivered those that the peer has acknowledged.
 	Received, Delivered uint64
@@ -57,7 +57,8 @@ func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 		mine := s.replica.Frontier(space)
 		st := s.shared[space]
 		if st == nil {
-			status.Covered = status.Covered && (space.IsRestricted() || mine.Commit == 0 && len(s.replica.Tails(space)) == 0)
+			isExempt := space.IsRestricted() && s.peer.Role != RoleNode
+			status.Covered = status.Covered && (isExempt || mine.Commit == 0 && len(s.replica.Tails(space)) == 0)
 			continue
 		}
 		spaceStatus := SpaceStatus{Space: space, Mine: mine, Theirs: st.peerFrontier}

@@ -7,14 +7,16 @@ import (
 	"holdfast/sync/session"
 )
 
-// selectRestricted begins the choice of restricted spaces for a session with a peer. Both devices must be entitled to a space by this
-// device's committed records, and to its site by their certificates. A node needs no record of itself, because it stores everything.
+// selectRestricted begins the choice of restricted spaces for a session with a peer. A desktop must be entitled to a space by this
+// device's committed records, and to its site by its certificate. For a node the certificate is enough, because after a recovery the
+// records do not show the new node yet.
 func (s *Syncer) selectRestricted(peer enrol.Identity) *restricted.Selection {
 	self := s.cfg.Credentials.Identity()
 	return restricted.Select(s.cfg.Store, func(space record.Space) bool {
-		site := space.Unrestricted()
-		return s.cfg.MayHold != nil && self.MayRead(site) && peer.MayRead(site) && s.cfg.MayHold(peer.Device, space) &&
-			(self.Role == enrol.Node || s.cfg.MayHold(self.Device, space))
+		mayHold := func(device enrol.Identity) bool {
+			return device.Role == enrol.Node || device.MayRead(space.Unrestricted()) && s.cfg.MayHold(device.Device, space)
+		}
+		return s.cfg.MayHold != nil && mayHold(self) && mayHold(peer)
 	})
 }
 
