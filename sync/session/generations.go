@@ -138,7 +138,9 @@ func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, err
 }
 
 // withdrawAbandonedSpace makes this side's commits of a space tentative again if the recovered Raft cluster has none of that space.
+// While another session has claimed the space, it notes that it must be called again, because that session may be cancelled.
 func (s *Session) withdrawAbandonedSpace(ctx context.Context, state *spaceState) error {
+	state.isWithdrawalDue = false
 	mine := s.replica.Frontier(state.space)
 	clusterLacksSpace := s.cfg.Trusted && s.peer.OwnCommits && state.peerFrontier.Commit == 0 && !state.peerAbandoned
 	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.IsAbandoned(mine) ||
@@ -146,6 +148,7 @@ func (s *Session) withdrawAbandonedSpace(ctx context.Context, state *spaceState)
 		return nil
 	}
 	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {
+		state.isWithdrawalDue = true
 		return nil
 	}
 	defer s.cfg.Claims.release(spaceClaimKey(state))

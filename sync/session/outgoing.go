@@ -22,6 +22,11 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	var data []Message
 	for _, space := range s.order {
 		state := s.shared[space]
+		if state.isWithdrawalDue {
+			if err := s.withdrawAbandonedSpace(ctx, state); err != nil {
+				return s.fail(err)
+			}
+		}
 		tails[space] = s.replica.Tails(space)
 		if len(state.peerHeld)+len(state.sent)+len(state.reportedHeld) > 3*len(tails[space])+pruneAbove {
 			state.pruneCommitted(tails[space], s.replica.HeldSequence)

@@ -43,6 +43,8 @@ type spaceState struct {
 	rewind  uint64
 	blocked bool // another session's snapshot import keeps commits from being applied
 	wanted  map[record.Incarnation]uint64
+	// isWithdrawalDue is true if another session's claim kept this one from withdrawing the space's abandoned commits.
+	isWithdrawalDue bool
 	// unknownAuthors holds the incarnations whose author is not known yet.
 	unknownAuthors map[record.Incarnation]bool
 	// forked holds the incarnations of which the peer has a different continuation, with the sequence that was committed here when the

@@ -16,9 +16,11 @@ var (
 	teamID    = record.ID{0x7e, 0xa7}
 	teamSpace = record.RestrictedSpace(site.Site(), teamID)
 	teamKinds = record.Catalogue{
-		{Name: "team", Label: "Team", Shared: true, Fields: []record.Definition{{Name: "tags", Rule: record.RuleSet, Type: record.TypeText}}},
+		{Name: "team", Label: "Team", Shared: true, Fields: []record.Definition{
+			{Name: "tags", Rule: record.RuleSet, Type: record.TypeText},
+		}},
 		{Name: "memo", Label: "Memo", Fields: []record.Definition{{Name: "notes", Rule: record.RuleList, Type: record.TypeEntry}}},
-		{Name: "envelope", Label: "Envelope", Fields: []record.Definition{{Name: "title", Rule: record.RuleRegister, Type: record.TypeText}}},
+		{Name: "envelope", Label: "Envelope"},
 	}
 )
 
@@ -78,7 +80,9 @@ func (t teams) found() error {
 		{Op: record.OpCreate, Record: teamID, Kind: "team"},
 	}}
 	for _, d := range t.desktops()[:2] {
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAdd, Record: teamID, Field: "tags", Value: record.Text(d.name)})
+		draft.Mutations = append(draft.Mutations, record.Mutation{
+			Op: record.OpAdd, Record: teamID, Field: "tags", Value: record.Text(d.name),
+		})
 	}
 	if err := t.users().save(n, &savedEdit{record: teamID, op: "team"}, draft); err != nil {
 		return err
@@ -286,7 +290,8 @@ func (t teams) checkSettled(leader *device) error {
 			return fmt.Errorf("%s is outside the team and holds its space", d.name)
 		case t.mayHold(leader, d) && (d.store.PendingIn(teamSpace) > 0 || d.store.Frontier(teamSpace) != leader.store.Frontier(teamSpace)):
 			return fmt.Errorf(
-				"%s stands in the team's space at %d with %d pending", d.name, d.store.Frontier(teamSpace).Commit, d.store.PendingIn(teamSpace),
+				"%s stands in the team's space at %d with %d pending",
+				d.name, d.store.Frontier(teamSpace).Commit, d.store.PendingIn(teamSpace),
 			)
 		}
 	}

@@ -49,7 +49,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 	}
 	uploadsOnly := s.isUploadOnly(conn.Peer().Device)
 	lastAnnouncement := s.lastAnnouncement.Load() // before the card is built, so that none falls between the card and the session
-	selection := s.selectRestricted(conn.Peer().Identity)
+	selection := s.cfg.selectRestricted(conn.Peer().Identity)
 	theirs, err := s.exchangeCards(ctx, framed, conn.Peer().Identity, uploadsOnly, selection.Offer())
 	if err != nil {
 		return errors.Join(wrapConnectionError(err), conn.Close())
@@ -84,7 +84,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		replica = relayReplica{s.cfg.Store, &s.relay, &s.tails}
 	}
 	config := s.sessionConfig(t)
-	s.guardRestricted(&config, selection)
+	s.cfg.guardRestricted(&config, selection)
 	t.session = session.New(config, replica)
 	if !s.registerSession(t, conn.Peer()) {
 		return errors.Join(errDuplicateSession, conn.Close())
