@@ -111,7 +111,8 @@ func (l *Lock) now() time.Time { return l.config.Wall().Round(0) }
 // LockedError returns the error for a request that needs somebody to be signed in.
 func LockedError(op string) error {
 	return fault.New(Locked, op, i18n.T(
-		"pinlock.locked", "This computer is locked. Sign in to Holdfast. For a command, you can set HOLDFAST_USER and HOLDFAST_PIN instead.",
+		"pinlock.locked",
+		"This computer is locked. Sign in to Holdfast. For a command, you can set HOLDFAST_USER and HOLDFAST_PIN instead.",
 	))
 }
 

@@ -90,7 +90,8 @@ func validatePIN(op, pin string, minLength int) error {
 	runes := []rune(pin)
 	if len(runes) < max(2, minLength) {
 		return fault.New(
-			fault.Invalid, op, i18n.T("pinlock.tooShort", "The PIN is too short. Use at least {{.minimum}} characters.", "minimum", minLength),
+			fault.Invalid, op,
+			i18n.T("pinlock.tooShort", "The PIN is too short. Use at least {{.minimum}} characters.", "minimum", minLength),
 		)
 	}
 	step := runes[1] - runes[0]

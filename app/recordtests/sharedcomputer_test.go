@@ -99,7 +99,8 @@ func TestDraftsAndPreferencesBelongToWhoeverIsSignedIn(t *testing.T) {
 		return apptest.Fields{"key": "new", "at": p.Clock.Now(), "value": text, "page": "p", "turn": 1}
 	}
 	apptest.Call[struct{}](t, p, "PUT", "/drafts", draft("first words"))
-	apptest.Call[api.Settings](t, p, "PUT", "/prefs", apptest.Fields{"theme": "dark", "density": "compact", "language": "de", "nearby": true})
+	settings := apptest.Fields{"theme": "dark", "density": "compact", "language": "de", "nearby": true}
+	apptest.Call[api.Settings](t, p, "PUT", "/prefs", settings)
 	apptest.Post[struct{}](t, p, "/opened", apptest.Fields{"id": ana})
 	p.AssertRefused(t, devicePersonPath(p, ana, "code"), nil, "forbidden")
 	p.AssertRefused(t, devicePersonPath(p, ben, "code"), nil, "your own sign-in code")

@@ -39,9 +39,9 @@ func (l *Loader) loadSignIn(file string) {
 	}
 	defer l.Collect(d)
 	if policy.IdleMinutes < 1 || policy.IdleMinutes > idleMinutesMax {
-		d.AddProblem(
-			"idle_minutes", i18n.T("config.signInIdle", "The idle time must be between 1 and {{.max}} minutes.", "max", idleMinutesMax), nil,
-		)
+		d.AddProblem("idle_minutes", i18n.T(
+			"config.signInIdle", "The idle time must be between 1 and {{.max}} minutes.", "max", idleMinutesMax,
+		), nil)
 	}
 	if policy.MinLength < minLengthMin || policy.MinLength > minLengthMax {
 		d.AddProblem("min_length", i18n.T(

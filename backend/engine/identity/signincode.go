@@ -27,5 +27,6 @@ func (c SignInCode) Value() record.Value {
 // SignInCodeFrom reads an element of FieldSignInCodes. Any other value yields a code for nobody.
 func SignInCodeFrom(value record.Value) SignInCode {
 	named := value.AsNamed()
-	return SignInCode{Person: named["person"].AsRef(), Digest: named["digest"].AsText(), Expires: time.Unix(named["expires"].AsInteger(), 0)}
+	expires := time.Unix(named["expires"].AsInteger(), 0)
+	return SignInCode{Person: named["person"].AsRef(), Digest: named["digest"].AsText(), Expires: expires}
 }
