@@ -198,7 +198,8 @@ func (v *visit) providerCallback() error {
 		return v.providerRefusal(err)
 	}
 	method := cmp.Or(slices.DeleteFunc(v.records.Find(connection.KindSignInMethod, nil), func(method *record.State) bool {
-		return method.Text(connection.FieldMethodType) != connection.MethodAccount || method.Text(connection.FieldCredential) != user.Account
+		return method.Text(connection.FieldMethodType) != connection.MethodAccount ||
+			method.Text(connection.FieldCredential) != user.Account
 	})...)
 	switch {
 	case method != nil && a.link != "":

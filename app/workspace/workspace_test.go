@@ -169,7 +169,8 @@ func TestSignedInRequestsOutlastTheGatewaysTimeoutsButStreamsAreLimited(t *testi
 	s.person("user1", "technician")
 	b := s.signedIn("user1")
 	for _, signedIn := range []bool{false, true} {
-		request, recorder := httptest.NewRequest(http.MethodGet, s.origin+me, nil), &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
+		request := httptest.NewRequest(http.MethodGet, s.origin+me, nil)
+		recorder := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		if signedIn {
 			request.AddCookie(b.Jar.Cookies(request.URL)[0])
 		}

@@ -39,10 +39,10 @@ async function newBrowser(browser: Browser): Promise<Page> {
   return context.newPage();
 }
 
-/** Opens an address, follows a link to the provider and signs in there. */
-async function viaProvider(page: Page, address: string, login: string, link = 'Sign in with your work account') {
+/** Opens an address, follows the link to the provider and signs in there. */
+async function viaProvider(page: Page, address: string, login: string) {
   await page.goto(address);
-  await page.getByRole('link', { name: link }).click();
+  await page.getByRole('link', { name: 'Sign in with your work account' }).click();
   await page.locator('[name=login]').fill(login);
   await page.locator('[name=password]').fill('any');
   await page.keyboard.press('Enter');
@@ -151,6 +151,8 @@ journey(
       await expect(page.getByRole('main')).not.toContainText(/this device|data folder/i);
       expect(refused, 'requests that only the node’s own computer may make').toEqual([]);
 
+      await page.context().close();
+
       const eva = await newBrowser(browser);
       await viaProvider(eva, `${origin}/my-work`, 'eva@n.example');
       await expect(eva).toHaveURL(`${origin}/portal/sign-in`);
@@ -163,6 +165,7 @@ journey(
       const link = await device.call<{ url: string }>('POST', `/people/${uma}/setup-link`);
       await unverified.goto(link.url);
       await unverified.getByRole('link', { name: 'Link your work account' }).click();
+      await unverified.waitForURL(`${origin}/my-work`);
       await unverified
         .getByRole('banner')
         .getByRole('button', { name: /Uma Patel/ })

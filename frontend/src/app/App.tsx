@@ -9,7 +9,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { refetchOnChange } from '@/bridge/refetch';
 import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { RecoverySecrets } from '@/features/setup/RecoverySecrets';

@@ -2,7 +2,7 @@ import { IconPlugConnectedX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useOutageSentence } from '@/state/outage';

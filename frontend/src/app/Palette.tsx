@@ -20,7 +20,7 @@ import type { SearchHit } from '@/bridge/api.gen';
 import { helpQueries } from '@/bridge/help';
 import { queries } from '@/bridge/queries';
 import { isTicketKind } from '@/bridge/ticketKinds';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { formatSearch } from '@/lib/search';
 import { useStore } from '@/lib/store';
 import { parseInstant, relativeTime } from '@/lib/time';

@@ -14,7 +14,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { InitialSyncProgress, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { formatClockTime, parseInstant } from '@/lib/time';

@@ -3,7 +3,7 @@ import { IconKeyboard } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { Initials } from '@/ui/badges';

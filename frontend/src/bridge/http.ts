@@ -1,6 +1,7 @@
 import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
 import type { Failure, FailureDetail, paths, RecordView } from './api.gen';
-import { inBrowserSession, sessionHeader, waitForSignIn } from './session';
+import { sessionHeader, waitForSignIn } from './session';
+import { inBrowserSession } from '@/lib/browserSession';
 
 /** A failed request. `code` is stable; `unreachable` means that the program did not respond. */
 export class ApiError extends Error {

@@ -1,20 +1,7 @@
+import { sessionPerson } from '@/lib/browserSession';
 import { createStore } from '@/lib/store';
 
-/*
- * A node's gateway serves this page to people who have signed in, and names the person in a meta element. Without that
- * element the page belongs to the program on this computer, and nothing here applies.
- */
-
 const signInPath = '/sign-in/';
-
-/** The id of the person for whom a gateway served this page, or undefined. */
-function sessionPerson(): string | undefined {
-  if (typeof document === 'undefined') return undefined;
-  return document.head.querySelector<HTMLMetaElement>('meta[name="holdfast-session"]')?.content;
-}
-
-/** Reports whether the page runs in a browser session at a node's gateway, where nothing is stored on this computer. */
-export const inBrowserSession = (): boolean => sessionPerson() !== undefined;
 
 /** The header with which the gateway refuses this page's requests once somebody else has signed in. */
 export function sessionHeader(): Record<string, string> {

@@ -1,5 +1,5 @@
 import { Tooltip } from '@mantine/core';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { useText } from '@/state/language';
 import classes from './PendingDot.module.css';
 

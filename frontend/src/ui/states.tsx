@@ -1,7 +1,7 @@
 import { Button, Kbd, Skeleton } from '@mantine/core';
 import { IconAlertTriangle, IconLock, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
 import { type ReactNode, use, useEffect } from 'react';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage } from '@/lib/i18n';
 import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';

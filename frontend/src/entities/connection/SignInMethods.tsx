@@ -2,7 +2,7 @@ import { Button, Group, Stack } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SignInMethod } from '@/bridge/api.gen';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';

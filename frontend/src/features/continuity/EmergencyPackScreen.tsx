@@ -5,7 +5,7 @@ import { useState } from 'react';
 import type { PackSettings } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { formatDateTime } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';

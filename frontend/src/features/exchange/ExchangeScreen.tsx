@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ImportFormat } from '@/bridge/types';
 import { saveText } from '@/bridge/window';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { formatFileProgress, formatFileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { dayOf } from '@/lib/days';

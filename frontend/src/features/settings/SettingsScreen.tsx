@@ -5,7 +5,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage, languages } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { usePrefs, useSavePrefs } from '@/state/prefs';

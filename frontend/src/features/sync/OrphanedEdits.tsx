@@ -4,7 +4,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { PendingEdit } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';

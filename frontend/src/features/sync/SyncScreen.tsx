@@ -4,7 +4,7 @@ import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -127,7 +127,9 @@ function StatusLine({ status, openConflicts }: { status: SyncStatus; openConflic
           </Button>
         )}
         {status.leftBehind === true && <p className="muted">{t.deviceSites.rejoinElsewhere}</p>}
-        {status.embedded && (status.peers ?? []).length === 0 && <p className="muted">{t.sync.embeddedHint}</p>}
+        {status.embedded && !inBrowserSession() && (status.peers ?? []).length === 0 && (
+          <p className="muted">{t.sync.embeddedHint}</p>
+        )}
       </div>
       {!inBrowserSession() && (
         <Switch label={t.sync.workOffline} description={t.sync.workOfflineHint} checked={paused} onChange={toggle} />

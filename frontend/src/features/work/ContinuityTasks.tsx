@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';

@@ -1,4 +1,4 @@
-import { inBrowserSession } from '@/bridge/session';
+import { inBrowserSession } from '@/lib/browserSession';
 import { useDraftWarning } from '@/state/drafts';
 import { useText } from '@/state/language';
 
