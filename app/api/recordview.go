@@ -117,7 +117,8 @@ func (se *Services) RecordView(state *record.State) RecordView {
 func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
 		_, defined := kind.Field(name)
-		if !defined && name != record.FieldArchived && !record.IsPlacementField(name) && !strings.HasPrefix(name, record.CustomFieldPrefix) {
+		if !defined && name != record.FieldArchived && !record.IsPlacementField(name) &&
+			!strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return true
 		}
 	}

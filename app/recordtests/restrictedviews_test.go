@@ -65,7 +65,8 @@ func TestOutsidersSeeOnlyTheNumberOfARestrictedRecord(t *testing.T) {
 		"title": "Return the laptop", "description": "See " + number, "links": []apptest.Fields{{"as": "relates_to", "to": id}},
 	})
 	restrict := apptest.EditBody(apptest.Fields{"op": "set", "field": "restricted_to", "value": team})
-	if saved := apptest.Post[api.RecordView](t, outsider, "/records/"+id+"/changes", restrict); !saved.Placeholder || *saved.Number != number {
+	saved := apptest.Post[api.RecordView](t, outsider, "/records/"+id+"/changes", restrict)
+	if !saved.Placeholder || *saved.Number != number {
 		t.Errorf("restricting responds with %+v", saved)
 	}
 	waitForNumber(t, member, id)
@@ -112,7 +113,8 @@ func TestAnOutsiderCanCreateARestrictedRecord(t *testing.T) {
 func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 	p, _, team := withTeamHR(t)
 	p.PublishFile(t, "restrictions/defaults.yaml", "kinds:\n  - {kind: contract, team: HR}\n")
-	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=contract"); !options.Available || options.Default.ID != team {
+	options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=contract")
+	if !options.Available || options.Default.ID != team {
 		t.Errorf("the options of a contract are %+v", options)
 	}
 	if options := apptest.Get[api.RestrictionOptions](t, p, "/restriction?kind=incident"); options.Default != nil {

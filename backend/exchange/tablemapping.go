@@ -192,7 +192,8 @@ func canImportField(kind *record.Kind, name string) bool {
 		return kind.Has(trait.HasComments)
 	}
 	_, single := opForRule[field.Rule]
-	return ok && !record.IsPlacementField(name) && (single || field.Rule == record.RuleSet || isStock(kind, name)) && field.Type != record.TypeEntry
+	return ok && !record.IsPlacementField(name) && (single || field.Rule == record.RuleSet || isStock(kind, name)) &&
+		field.Type != record.TypeEntry
 }
 
 // TableFields returns the fields that the columns of a table can be mapped to.
