@@ -18,7 +18,7 @@ func (c *Connector) rerouteApprovals(ctx context.Context) error {
 
 // unassignOutsiders removes the assignees of restricted records who have left the team.
 func (c *Connector) unassignOutsiders(ctx context.Context) error {
-	drafts, err := c.desk.OutsiderEdits()
+	drafts, err := c.desk.Restrictions().OutsiderEdits()
 	if err != nil {
 		return err
 	}

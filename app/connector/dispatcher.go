@@ -70,7 +70,9 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, connecti
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: connections, drafted: map[record.ID]bool{}}
+	batch := &deliveryBatch{
+		Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: connections, drafted: map[record.ID]bool{},
+	}
 	for i := range commits {
 		batch.addCommit(&commits[i])
 	}

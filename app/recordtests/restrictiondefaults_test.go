@@ -115,7 +115,8 @@ func TestOnlyMembersAreAssignedToARestrictedRecord(t *testing.T) {
 	assign := apptest.Fields{"op": "set", "field": "assignee", "value": otto}
 	p.AssertRefused(t, "/records/"+id+"/changes", apptest.EditBody(assign), "Otto cannot read this record")
 	p.AssertRefused(t, "/records/incident",
-		apptest.CreateBody("title", "X", "caller_name", "Eva", "channel", "phone", "assignee", otto, "restricted_to", hr), "Otto cannot read")
+		apptest.CreateBody("title", "X", "caller_name", "Eva", "channel", "phone", "assignee", otto, "restricted_to", hr),
+		"Otto cannot read")
 	p.CommitEdit(t, hr, apptest.Fields{"op": "add", "field": "members", "value": otto})
 	p.CommitEdit(t, id, assign)
 	p.Settle(t)

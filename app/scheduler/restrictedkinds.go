@@ -35,7 +35,7 @@ func (k *kindRestrictions) apply(ctx context.Context, env *Env) error {
 	if env.Desk.HasOutdatedNode() {
 		return nil
 	}
-	teams := env.Desk.RestrictedKinds()
+	teams := env.Desk.Restrictions().RestrictedKinds()
 	if len(teams) == 0 || maps.Equal(teams, k.applied) {
 		k.applied = teams
 		return nil

@@ -405,7 +405,7 @@ func (d *Desk) PrepareMutations(
 	if err := d.validator().checkMutations(state, mutations); err != nil {
 		return nil, err
 	}
-	mutations, err := d.withDefaultRestriction(state, mutations)
+	mutations, err := d.Restrictions().withDefaultRestriction(state, mutations)
 	if err != nil {
 		return nil, err
 	}

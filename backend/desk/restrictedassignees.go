@@ -36,7 +36,7 @@ func (d Permissions) checkAssigneeIsMember(state *record.State, mutations []reco
 
 // hasOutsideAssignee reports whether an unfinished record is assigned to an active person who may not read it. The assignments of
 // inactive people stay, as they do on any other record.
-func (d *Desk) hasOutsideAssignee(r record.Reader, state *record.State) bool {
+func (d Restrictions) hasOutsideAssignee(r record.Reader, state *record.State) bool {
 	assignee := state.Ref(trait.FieldAssignee)
 	return assignee != record.ID{} && !state.Archived && d.IsActive(state) && !identity.MayRead(r, assignee, state) &&
 		!isInactive(r, assignee)
@@ -49,12 +49,14 @@ func outsideAssigneeJob() Job {
 		MayHaveWork: func(_ *Desk, state *record.State) bool {
 			return state.RestrictedTo() != record.ID{} && state.Ref(trait.FieldAssignee) != record.ID{}
 		},
-		Propose: func(c *JobContext) ([]record.Draft, error) { return c.Desk.unassignOutsider(c.Reader, c.State), nil },
+		Propose: func(c *JobContext) ([]record.Draft, error) {
+			return c.Desk.Restrictions().unassignOutsider(c.Reader, c.State), nil
+		},
 	}
 }
 
 // unassignOutsider returns the system edit that removes an assignee who may not read their record, or none.
-func (d *Desk) unassignOutsider(r record.Reader, state *record.State) []record.Draft {
+func (d Restrictions) unassignOutsider(r record.Reader, state *record.State) []record.Draft {
 	if !d.hasOutsideAssignee(r, state) {
 		return nil
 	}
@@ -63,7 +65,7 @@ func (d *Desk) unassignOutsider(r record.Reader, state *record.State) []record.D
 }
 
 // OutsiderEdits returns the system edits that unassign restricted records from people who have left the team.
-func (d *Desk) OutsiderEdits() (drafts []record.Draft, err error) {
+func (d Restrictions) OutsiderEdits() (drafts []record.Draft, err error) {
 	records := d.CommittedRecords()
 	var teams []string
 	for _, id := range d.Having(identity.Team, nil) {

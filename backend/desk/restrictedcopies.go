@@ -15,7 +15,7 @@ func KeepsRestriction(from, to *record.State) bool {
 
 // CascadeTargets returns those of the targets to which a person's edit of the record from may be passed on: the person may read them, and
 // they keep its restriction.
-func (d *Desk) CascadeTargets(person record.ID, from *record.State, targets []*record.State) []*record.State {
+func (d Restrictions) CascadeTargets(person record.ID, from *record.State, targets []*record.State) []*record.State {
 	return slices.DeleteFunc(slices.Clone(targets), func(to *record.State) bool {
 		return !KeepsRestriction(from, to) || !identity.MayRead(d.Views(), person, to)
 	})

@@ -18,18 +18,18 @@ const RestrictionTeamUnknown fault.Code = "restriction_team_unknown"
 // whole kind comes before what KindRules.DefaultRestriction finds. It fails if the team cannot be found, so that the record is never saved
 // unrestricted. The kind may be organisation-wide (Kind.Shared with trait.Confidential): risks, data breaches, budgets and expenses are.
 func (d *Desk) DefaultRestriction(r record.Reader, kind string, fields map[string]record.Value) (team record.ID, err error) {
-	restrictions := d.restrictions()
+	restrictions := d.Restrictions().defaults()
 	name := restrictions.Kinds[kind]
 	if ofFields := d.RulesOf(kind).DefaultRestriction; name == "" && ofFields != nil {
 		name = ofFields(restrictions, func(field string) record.Value { return fields[field] })
 	}
-	return d.restrictionTeam(r, name)
+	return d.Restrictions().restrictionTeam(r, name)
 }
 
 var noRestrictions config.Restrictions
 
-// restrictions returns the default restrictions of the configuration in force. The result is never nil.
-func (d *Desk) restrictions() *config.Restrictions {
+// defaults returns the default restrictions of the configuration in force. The result is never nil.
+func (d Restrictions) defaults() *config.Restrictions {
 	if configuration := d.Rulebook().Configuration; configuration != nil {
 		return &configuration.Restrictions
 	}
@@ -37,7 +37,7 @@ func (d *Desk) restrictions() *config.Restrictions {
 }
 
 // restrictionTeam returns the one team that a name in config.FileRestrictions refers to, or zero for an empty name.
-func (d *Desk) restrictionTeam(r record.Reader, name string) (record.ID, error) {
+func (d Restrictions) restrictionTeam(r record.Reader, name string) (record.ID, error) {
 	if name == "" {
 		return record.ID{}, nil
 	}
@@ -71,10 +71,11 @@ func defaultRestrictionModule() Module {
 		Jobs:    []Job{outsideAssigneeJob(), outsideApproversJob()},
 		Actions: map[string]SystemAction{
 			actionRestrictKind: {IsObsolete: func(c *ProposalContext) (bool, error) {
-				return c.State == nil || c.State.RestrictedTo() != record.ID{} || c.Desk.restrictions().Kinds[c.State.Kind] == "", nil
+				return c.State == nil || c.State.RestrictedTo() != record.ID{} ||
+					c.Desk.Restrictions().defaults().Kinds[c.State.Kind] == "", nil
 			}},
 			actionUnassignOutsider: {IsObsolete: func(c *ProposalContext) (bool, error) {
-				return c.State == nil || !c.Desk.hasOutsideAssignee(c.Reader, c.State), nil
+				return c.State == nil || !c.Desk.Restrictions().hasOutsideAssignee(c.Reader, c.State), nil
 			}},
 			actionReportApprovers: {IsObsolete: func(c *ProposalContext) (bool, error) {
 				return c.State == nil || isSuperseded(c.State, c.Edit), nil
@@ -85,7 +86,9 @@ func defaultRestrictionModule() Module {
 
 // defaultAfterEdit returns the team to which an edit restricts a record by default, for example by choosing a category, or zero. before
 // is nil for a new record. Only changed values count, so that a restriction which a member has lifted does not come back.
-func (d *Desk) defaultAfterEdit(r record.Reader, kind string, before *record.State, edited map[string]record.Value) (record.ID, error) {
+func (d Restrictions) defaultAfterEdit(
+	r record.Reader, kind string, before *record.State, edited map[string]record.Value,
+) (record.ID, error) {
 	if edited[record.FieldRestrictedTo].AsRef() != (record.ID{}) || before != nil && before.RestrictedTo() != (record.ID{}) {
 		return record.ID{}, nil
 	}
@@ -97,7 +100,7 @@ func (d *Desk) defaultAfterEdit(r record.Reader, kind string, before *record.Sta
 }
 
 // withDefaultRestriction adds to an edit of a record the restriction that its new values call for, so that it applies offline too.
-func (d *Desk) withDefaultRestriction(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
+func (d Restrictions) withDefaultRestriction(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
 	if d.RulesOf(state.Kind).DefaultRestriction == nil {
 		return mutations, nil
 	}
@@ -115,7 +118,8 @@ func deriveDefaultRestriction(c *EffectContext) []record.Mutation {
 	if err != nil || c.State.RestrictedTo() != (record.ID{}) || c.State.IsPlaceholder() {
 		return nil
 	}
-	team, _ := c.Desk.defaultAfterEdit(c.Reader, c.State.Kind, before, c.Edited) // guardDefaultRestrictions reports an unknown team
+	// guardDefaultRestrictions reports an unknown team.
+	team, _ := c.Desk.Restrictions().defaultAfterEdit(c.Reader, c.State.Kind, before, c.Edited)
 	if team == (record.ID{}) {
 		return nil
 	}
@@ -125,7 +129,7 @@ func deriveDefaultRestriction(c *EffectContext) []record.Mutation {
 // guardDefaultRestrictions refuses an edit whose default restriction names an unknown team, and one that lifts or changes the restriction
 // of a record whose whole kind is restricted.
 func guardDefaultRestrictions(c *GuardContext) (*record.Reason, error) {
-	if all := c.Desk.restrictions(); len(all.Kinds)+len(all.Forms)+len(all.Categories) == 0 {
+	if all := c.Desk.Restrictions().defaults(); len(all.Kinds)+len(all.Forms)+len(all.Categories) == 0 {
 		return nil, nil
 	}
 	values := ValuesSetBy(c.Mutations)
@@ -144,10 +148,11 @@ func guardDefaultRestrictions(c *GuardContext) (*record.Reason, error) {
 		if before != nil {
 			kind = before.Kind
 		}
-		if _, err := c.Desk.defaultAfterEdit(c.Reader, kind, before, edited); fault.Is(err, RestrictionTeamUnknown) {
+		if _, err := c.Desk.Restrictions().defaultAfterEdit(c.Reader, kind, before, edited); fault.Is(err, RestrictionTeamUnknown) {
 			return refusalFor(RestrictionTeamUnknown, fault.MessageOf(err)), nil
 		}
-		if team, isSet := edited[record.FieldRestrictedTo]; isSet && before != nil && c.Desk.leavesKindRestriction(c.Reader, before, team) {
+		team, isSet := edited[record.FieldRestrictedTo]
+		if isSet && before != nil && c.Desk.Restrictions().leavesKindRestriction(c.Reader, before, team) {
 			return Forbidden(i18n.T(
 				"desk.kindIsRestricted",
 				"The configuration restricts all records of this type to one team. Ask an administrator to change the default restrictions.",
@@ -158,8 +163,8 @@ func guardDefaultRestrictions(c *GuardContext) (*record.Reason, error) {
 }
 
 // leavesKindRestriction reports whether a record's whole kind is restricted and a new value of its restriction names another team, or none.
-func (d *Desk) leavesKindRestriction(r record.Reader, state *record.State, team record.Value) bool {
-	name := d.restrictions().Kinds[state.Kind]
+func (d Restrictions) leavesKindRestriction(r record.Reader, state *record.State, team record.Value) bool {
+	name := d.defaults().Kinds[state.Kind]
 	if name == "" || team.AsRef() == state.RestrictedTo() {
 		return false
 	}
@@ -172,9 +177,9 @@ const actionRestrictKind = "restrict_kind"
 
 // RestrictedKinds returns the team for each kind that the configuration restricts as a whole. A kind whose team cannot be found is left
 // out; whoever saves one of its records is told so.
-func (d *Desk) RestrictedKinds() map[string]record.ID {
+func (d Restrictions) RestrictedKinds() map[string]record.ID {
 	teams := map[string]record.ID{}
-	for kind, name := range d.restrictions().Kinds {
+	for kind, name := range d.defaults().Kinds {
 		if team, err := d.restrictionTeam(d.store, name); err == nil {
 			teams[kind] = team
 		}

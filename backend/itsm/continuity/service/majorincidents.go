@@ -124,7 +124,7 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 	if err != nil {
 		return nil, err
 	}
-	for _, related := range d.CascadeTargets(actor.Person, state, tickets) {
+	for _, related := range d.Restrictions().CascadeTargets(actor.Person, state, tickets) {
 		if !d.IsActive(related) {
 			continue
 		}

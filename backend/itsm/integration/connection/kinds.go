@@ -113,7 +113,10 @@ func Kinds() []record.Kind {
 		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldKinds, Label: "Record types", Rule: record.RuleSet, Type: record.TypeText},
-			{Name: FieldHookTeams, Label: "Include records restricted to", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
+			{
+				Name: FieldHookTeams, Label: "Include records restricted to", Rule: record.RuleSet, Type: record.TypeRef,
+				Target: identity.Team,
+			},
 		}),
 		connectionKind(KindPortal, "Portal", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText},

@@ -51,7 +51,7 @@ type WorkaroundRecipients struct {
 
 // RecipientsOfWorkaround splits the open and paused incidents of the problem with the given id into those that would receive a workaround
 // as a reply and those that already have the same text. An empty text means the problem's own workaround. person would send it; see
-// Desk.CascadeTargets for the incidents that restrictions rule out.
+// Restrictions.CascadeTargets for the incidents that restrictions rule out.
 func RecipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*WorkaroundRecipients, error) {
 	const op = "desk.Sending"
 	state, err := d.Find(op, id)
@@ -65,7 +65,7 @@ func RecipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*W
 		Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText())),
 	}
 	incidents, err := OpenIncidents(d, state)
-	for _, incident := range d.CascadeTargets(person, state, incidents) {
+	for _, incident := range d.Restrictions().CascadeTargets(person, state, incidents) {
 		if hasReply(incident, recipients.Text) {
 			recipients.AlreadySent = append(recipients.AlreadySent, incident)
 		} else {
@@ -147,7 +147,7 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 		return state.Shown(field).AsText()
 	}
 	var drafts []record.Draft
-	for _, incident := range d.CascadeTargets(actor.Person, state, incidents) {
+	for _, incident := range d.Restrictions().CascadeTargets(actor.Person, state, incidents) {
 		var consequences []record.Mutation
 		switch {
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&

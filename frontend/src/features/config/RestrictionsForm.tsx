@@ -74,7 +74,7 @@ function Defaults({ list, subject, options, value, change }: DefaultsProps) {
         const name = options.find((option) => option.value === key)?.label ?? key;
         const team = saved.get(key);
         return (
-          <div key={key} className={classes.condition}>
+          <div key={key} className={`${classes.condition ?? ''} ${classes.restriction ?? ''}`}>
             <span>{name}</span>
             <Select
               size="xs"
