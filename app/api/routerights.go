@@ -14,7 +14,7 @@ var genericExports = map[string]string{"export-records": policy.ListExport, "exp
 
 // draftOperations change the configuration's draft. A node has one draft, which an administrator may publish with whatever is in it, so
 // people in a browser need the permission to publish in order to change it.
-var draftOperations = []string{"put-config-file", "take-starter-news", "merge-config", "revert-config", "discard-config"}
+var draftOperations = []string{"put-config-file", "take-starter-news", "merge-config", "revert-config", "discard-config", "edit-roles"}
 
 // isUnenforced reports whether a permission is one for exporting, on a site that does not enforce those.
 func isUnenforced(v *Services, permission string) bool {
