@@ -129,6 +129,10 @@ func TestEveryConflictIsShownAndCanBeResolved(t *testing.T) {
 			continue
 		}
 		id := record.ID(uuid.MustParse(c.create(t, p, kind.Name, 0)))
+		// Restricting the record to somebody else's team would hide it, and its conflicts with it.
+		if at := slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == record.FieldRestrictedTo }); at >= 0 {
+			kind.Fields = slices.Delete(slices.Clone(kind.Fields), at, at+1)
+		}
 		refused := map[string]string{}
 		for _, field := range kind.Fields {
 			from := c
