@@ -48,6 +48,7 @@ func (s configRoutes) registerConfigForms(router huma.API) {
 		"Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
+	s.registerRoles(router)
 }
 
 type configFormInput struct {

@@ -168,6 +168,9 @@ type Configuration interface {
 	// StarterUpdates lists the starter pack's files that the draft lacks, and ApplyStarterUpdates adds them.
 	StarterUpdates(ctx context.Context) (StarterUpdates, error)
 	ApplyStarterUpdates(ctx context.Context) (ConfigEditResult, error)
+	// Access returns the draft's roles and separation of duties, or the problems of their files. EditAccess changes them in the draft.
+	Access(ctx context.Context) (config.Access, []ConfigProblem, error)
+	EditAccess(ctx context.Context, edit func(config.Access) (config.Access, error)) error
 	// Form parses a file for a form, or writes a form's value into its text.
 	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
 	// DraftDesks returns read-only desks that work by the draft, with the file at path replaced by text. draft applies it from now on.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/app/remote"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -45,7 +46,7 @@ func (j *job) runDirectorySync(ctx context.Context) error {
 
 // syncPeople compares the directory with the person records, applies the differences, and records the result on the connection. It applies
 // nothing in preview mode or if too many people would leave, and it keeps the last active administrator active. The last two cases are
-// recorded as the connection's error instead of being returned.
+// recorded as the connection's error instead of being returned. The roles and teams of mapped groups follow the people.
 func (j *job) syncPeople(ctx context.Context) error {
 	directory, err := j.OpenDirectory(ctx, j.connection)
 	if err != nil {
@@ -62,14 +63,16 @@ func (j *job) syncPeople(ctx context.Context) error {
 		entry.Texts[identity.FieldSite] = records.SiteNamed(entry.Texts[identity.FieldSite])
 	}
 	run, updates, activeCount := people.PlanSync(j.connection.ID, entries, existing)
+	changes, err := j.planGroups(directory, records, existing, updates, &run)
+	if err != nil {
+		return err
+	}
 	if !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
 		return j.reportSuccess(ctx, run)
 	}
-	if run.Leavers.Count > max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
-		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(connection.TooManyLeavers.String()), connection.FieldLastResponse: nil,
-			connection.FieldPosition: connection.EncodePosition(run),
-		})
+	leaversMax := max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers)))
+	if run.Leavers.Count > leaversMax {
+		return j.reportRun(ctx, run, connection.TooManyLeavers)
 	}
 	updates, keptAdministrator, err := j.withoutLastAdministrator(updates)
 	if err != nil {
@@ -85,13 +88,25 @@ func (j *job) syncPeople(ctx context.Context) error {
 		}
 	}
 	run.Applied = true
-	if keptAdministrator {
-		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(connection.LastAdministratorLeft.String()), connection.FieldLastResponse: nil,
-			connection.FieldPosition: connection.EncodePosition(run),
-		})
+	trouble, err := j.applyGroups(ctx, changes, run.Groups != nil && run.Groups.Losing.Count > leaversMax)
+	if err != nil {
+		return err
 	}
-	return j.reportSuccess(ctx, run)
+	if keptAdministrator {
+		trouble = connection.LastAdministratorLeft
+	}
+	return j.reportRun(ctx, run, trouble)
+}
+
+// reportRun saves the summary of a sync on the connection, together with what kept it from being applied in full, if anything did.
+func (j *job) reportRun(ctx context.Context, run people.DirectoryRun, trouble i18n.Text) error {
+	if trouble.IsZero() {
+		return j.reportSuccess(ctx, run)
+	}
+	return j.updateProgress(ctx, map[string]record.Value{
+		connection.FieldError: record.Text(trouble.String()), connection.FieldLastResponse: nil,
+		connection.FieldPosition: connection.EncodePosition(run),
+	})
 }
 
 // withoutLastAdministrator removes from updates, in place, the deactivation of the last administrator, which the leader would refuse again

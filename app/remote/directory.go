@@ -22,6 +22,7 @@ import (
 type Directory struct {
 	conn         *ldap.Conn
 	base, filter string
+	groupBase    string
 }
 
 const (
@@ -52,6 +53,7 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 	}
 	d := &Directory{
 		ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), defaultFilter),
+		cmp.Or(directory.Text(connection.FieldGroupBase), directory.Text(connection.FieldBase)),
 	}
 	if !strings.HasPrefix(d.filter, "(") {
 		d.filter = "(" + d.filter + ")"
@@ -84,8 +86,13 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	for _, names := range attributes {
 		wanted = append(wanted, names...)
 	}
+	return d.searchBelow(d.base, filter, wanted)
+}
+
+// searchBelow returns all entries below a base that match an LDAP filter, page by page, with the wanted attributes.
+func (d *Directory) searchBelow(base, filter string, wanted []string) ([]*ldap.Entry, error) {
 	found, err := d.conn.SearchWithPaging(
-		&ldap.SearchRequest{BaseDN: d.base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageSize,
+		&ldap.SearchRequest{BaseDN: base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageSize,
 	)
 	if err != nil {
 		return nil, fault.Wrap(

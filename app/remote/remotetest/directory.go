@@ -19,6 +19,8 @@ include /etc/ldap/schema/cosine.schema
 include /etc/ldap/schema/inetorgperson.schema
 include /etc/ldap/schema/nis.schema
 attributetype ( 1.2.840.113556.1.4.159 NAME 'accountExpires' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 SINGLE-VALUE )
+attributetype ( 1.2.840.113556.1.2.102 NAME 'memberOf' EQUALITY distinguishedNameMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.12 )
+objectclass ( 1.2.840.113556.1.5.8 NAME 'group' SUP top STRUCTURAL MUST cn MAY ( member $ memberOf ) )
 modulepath /usr/lib/ldap
 moduleload back_mdb
 allow bind_anon_dn
@@ -68,4 +70,11 @@ func Account(login, name, address string, attributes ...string) string {
 		"\ndn: uid=" + login + "," + Base, "objectClass: inetOrgPerson", "objectClass: extensibleObject",
 		"cn: " + name, "sn: " + name, "mail: " + address, "userPassword: $password",
 	}, attributes...), "\n") + "\n"
+}
+
+// Group returns the LDIF text of a group for StartLDAP. class is groupOfNames, groupOfUniqueNames, posixGroup or, as in Active Directory,
+// group. attributes name its members, such as "memberUid: eva".
+func Group(class, name string, attributes ...string) string {
+	head := []string{"\ndn: cn=" + name + "," + Base, "objectClass: " + class, "cn: " + name}
+	return strings.Join(append(head, attributes...), "\n") + "\n"
 }

@@ -50,6 +50,7 @@ type DirectoryRun struct {
 	Applied bool       `json:"applied"`
 
 	Conflicts *NameSample `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
+	Groups    *GroupRun   `json:"groups,omitempty" doc:"present if groups are mapped to roles or teams, or were until this run"`
 }
 
 // Update holds the field values to write to one person.

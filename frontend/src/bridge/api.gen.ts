@@ -300,7 +300,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download a signed HTML file with the records, the evidence and the complete committed history */
+        /** Download a signed HTML file with the records, the evidence and their committed history */
         get: operations["audit-pack"];
         put?: never;
         post?: never;
@@ -976,6 +976,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/config/roles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Show the draft's roles and their rights */
+        get: operations["role-matrix"];
+        put?: never;
+        /** Edit the roles in the draft */
+        post: operations["edit-roles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/config/shape": {
         parameters: {
             query?: never;
@@ -1038,6 +1056,24 @@ export interface paths {
         /** List the integrations with their status */
         get: operations["list-connections"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/connections/{id}/groups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the roles and teams that a directory's groups give */
+        get: operations["group-mappings"];
+        /** Replace the group mappings of a directory */
+        put: operations["set-group-mappings"];
         post?: never;
         delete?: never;
         options?: never;
@@ -2387,6 +2423,23 @@ export interface paths {
         };
         /** Get a record with all its fields */
         get: operations["get-person"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/people/{id}/access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Show what a person can see and do */
+        get: operations["person-access"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6166,6 +6219,8 @@ export interface components {
             changed: components["schemas"]["NameSample"];
             /** @description accounts that share an address or a login with another account or person */
             conflicts?: components["schemas"]["NameSample"];
+            /** @description present if groups are mapped to roles or teams, or were until this run */
+            groups?: components["schemas"]["GroupRun"];
             leavers: components["schemas"]["NameSample"];
             new: components["schemas"]["NameSample"];
             /** Format: int64 */
@@ -6710,6 +6765,25 @@ export interface components {
             missing: components["schemas"]["NamedID"][];
             ready: boolean;
         };
+        GroupMapping: {
+            /** @description its DN, or its name (cn) if that is unique */
+            group: string;
+            /** @description role keys */
+            roles: string[] | null;
+            /** @description team ids */
+            teams: string[] | null;
+        };
+        GroupMappings: {
+            mappings: components["schemas"]["GroupMapping"][] | null;
+        };
+        GroupRun: {
+            /** @description people who get a role or join a team */
+            gaining: components["schemas"]["NameSample"];
+            /** @description active people who lose a role or leave a team */
+            losing: components["schemas"]["NameSample"];
+            /** @description mapped groups that the directory does not have, or has several of */
+            missing?: string[];
+        };
         HandOverInputBody: {
             /** @description ids of assets */
             devices: string[] | null;
@@ -6749,6 +6823,26 @@ export interface components {
             /** @description all 25, in rows from the most likely */
             cells: components["schemas"]["Exposure"][];
             risks: components["schemas"]["RatedRisk"][];
+        };
+        HeldRole: {
+            /** @description false if the configuration no longer has the role, which then grants nothing */
+            defined: boolean;
+            /** @description through a directory group */
+            directory: boolean;
+            key: string;
+            label: string;
+            manual: boolean;
+        };
+        HeldToken: {
+            expired: boolean;
+            /** @description the record types to which it is limited; empty means all */
+            kinds: string[];
+            /** @description it includes the restricted records of the person's teams */
+            restricted: boolean;
+            token: components["schemas"]["Ref"];
+            /** Format: date-time */
+            until: string;
+            write: boolean;
         };
         History: {
             changes: components["schemas"]["HistoryEntry"][];
@@ -7500,6 +7594,16 @@ export interface components {
             starting?: boolean;
             warning?: string;
         };
+        Membership: {
+            /** @description the team has restricted records, which its members can read */
+            confidential: boolean;
+            /** @description through a directory group */
+            directory: boolean;
+            lead: boolean;
+            manual: boolean;
+            primary: boolean;
+            team: components["schemas"]["Ref"];
+        };
         MentionList: {
             mentions: components["schemas"]["MentionView"][];
         };
@@ -7911,6 +8015,20 @@ export interface components {
             text: string;
             /** @description defaults to the time zone of the calendar named office */
             zone?: string;
+        };
+        PersonAccess: {
+            /** @description an inactive person has no rights, whatever their roles and teams */
+            active: boolean;
+            /** @description every right; its holders are limited to the person's roles */
+            areas: components["schemas"]["RightArea"][];
+            /** @description without revoked ones */
+            devices: components["schemas"]["UsedDevice"][];
+            roles: components["schemas"]["HeldRole"][];
+            /** @description the codes of the sites whose records the person's desktops receive */
+            sites: string[];
+            teams: components["schemas"]["Membership"][];
+            /** @description the API tokens that act as the person */
+            tokens: components["schemas"]["HeldToken"][];
         };
         PersonalData: {
             mayRemove: boolean;
@@ -8715,6 +8833,23 @@ export interface components {
             /** @description erase its data the next time it reaches a node */
             wipe?: boolean;
         };
+        Right: {
+            /** @description by role key: the entry that grants it, which may be a wildcard */
+            holders: {
+                [key: string]: string;
+            };
+            /** @description the right that it currently follows */
+            inheritedFrom?: string;
+            label: string;
+            name: string;
+        };
+        RightArea: {
+            /** @description its rights follow other rights for as long as no role names them */
+            canInherit: boolean;
+            key: string;
+            label: string;
+            rights: components["schemas"]["Right"][];
+        };
         RiskHistory: {
             /** @enum {string} */
             by: "procedure" | "team";
@@ -8785,6 +8920,42 @@ export interface components {
             holder?: components["schemas"]["EmergencyContact"];
             hotline: string;
             role: components["schemas"]["Ref"];
+        };
+        RoleEdit: {
+            /** @description for add and rename */
+            description?: string;
+            /** @description for add and rename */
+            label?: string;
+            /** @description for grant and revoke: a right or a wildcard; for inherit: an area; otherwise a rule */
+            name?: string;
+            /** @enum {string} */
+            op: "grant" | "revoke" | "inherit" | "add" | "rename" | "remove" | "enable" | "disable";
+            /** @description a role's key */
+            role?: string;
+        };
+        RoleMatrix: {
+            areas: components["schemas"]["RightArea"][];
+            /** @description after an edit: the rights that changed too, because they are inherited from the edited one */
+            followed: string[];
+            problems: components["schemas"]["ConfigProblem"][];
+            /** @description empty while their files have problems */
+            roles: components["schemas"]["RoleView"][];
+            /** @description whether each access rule, such as change_approval, is turned on */
+            rules: {
+                [key: string]: boolean;
+            };
+        };
+        RoleView: {
+            description: string;
+            /** @description it has all rights, including those of later releases */
+            everything: boolean;
+            key: string;
+            label: string;
+            /**
+             * Format: int64
+             * @description how many people have it
+             */
+            people: number;
         };
         RotaView: {
             /** @description the current escalation order */
@@ -9911,6 +10082,16 @@ export interface components {
             /** Format: int64 */
             size: number;
         };
+        UsedDevice: {
+            device: components["schemas"]["Ref"];
+            /** @description a sync node stores all sites and all restricted records */
+            node: boolean;
+            /** @description those of the person's teams whose restricted records it receives */
+            restricted: components["schemas"]["Ref"][];
+            /** @description other people work on it too */
+            shared: boolean;
+            sites: string[];
+        };
         VersionInputBody: {
             commit: string;
         };
@@ -10195,10 +10376,15 @@ export type FromRunbookInputBody = components['schemas']['FromRunbookInputBody']
 export type Gauge = components['schemas']['Gauge'];
 export type GaugeList = components['schemas']['GaugeList'];
 export type GoLiveGate = components['schemas']['GoLiveGate'];
+export type GroupMapping = components['schemas']['GroupMapping'];
+export type GroupMappings = components['schemas']['GroupMappings'];
+export type GroupRun = components['schemas']['GroupRun'];
 export type HandOverInputBody = components['schemas']['HandOverInputBody'];
 export type HandoverList = components['schemas']['HandoverList'];
 export type HandoverView = components['schemas']['HandoverView'];
 export type HeatMap = components['schemas']['HeatMap'];
+export type HeldRole = components['schemas']['HeldRole'];
+export type HeldToken = components['schemas']['HeldToken'];
 export type History = components['schemas']['History'];
 export type HistoryEntry = components['schemas']['HistoryEntry'];
 export type Holiday = components['schemas']['Holiday'];
@@ -10262,6 +10448,7 @@ export type Me = components['schemas']['Me'];
 export type MeasureInputBody = components['schemas']['MeasureInputBody'];
 export type Member = components['schemas']['Member'];
 export type Members = components['schemas']['Members'];
+export type Membership = components['schemas']['Membership'];
 export type MentionList = components['schemas']['MentionList'];
 export type MentionView = components['schemas']['MentionView'];
 export type MergeAssetInputBody = components['schemas']['MergeAssetInputBody'];
@@ -10310,6 +10497,7 @@ export type PendingEdits = components['schemas']['PendingEdits'];
 export type PeriodTime = components['schemas']['PeriodTime'];
 export type PeriodTimes = components['schemas']['PeriodTimes'];
 export type PeriodTimesInputBody = components['schemas']['PeriodTimesInputBody'];
+export type PersonAccess = components['schemas']['PersonAccess'];
 export type PersonalData = components['schemas']['PersonalData'];
 export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
 export type PlanFinding = components['schemas']['PlanFinding'];
@@ -10382,11 +10570,16 @@ export type RetryInputBody = components['schemas']['RetryInputBody'];
 export type ReviewAnswer = components['schemas']['ReviewAnswer'];
 export type ReviewLine = components['schemas']['ReviewLine'];
 export type RevokeDeviceRequest = components['schemas']['RevokeDeviceRequest'];
+export type Right = components['schemas']['Right'];
+export type RightArea = components['schemas']['RightArea'];
 export type RiskHistory = components['schemas']['RiskHistory'];
 export type RiskInputBody = components['schemas']['RiskInputBody'];
 export type RiskQuestion = components['schemas']['RiskQuestion'];
 export type RiskView = components['schemas']['RiskView'];
 export type RoleContact = components['schemas']['RoleContact'];
+export type RoleEdit = components['schemas']['RoleEdit'];
+export type RoleMatrix = components['schemas']['RoleMatrix'];
+export type RoleView = components['schemas']['RoleView'];
 export type RotaView = components['schemas']['RotaView'];
 export type RotationOrderInputBody = components['schemas']['RotationOrderInputBody'];
 export type RoundView = components['schemas']['RoundView'];
@@ -10473,6 +10666,7 @@ export type UnsentUpdate = components['schemas']['UnsentUpdate'];
 export type UntestedService = components['schemas']['UntestedService'];
 export type Upload = components['schemas']['Upload'];
 export type UploadRequest = components['schemas']['UploadRequest'];
+export type UsedDevice = components['schemas']['UsedDevice'];
 export type VersionInputBody = components['schemas']['VersionInputBody'];
 export type VisitView = components['schemas']['VisitView'];
 export type VoteInputBody = components['schemas']['VoteInputBody'];
@@ -11104,7 +11298,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Download a signed HTML file with the records, the evidence and the complete committed history */
+            /** @description Download a signed HTML file with the records, the evidence and their committed history */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12515,6 +12709,68 @@ export interface operations {
             };
         };
     };
+    "role-matrix": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RoleMatrix"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "edit-roles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RoleEdit"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RoleMatrix"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "config-shape": {
         parameters: {
             query: {
@@ -12651,6 +12907,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ConnectionBoard"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "group-mappings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GroupMappings"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "set-group-mappings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GroupMappings"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GroupMappings"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -15404,6 +15726,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecordDetail"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "person-access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PersonAccess"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -40,7 +40,9 @@ const (
 	FieldURL            = "url"
 	FieldBase           = "search_base"
 	FieldFilter         = "search_filter"
-	FieldApplyUpdates   = "applies" // if false, a directory sync is a dry run
+	FieldGroupBase      = "group_base"     // empty means FieldBase
+	FieldGroupMappings  = "group_mappings" // see people.GroupMappings
+	FieldApplyUpdates   = "applies"        // if false, a directory sync is a dry run
 	FieldMaxLeavers     = "leavers_allowed"
 	FieldKinds          = "hook_kinds"          // empty means tickets
 	FieldHookTeams      = "hook_teams"          // the teams whose restricted records a webhook reports too
@@ -107,6 +109,8 @@ func Kinds() []record.Kind {
 			{Name: FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldBase, Label: "Search base", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldFilter, Label: "Search filter", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldGroupBase, Label: "Search base for groups", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldGroupMappings, Label: "Group mappings", Rule: record.RuleRegister, Type: record.TypeEntry},
 			{Name: FieldApplyUpdates, Label: "Import people (off: dry run only)", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldMaxLeavers, Label: "Maximum deactivations per run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),

@@ -29,6 +29,14 @@ var (
 		"integration.tooManyLeavers",
 		"The sync would deactivate more than 10% of the people, so nothing was applied. If this is intended, increase the number of leavers allowed.",
 	)
+	TooManyLosingAccess = i18n.T(
+		"integration.tooManyLosingAccess",
+		"More than 10% of the people would lose a role or a team, so nobody lost any. If this is intended, increase “Maximum deactivations per run”.",
+	)
+	LastAdministratorUnmapped = i18n.T(
+		"integration.lastAdministratorUnmapped",
+		"The last active administrator has left the mapped group but keeps the role. Make another person an administrator.",
+	)
 	LastAdministratorLeft = i18n.T(
 		"integration.lastAdministratorLeft",
 		"The last active administrator has left the directory but stays active. Make another person an administrator.",
@@ -47,6 +55,7 @@ func StoredMessage(stored string, others ...i18n.Text) i18n.Text {
 	}
 	known := append([]i18n.Text{
 		SecretMissing, SecretOutdated, UnreadableMail, AttachmentMissing, TooManyLeavers, LastAdministratorLeft, SentByFallback,
+		TooManyLosingAccess, LastAdministratorUnmapped,
 	}, others...)
 	if at := slices.IndexFunc(known, func(message i18n.Text) bool { return message.String() == stored }); at >= 0 {
 		return known[at]

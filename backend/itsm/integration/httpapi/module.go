@@ -9,7 +9,9 @@ import (
 
 // Module returns what the integration area adds to the API.
 func Module() api.Module {
-	return api.Module{Routes: register, Classes: routeClasses, Delays: listDelays, Capabilities: listCapabilities}
+	return api.Module{
+		Routes: register, Classes: routeClasses, Delays: listDelays, Capabilities: listCapabilities, DescribeEntry: describeGroupMappings,
+	}
 }
 
 // routes carries the handlers of this package.
@@ -19,6 +21,7 @@ type routes struct{ *api.Server }
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerConnections(router)
+	s.registerGroupMappings(router)
 	s.registerChannels(router)
 	s.registerAlertLog(router)
 	s.registerSignInMethods(router)
@@ -28,6 +31,6 @@ func register(router huma.API, server *api.Server) {
 var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
 		"alert-log", "list-channels", "list-connections", "paging-order", "save-channel", "set-paging-order", "set-secret",
-		"test-channel", "traffic", "list-sign-in-methods", "create-setup-link",
+		"test-channel", "traffic", "list-sign-in-methods", "create-setup-link", "group-mappings", "set-group-mappings",
 	},
 }

@@ -9,13 +9,16 @@ import (
 
 // Module returns what the integration area adds to the desk.
 func Module() desk.Module {
+	rules := signInRules()
+	rules[connection.KindDirectory] = desk.KindRules{Permission: directoryPermission}
 	return desk.Module{
 		Kinds: append(connection.Kinds(), channel.Definition()),
-		Rules: signInRules(),
+		Rules: rules,
 		Guards: []desk.Guard{
 			{Stage: desk.Authorisation, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
 			// The first stage also covers imports, and the second one records that the same edit creates.
 			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
+			{Stage: desk.Authorisation, Check: guardMappedDirectory},
 		},
 		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}},
 	}

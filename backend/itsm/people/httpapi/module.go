@@ -31,6 +31,7 @@ func register(router huma.API, server *api.Server) {
 	s.registerNotifications(router)
 	s.registerOnCall(router)
 	s.registerPages(router)
+	s.registerAccess(router)
 }
 
 // describeEntry returns the display text of a structured field value: an entry of the alert log or a rota's rotation order. It reports
@@ -45,7 +46,7 @@ func describeEntry(v *api.Services, field string, value record.Value) (i18n.Text
 // routeClasses says who may call each of these routes.
 var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
-		"acknowledge-page", "list-notifications", "on-call-calendar", "page-answers", "set-rota-order", "set-wishes",
+		"acknowledge-page", "list-notifications", "on-call-calendar", "page-answers", "person-access", "set-rota-order", "set-wishes",
 	},
 	api.ForUnscopedToken: {"on-call"},
 }

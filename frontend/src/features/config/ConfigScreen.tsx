@@ -12,10 +12,11 @@ import { DraftChanges } from './DraftChanges';
 import classes from './config.module.css';
 import { Files } from './Files';
 import { History } from './History';
+import { Roles } from './Roles';
 import { Runbooks } from './Runbooks';
 
-export type ConfigTab = 'files' | 'changes' | 'history' | 'runbooks';
-const tabs: readonly ConfigTab[] = ['files', 'changes', 'history', 'runbooks'];
+export type ConfigTab = 'files' | 'roles' | 'changes' | 'history' | 'runbooks';
+const tabs: readonly ConfigTab[] = ['files', 'roles', 'changes', 'history', 'runbooks'];
 
 interface ConfigScreenProps {
   /** The path of the open file or runbook. */
@@ -75,6 +76,7 @@ export function ConfigScreen({ file, tab, navigate }: ConfigScreenProps) {
             >
               <Tabs.List px="md" aria-label={t.config.tabs}>
                 <Tabs.Tab value="files">{t.config.files}</Tabs.Tab>
+                <Tabs.Tab value="roles">{t.roles.title}</Tabs.Tab>
                 <Tabs.Tab value="changes">
                   {t.config.changes}
                   {status.draft.changed > 0 && <span className={classes.count}>{status.draft.changed}</span>}
@@ -84,6 +86,9 @@ export function ConfigScreen({ file, tab, navigate }: ConfigScreenProps) {
               </Tabs.List>
               <Tabs.Panel value="files" className={classes.panel ?? ''}>
                 <Files state={status} file={file} open={open} jump={jump} />
+              </Tabs.Panel>
+              <Tabs.Panel value="roles" className={classes.scroll ?? ''}>
+                {activeTab === 'roles' && <Roles open={open} />}
               </Tabs.Panel>
               <Tabs.Panel value="changes" className={classes.scroll ?? ''}>
                 <DraftChanges

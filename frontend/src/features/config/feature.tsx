@@ -27,13 +27,22 @@ export const config: Feature = {
       administrative: true,
     },
   ],
-  paletteEntries: topics.map(({ path, label, synonyms }) => ({
-    to: '/configuration',
-    search: { file: path },
-    label,
-    synonyms,
-    icon: IconTool,
-  })),
+  paletteEntries: [
+    {
+      to: '/configuration',
+      search: { tab: 'roles' },
+      label: (t) => t.roles.matrix,
+      synonyms: (t) => t.roles.synonyms,
+      icon: IconTool,
+    },
+    ...topics.map(({ path, label, synonyms }) => ({
+      to: '/configuration',
+      search: { file: path },
+      label,
+      synonyms,
+      icon: IconTool,
+    })),
+  ],
   screens: [{ path: '/configuration', show: Configuration }],
 };
 

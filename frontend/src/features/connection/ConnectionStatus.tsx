@@ -107,8 +107,10 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
   return (
     <Section title={run.applied ? messages.applied : messages.dry} hint={messages.read({ count: run.read })}>
       <ul className={shared.lines}>
-        {(['new', 'changed', 'leavers'] as const).map((what) => {
-          const { count, names = [] } = run[what];
+        {(['new', 'changed', 'leavers', 'gaining', 'losing'] as const).map((what) => {
+          const sample = what === 'gaining' || what === 'losing' ? run.groups?.[what] : run[what];
+          if (sample === undefined) return null;
+          const { count, names = [] } = sample;
           return (
             <li key={what}>
               <b className={shared.name}>
@@ -122,6 +124,9 @@ export function DirectorySyncResult({ record, edits }: SectionProps) {
           );
         })}
       </ul>
+      {run.groups?.missing !== undefined && (
+        <p role="alert">{t.groupMappings.missing({ groups: run.groups.missing.join('; ') })}</p>
+      )}
       {run.conflicts !== undefined && (
         <div role="alert">
           <b>{messages.conflicts({ count: run.conflicts.count })}</b>

@@ -14,6 +14,7 @@ import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/reco
 import { recordScreens } from '@/records/page/screens';
 import { ChannelSettingsSection, NewChannelScreen, TestMessage } from './ChannelScreens';
 import { ConnectionsScreen, ConnectionNav } from './ConnectionsScreen';
+import { GroupMappings } from './GroupMappings';
 import { SecretInput, GeneratedSecret } from './Secrets';
 import { DirectorySyncResult, ConnectionStatus } from './ConnectionStatus';
 
@@ -98,8 +99,9 @@ const directories: KindConfig = {
   texts: (t) => t.kinds.directory,
   ...standardRoutes('/connections/directories'),
   formFields: ['title', 'url', 'account', 'search_base', 'search_filter'],
-  alwaysShownFields: ['applies', 'leavers_allowed', 'paused'],
-  topSections: [ConnectionStatus, DirectorySyncResult, SecretInput],
+  alwaysShownFields: ['group_base', 'applies', 'leavers_allowed', 'paused'],
+  topSections: [ConnectionStatus, DirectorySyncResult, SecretInput, GroupMappings],
+  sectionFields: ['group_mappings'],
   list,
 };
 

@@ -22,6 +22,7 @@ import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
+import { PersonAccess } from './PersonAccess';
 import { RelatedTickets } from './RelatedTickets';
 
 const fieldsShownElsewhere = [
@@ -49,8 +50,8 @@ export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
 }
 
 /**
- * Lays out a person, team or site with its possible duplicates. People and teams list their tickets, and people also their assets and
- * roles.
+ * Lays out a person, team or site with its possible duplicates. People and teams list their tickets, and people also their assets,
+ * roles and effective access.
  */
 function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) {
   const t = useText();
@@ -81,6 +82,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}
           {kind === 'person' && <SignInMethods person={record.id} />}
+          {kind === 'person' && <PersonAccess id={record.id} />}
         </>
       )}
     </RecordPage>

@@ -1,6 +1,30 @@
 // Generated from build/locales/en/interface by `npm run messages`. Do not edit.
 
 export interface Messages {
+  access: {
+    title: string;
+    inactive: string;
+    manual: string;
+    directory: string;
+    undefinedRole: string;
+    rights: string;
+    rightCount: (values: { held: number; total: number }) => string;
+    allowed: (values: { right: string }) => string;
+    denied: (values: { right: string }) => string;
+    primary: string;
+    lead: string;
+    restricted: string;
+    restrictedTo: (values: { team: string }) => string;
+    devices: string;
+    node: string;
+    shared: string;
+    tokens: string;
+    write: string;
+    readOnly: string;
+    includesRestricted: string;
+    expired: string;
+    until: (values: { date: string }) => string;
+  };
   actions: {
     create: string;
     starter: string;
@@ -790,6 +814,8 @@ export interface Messages {
       new: string;
       changed: string;
       leavers: string;
+      gaining: string;
+      losing: string;
     };
     conflicts: (values: { count: number }) => string;
     conflictsHint: string;
@@ -1578,6 +1604,16 @@ export interface Messages {
     sampleSourcesHint: string;
     sampleSeedHint: string;
     tierLegend: string;
+  };
+  groupMappings: {
+    title: string;
+    hint: string;
+    group: string;
+    add: string;
+    save: string;
+    saved: string;
+    remove: (values: { group: string }) => string;
+    missing: (values: { groups: string }) => string;
   };
   help: {
     manual: string;
@@ -3321,6 +3357,33 @@ export interface Messages {
     reinstateFor: (values: { name: string }) => string;
     resolveDuplicate: string;
     resolveDuplicateFor: (values: { name: string }) => string;
+  };
+  roles: {
+    title: string;
+    synonyms: string;
+    rulesTitle: string;
+    rules: {
+      change_approval: string;
+      access_grants: string;
+      require_permission: string;
+    };
+    matrix: string;
+    matrixHint: string;
+    filter: string;
+    add: string;
+    edit: string;
+    save: string;
+    remove: string;
+    confirmRemove: (values: { count: number }) => string;
+    description: string;
+    right: string;
+    people: (values: { count: number }) => string;
+    everything: string;
+    everythingHint: string;
+    inherited: string;
+    inherit: string;
+    follows: (values: { right: string }) => string;
+    followed: (values: { count: number }) => string;
   };
   serviceStages: {
     live: string;

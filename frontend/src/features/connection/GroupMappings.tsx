@@ -1,0 +1,154 @@
+import { ActionIcon, Button, Group, MultiSelect, TextInput } from '@mantine/core';
+import { IconX } from '@tabler/icons-react';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import type { GroupMapping } from '@/bridge/api.gen';
+import { put } from '@/bridge/http';
+import { liveQuery } from '@/bridge/liveQuery';
+import { queries } from '@/bridge/queries';
+import type { SectionProps } from '@/records/feature';
+import { useDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import { choicesOf, useMay, useMeta } from '@/state/metadata';
+import { toast, toastError } from '@/state/toasts';
+import { Section } from '@/ui/page';
+
+const maxTeams = 200;
+
+/** Reports whether a stored draft is a list of mappings, or null for none. */
+const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
+  value === null ||
+  (Array.isArray(value) &&
+    value.every(
+      (line: unknown) =>
+        typeof line === 'object' && line !== null && 'group' in line && 'roles' in line && 'teams' in line,
+    ));
+
+/** Edits the roles and teams that the members of a directory's groups get. Unsaved lines are kept as a draft on this device. */
+export function GroupMappings({ record }: SectionProps) {
+  const t = useText();
+  const client = useQueryClient();
+  const canEdit = useMay('role.grant');
+  const path = { id: record.id };
+  const stored = liveQuery('/connections/{id}/groups', { path });
+  const saved = useQuery(stored).data?.mappings;
+  const [typed, setTyped, discard] = useDraft<readonly GroupMapping[] | null>(`groups/${record.id}`, null, isMappings);
+  const saving = useMutation({
+    mutationFn: (mappings: readonly GroupMapping[]) => put('/connections/{id}/groups', { path, body: { mappings } }),
+    onSuccess: (next) => {
+      client.setQueryData(stored.queryKey, next);
+      discard();
+      toast({ tone: 'good', message: t.groupMappings.saved });
+    },
+    onError: toastError,
+  });
+  if (saved === undefined) return null;
+  const lines = typed ?? saved ?? [];
+  return (
+    <Section title={t.groupMappings.title}>
+      <p className="muted">{canEdit ? t.groupMappings.hint : t.people.notAllowed}</p>
+      {lines.map((line, at) => (
+        <MappingLine
+          // Lines have no identity besides their position.
+          // oxlint-disable-next-line react/no-array-index-key
+          key={at}
+          line={line}
+          disabled={!canEdit || saving.isPending}
+          onChange={(next) => {
+            setTyped(lines.flatMap((old, i) => (i === at ? (next ?? []) : old)));
+          }}
+        />
+      ))}
+      {canEdit && (
+        <Group gap="sm">
+          <Button
+            size="xs"
+            variant="default"
+            onClick={() => {
+              setTyped([...lines, { group: '', roles: [], teams: [] }]);
+            }}
+          >
+            {t.groupMappings.add}
+          </Button>
+          {typed !== null && (
+            <>
+              <Button
+                size="xs"
+                loading={saving.isPending}
+                onClick={() => {
+                  saving.mutate(typed);
+                }}
+              >
+                {t.groupMappings.save}
+              </Button>
+              <Button size="xs" variant="subtle" color="gray" onClick={discard}>
+                {t.common.cancel}
+              </Button>
+            </>
+          )}
+        </Group>
+      )}
+    </Section>
+  );
+}
+
+interface MappingLineProps {
+  line: GroupMapping;
+  disabled: boolean;
+  /** Receives the edited line, or null to remove it. */
+  onChange: (line: GroupMapping | null) => void;
+}
+
+/** Edits one group with its roles and teams. */
+function MappingLine({ line, disabled, onChange }: MappingLineProps) {
+  const t = useText();
+  const roles = choicesOf(useMeta(), 'person', 'roles');
+  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
+  return (
+    <Group gap="sm" align="flex-end" wrap="nowrap">
+      <TextInput
+        size="xs"
+        flex={1}
+        label={t.groupMappings.group}
+        disabled={disabled}
+        value={line.group}
+        onChange={(event) => {
+          onChange({ ...line, group: event.currentTarget.value });
+        }}
+      />
+      <MultiSelect
+        size="xs"
+        flex={1}
+        label={t.roles.title}
+        disabled={disabled}
+        data={roles.map(({ key, label }) => ({ value: key, label: t.term(label) }))}
+        value={line.roles ?? []}
+        onChange={(next) => {
+          onChange({ ...line, roles: next });
+        }}
+      />
+      <MultiSelect
+        size="xs"
+        flex={1}
+        searchable
+        label={t.people.team}
+        disabled={disabled}
+        data={teams.map(({ id, title }) => ({ value: id, label: title }))}
+        value={line.teams ?? []}
+        onChange={(next) => {
+          onChange({ ...line, teams: next });
+        }}
+      />
+      <ActionIcon
+        variant="subtle"
+        color="gray"
+        disabled={disabled}
+        aria-label={t.groupMappings.remove({ group: line.group })}
+        onClick={() => {
+          onChange(null);
+        }}
+      >
+        <IconX size={14} stroke={1.5} aria-hidden />
+      </ActionIcon>
+    </Group>
+  );
+}
