@@ -147,7 +147,8 @@ func (t teamMirror) followPrimaryTeam(id record.ID) (derived []record.Mutation) 
 	for _, former := range primaryTeams(t.before.Get(id)) {
 		team := t.current(identity.Team, former)
 		if _, manual := identity.TeamGrant(former).Origins(person, team); len(manual) > 0 && former != now {
-			removal := record.Mutation{Op: record.OpRemove, Record: former, Field: identity.FieldMembers, Value: record.Ref(id), Seen: manual}
+			removal := record.Mutation{Op: record.OpRemove, Record: former, Field: identity.FieldMembers, Value: record.Ref(id)}
+			removal.Seen = manual
 			team.FillSeen(&removal)
 			derived = append(derived, removal)
 		}

@@ -21,6 +21,7 @@ func rescheduleBody(day string) apptest.Fields {
 
 func TestAScheduledChangeCannotBeMovedIntoABlackout(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
+	p.AllowSelfApproval(t)
 	p.PublishFile(t, "changes/periods/year-end.yaml", yearEndBlackout)
 	p.PublishFile(t, "changes/periods/servers.yaml",
 		"label: Servers\nblackout: true\nclasses: [server]\ntimes: [{from: 2026-11-02, to: 2026-11-03}]\n")
@@ -45,6 +46,7 @@ func TestAScheduledChangeCannotBeMovedIntoABlackout(t *testing.T) {
 
 func TestLaterBlackoutAppliesToOfflineMovesApprovalsAndScheduledChanges(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
+	ana.AllowSelfApproval(t)
 	service := ana.Create(t, "service", apptest.Fields{"title": "Files"})
 	inside := apptest.Fields{"start": "2026-12-22T10:00:00Z", "end": "2026-12-22T11:00:00Z"}
 	moved, overtaken := createChange(t, ana, "normal", service, nil), createChange(t, ana, "normal", service, inside)

@@ -207,6 +207,7 @@ func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 
 func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
+	p.AllowSelfApproval(t)
 	p.PublishFile(t, "changes/periods/freeze.yaml", "label: Freeze\nblackout: true\ntimes: [{from: 2026-10-23, to: 2026-10-23}]\n")
 	p.Publish(t)
 	refused := func(path string, in any, want string) {

@@ -54,6 +54,7 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
           <Checkbox
             key={name}
             size="xs"
+            mb="xs"
             label={t.roles.rules[name]}
             checked={matrix.rules[name] === true}
             onChange={(event) => {

@@ -49,7 +49,6 @@ export function GroupMappings({ record }: SectionProps) {
       {lines.map((line, at) => (
         <MappingLine
           // Lines have no identity besides their position.
-          // oxlint-disable-next-line react/no-array-index-key
           key={at}
           line={line}
           disabled={!canEdit || saving.isPending}
@@ -59,7 +58,7 @@ export function GroupMappings({ record }: SectionProps) {
         />
       ))}
       {canEdit && (
-        <Group gap="sm">
+        <Group gap="sm" mt="xs">
           <Button
             size="xs"
             variant="default"
@@ -104,7 +103,7 @@ function MappingLine({ line, disabled, onChange }: MappingLineProps) {
   const roles = choicesOf(useMeta(), 'person', 'roles');
   const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
   return (
-    <Group gap="sm" align="flex-end" wrap="nowrap">
+    <Group gap="sm" mt="xs" align="flex-end" wrap="nowrap">
       <TextInput
         size="xs"
         flex={1}
