@@ -174,6 +174,9 @@ func (t teamMirror) clearPrimaryTeam(id, teamID record.ID) []record.Mutation {
 	if person.Ref(identity.FieldTeam) == teamID {
 		return []record.Mutation{person.SetMutation(identity.FieldTeam, nil)}
 	}
+	if t.after[id] != nil {
+		return nil // the removal follows from the edit's own move, whose conflict is for people to resolve
+	}
 	return []record.Mutation{person.SetMutation(identity.FieldTeam, person.Shown(identity.FieldTeam))}
 }
 
