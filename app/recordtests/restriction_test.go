@@ -192,6 +192,9 @@ func TestRestrictingErasesTheRecordElsewhereAndKeepsItForTheTeam(t *testing.T) {
 		!slices.Equal(notesOf(state), []string{"Note " + confidentialWord, "Written at once"}) {
 		t.Errorf("the restricted record is %+v", state)
 	}
+	if !ana.Store().HasCommitsElsewhere(state.Space, state.Origin("status").Edit.Incarnation) {
+		t.Error("the next transition would wait for the edit that set the status in the site's space")
+	}
 	kept, _ := ana.Store().History(t.Context(), id)
 	sameRow := func(a, b record.Change) bool { return a.Edit == b.Edit && a.Field == b.Field && a.To.Equal(b.To) && a.At == b.At }
 	if len(kept) <= len(history) || !slices.EqualFunc(history, kept[:len(history)], sameRow) {

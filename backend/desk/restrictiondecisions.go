@@ -25,7 +25,7 @@ func decided(outcome *record.Outcome, states map[record.ID]*record.State, err er
 func (d *Decider) decideRestrictionStep(r record.Reader, e *record.Edit, received clock.Stamp) (*decision, error) {
 	delivery, delivered := record.DeliveryIn(e.Mutations)
 	refusal, err := refuseWrongSpace(r, e)
-	if err != nil || !delivered && refusal == nil && !e.IsReservation() && !e.IsEnvelope() && !e.IsTransfer() && !e.IsVacating() {
+	if err != nil || !delivered && refusal == nil && !e.IsRestrictionStep() {
 		return nil, err
 	}
 	if reason := d.permitDevice(r, e); reason != nil {

@@ -65,7 +65,7 @@ func isRouted(draft *record.Draft) bool {
 	e := record.Edit{Header: record.Header{Space: draft.Space, Author: draft.Author, Action: draft.Action}}
 	e.Mutations = draft.Mutations
 	_, delivered := record.DeliveryIn(draft.Mutations)
-	return delivered || e.IsReservation() || e.IsTransfer() || e.IsVacating() || e.IsEnvelope()
+	return delivered || e.IsRestrictionStep()
 }
 
 // route adds the drafts that stand for one draft, and returns the index of the first that is not a reservation.

@@ -75,7 +75,10 @@ func (p *pipeline) planInput(now clock.Stamp) PlanInput {
 			return st.PendingAfter(p.space, after, pageSize)
 		},
 		Touching: st.PendingOf,
-		Awaits:   func(next record.EditID) bool { return p.dependencies.shouldWait(next, time.Now()) },
+		// The fields of a transferred record name edits of its former space, which never arrive in this one.
+		Awaits: func(next record.EditID) bool {
+			return !st.HasCommitsElsewhere(p.space, next.Incarnation) && p.dependencies.shouldWait(next, time.Now())
+		},
 	}
 	if p.isolating > 0 {
 		s.EditsMax = 1

@@ -257,6 +257,10 @@ func CurrentHistory(rows []Change) []Change {
 	return rows
 }
 
+// IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. None of these is news
+// about a record.
+func (e *Edit) IsRestrictionStep() bool { return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating() }
+
 // IsTransfer reports whether an edit comes from TransferDraft.
 func (e *Edit) IsTransfer() bool {
 	return e.Action == ActionTransfer && e.Author == (ID{}) && len(e.Mutations) == 1 && e.Mutations[0].Op == OpTransfer

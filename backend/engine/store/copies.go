@@ -103,6 +103,13 @@ func (s *Store) EachParkedIn(space record.Space, yield func(*record.Edit, *recor
 	return r.db.readFault(err, "store.Parked")
 }
 
+// HasCommitsElsewhere reports whether an incarnation has committed edits in another space than the given one.
+func (s *Store) HasCommitsElsewhere(space record.Space, incarnation record.Incarnation) bool {
+	return slices.ContainsFunc(s.Spaces(), func(other record.Space) bool {
+		return other != space && other.Site() == space.Site() && s.CommittedSequence(other, incarnation) > 0
+	})
+}
+
 // HasBlob reports whether a file is complete on this device.
 func (s *Store) HasBlob(hash record.Hash) bool { return s.blobs.Has(hash) }
 
