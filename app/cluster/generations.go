@@ -167,7 +167,10 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 			again = true
 			continue
 		}
-		if _, err = r.Desk.Cluster().AddFormerNumber(ctx, r.Maintainer(), withdrawn.Record, withdrawn.Number); err == nil {
+		if !state.IsPlaceholder() { // only the devices that hold a restricted record can edit it
+			_, err = r.Desk.Cluster().AddFormerNumber(ctx, r.Maintainer(), withdrawn.Record, withdrawn.Number)
+		}
+		if err == nil {
 			err = r.Store.ForgetWithdrawn(ctx, withdrawn)
 		}
 		again = again || err != nil

@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/datafolder/foldertest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
@@ -196,7 +197,9 @@ func TestRestrictingErasesTheRecordElsewhereAndKeepsItForTheTeam(t *testing.T) {
 		t.Error("the next transition would wait for the edit that set the status in the site's space")
 	}
 	kept, _ := ana.Store().History(t.Context(), id)
-	sameRow := func(a, b record.Change) bool { return a.Edit == b.Edit && a.Field == b.Field && a.To.Equal(b.To) && a.At == b.At }
+	sameRow := func(a, b record.Change) bool {
+		return a.Edit == b.Edit && a.Field == b.Field && a.To.Equal(b.To) && a.At == b.At
+	}
 	if len(kept) <= len(history) || !slices.EqualFunc(history, kept[:len(history)], sameRow) {
 		t.Errorf("the history was %v and is %v", history, kept)
 	}
@@ -253,8 +256,6 @@ func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
 	cem.GoOnline(t)
 	ben.WaitCommitted(t)
 	cem.WaitCommitted(t)
-	waittest.True(t, "the late file to reach the leader", func() bool { return ana.Store().HasBlob(file) })
-	ana.RunJobs(t)
 	awaitSettled(t, ana, task, hr)
 	awaitNoTraces(t, ana, id, task)
 	awaitNoTraces(t, cem, id, task)
@@ -273,6 +274,48 @@ func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
 		!slices.ContainsFunc(slices.Concat(parked[0].Edit.Mutations, parked[1].Edit.Mutations), isLocation) {
 		t.Errorf("the outsider's edits are not up for review: location %q, %v, %v", state.Text("location"), parked, err)
 	}
+}
+
+func TestALaptopThatWasAwayForgetsWhatItsOwnPersonWrote(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	hr := teamOf(t, ana, "HR", ana)
+	id := newTicket(t, ben, "Contract "+foldertest.Marker, record.ID{})
+	attachFile(t, ben, id, foldertest.Marker)
+	ben.WaitCommitted(t)
+	waittest.True(t, "the file to reach the leader", func() bool { return ana.Store().HasBlob(sha256.Sum256([]byte(foldertest.Marker))) })
+	ben.GoOffline(t)
+	restrict(t, ana, id, hr)
+	awaitSettled(t, ana, id, hr)
+	ben.GoOnline(t)
+	foldertest.AwaitErased(t, ben.Folder, foldertest.Marker)
+}
+
+func TestAFileThatNoNodeHasYetLeavesTheSiteLater(t *testing.T) {
+	ana := apptest.New(t)
+	hr := teamOf(t, ana, "HR", ana)
+	id := newTicket(t, ana, "Contract", record.ID{})
+	file := attachment.File{ID: uuid.New(), Blob: sha256.Sum256([]byte("late")), Name: confidentialWord, Size: 4, Media: "text/plain"}
+	_, err := ana.Desk().Edit(t.Context(), ana.Actor(), desk.Intent{Record: id, Blobs: []record.Hash{file.Blob}, Mutations: []record.Mutation{
+		{Op: record.OpAppend, Field: attachment.Field, Item: file.ID, Value: file.Value()},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	restrict(t, ana, id, hr)
+	site := awaitSettled(t, ana, id, hr).Space.Unrestricted()
+	awaitNoTraces(t, ana, id)
+	filesOfSite := func() []record.Hash {
+		files, _ := ana.Store().Blobs().ReferencedIn(site)
+		return files
+	}
+	if len(filesOfSite()) != 1 {
+		t.Fatal("the device with the only copy of the file would delete it")
+	}
+	if _, _, err := ana.Store().Blobs().Put(t.Context(), strings.NewReader("late")); err != nil {
+		t.Fatal(err)
+	}
+	ana.RunJobs(t)
+	waittest.Len(t, "the site's files", 0, filesOfSite)
 }
 
 func TestAnOutsiderLogsATicketForATeamWithoutItReachingOtherDevices(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
@@ -149,33 +150,51 @@ func (s *Scheduler) proposePendingWork(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		errs = append(errs, s.proposeBatch(ctx, batch))
+		var round desk.Round
+		errs = append(errs, s.proposeBatch(ctx, batch, &round))
+		s.pending.retryLater(round.Postponed...)
 	}
 	return errors.Join(errs...)
 }
 
-// proposeBatch proposes the pending work of some records together. Records whose work fails are retried later.
-func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID) error {
+// proposeBatch proposes the pending work of some records together. If that cannot be saved, it tries each record alone, so that one
+// invalid edit does not hold up the others. Records whose work fails are retried later.
+func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID, round *desk.Round) error {
 	var errs []error
-	var round desk.Round
-	defer func() { s.pending.retryLater(round.Postponed...) }()
+	var saveErr error
 	proposals := s.env.Proposals()
 	for _, id := range ids {
 		s.pending.remove(id) // first, so that any later change queues it again
-		drafts, err := s.pendingWorkOf(id, &round)
-		if err == nil {
-			err = proposals.Add(ctx, drafts...)
-		}
+		drafts, err := s.pendingWorkOf(id, round)
 		if err != nil {
 			errs = append(errs, err)
 			s.pending.retryLater(id)
+		} else if saveErr = proposals.Add(ctx, drafts...); saveErr != nil {
+			break
 		}
 	}
-	if err := proposals.Send(ctx); err != nil {
-		errs = append(errs, err)
+	if saveErr == nil {
+		saveErr = proposals.Send(ctx)
+	}
+	if saveErr == nil {
+		return errors.Join(errs...)
+	}
+	if len(ids) == 1 || !isRefusal(saveErr) {
 		s.pending.retryLater(ids...)
+		return saveErr
+	}
+	errs = nil
+	for _, id := range ids {
+		errs = append(errs, s.proposeBatch(ctx, []record.ID{id}, round))
 	}
 	return errors.Join(errs...)
+}
+
+// isRefusal reports whether saving failed because of an edit's content, and not because of the store.
+func isRefusal(err error) bool {
+	return slices.Contains(
+		[]fault.Code{fault.Invalid, desk.Restricted, desk.RestrictionUnavailable, desk.RestrictionTeamUnknown}, fault.CodeOf(err),
+	)
 }
 
 // recoverySettleDays is how long after a recovery devices may still bring back commits of sites that the recovering device did not

@@ -29,7 +29,7 @@ type Spaces interface {
 	HistoryIn(space record.Space, id record.ID) ([]record.Change, error)
 	EachParkedIn(space record.Space, yield func(*record.Edit, *record.Outcome)) error
 	EachView(ctx context.Context, yield func(*record.State) error) error
-	CommittedSequence(space record.Space, incarnation record.Incarnation) uint64
+	IsDecided(edit record.EditID) bool
 	CreationRejected(space record.Space, id record.ID) (bool, error)
 	// Edit returns a tentative or committed edit, or nil.
 	Edit(id record.EditID) (*record.Edit, error)

@@ -69,7 +69,7 @@ func refuseWrongSpace(r record.Reader, e *record.Edit) (*record.Reason, error) {
 			continue
 		}
 		isHere := state.Space == e.Space && !state.IsPlaceholder()
-		if _, _, isAhead := e.After(); !isHere && (isAhead || state.Space != e.Space) {
+		if _, isAhead := e.After(); !isHere && (isAhead || state.Space != e.Space) {
 			return record.NewReason(reasonNotRestricted, i18n.T(
 				"desk.notRestricted",
 				"This edit was made for a restriction that did not take effect. Check who can read the record before you repeat the edit.",
@@ -218,7 +218,7 @@ func (d *Decider) withReservations(r record.Reader, e *record.Edit) (record.Read
 // awaitsRestriction reports whether an edit must wait for another space: for the team that it names, for the placeholder of a record that it
 // creates, or for a record that is on its way to the edit's space. An error counts as having to wait.
 func (d *Decider) awaitsRestriction(r record.Reader, e *record.Edit) bool {
-	if id, restricting, isAhead := e.After(); isAhead && !d.isDecided(e.Space, id, restricting) {
+	if restricting, isAhead := e.After(); isAhead && !d.desk.spaces.IsDecided(restricting) {
 		return true
 	}
 	_, delivered := record.DeliveryIn(e.Mutations) // a delivery must not hold up the node's other edits
@@ -254,14 +254,4 @@ func (d *Decider) isOnlyTentative(r record.Reader, id record.ID) bool {
 	}
 	view, err := d.desk.store.View(id)
 	return err != nil || view != nil
-}
-
-// isDecided reports whether an edit of a record has been committed or parked, in any space of the same site as space that has the record.
-func (d *Decider) isDecided(space record.Space, id record.ID, edit record.EditID) bool {
-	copies, err := d.desk.spaces.Copies(id)
-	isDecidedIn := func(in record.Space) bool {
-		return d.desk.spaces.CommittedSequence(in, edit.Incarnation) >= edit.Sequence
-	}
-	return err == nil &&
-		(isDecidedIn(space.Unrestricted()) || slices.ContainsFunc(copies, func(state *record.State) bool { return isDecidedIn(state.Space) }))
 }

@@ -26,6 +26,16 @@ type sealedDraft struct {
 	Envelope record.ID `cbor:"5,keyasint"`
 }
 
+// isValid reports whether the content names a team, and can be saved as an edit together with its delivery's routing note.
+func (s *sealedDraft) isValid(delivery record.Delivery) bool {
+	if s.Team == (record.ID{}) || len(s.Mutations) == 0 {
+		return false
+	}
+	header := record.Header{Format: record.FormatVersion, ID: delivery.Original, Space: record.Organisation, Action: s.Action}
+	_, err := record.Seal(header, record.Payload{Mutations: append(slices.Clip(s.Mutations), delivery.Note(s.Envelope)), Blobs: s.Blobs})
+	return err == nil
+}
+
 // seal returns the envelope that carries a draft of a restricted space through the unrestricted one.
 func (d Restrictions) seal(draft record.Draft) (record.Draft, error) {
 	id, err := d.newID()
@@ -74,8 +84,7 @@ func (d Restrictions) openEnvelope(c *JobContext) ([]record.Draft, error) {
 		return nil, err
 	}
 	var sealed sealedDraft
-	if err != nil || record.Decode(plain, &sealed) != nil || sealed.Envelope != envelope.ID || sealed.Team == (record.ID{}) ||
-		len(sealed.Mutations) == 0 {
+	if err != nil || record.Decode(plain, &sealed) != nil || sealed.Envelope != envelope.ID || !sealed.isValid(delivery) {
 		d.log.Warn("an encrypted edit for a restricted record is not valid and is ignored", "edit", delivery.Original.String())
 		return nil, nil
 	}
@@ -89,7 +98,9 @@ func (d Restrictions) openEnvelope(c *JobContext) ([]record.Draft, error) {
 			c.Round.postpone(envelope.ID)
 			return nil, err
 		}
-		draft.Space = state.Space
+		if state.Space.Site() == envelope.Space.Site() { // otherwise the leader refuses the edit
+			draft.Space = state.Space
+		}
 	}
 	return d.deliveryDrafts(c, draft, delivery)
 }

@@ -62,7 +62,7 @@ func (d Restrictions) followUp(c *JobContext) ([]record.Draft, error) {
 		}
 	}
 	drafts, err := flagTeam(c.Reader, c.State.RestrictedTo())
-	if err != nil || !d.hasLastingWork(c.State) {
+	if err != nil || !c.State.MayHaveCopies() {
 		return drafts, err
 	}
 	moving, err := d.moveDrafts(c)
@@ -141,58 +141,54 @@ func (d Restrictions) clearingDrafts(c *JobContext, left *record.State) (drafts 
 			return nil, false, err
 		}
 	}
-	files := map[string][]record.Hash{}
-	for _, field := range left.FieldsToVacate() {
+	fields, files := left.FieldsToVacate(), map[string][]record.Hash{}
+	for _, field := range fields {
 		files[field] = left.Files(field)
 	}
-	fields := left.FieldsToVacate()
 	for _, e := range late.parked {
 		field := e.Mutations[slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Record == left.ID })].Field
-		if len(e.Blobs) > 0 && slices.ContainsFunc(e.Mutations, isAttachmentOf(left.ID)) {
-			field = attachment.Field
-		}
 		if files[field] = append(files[field], e.Blobs...); !slices.Contains(fields, field) {
 			fields = append(fields, field)
 		}
 	}
+	isClear = len(fields) == 0
+	awaited := left.AwaitedFiles()
+	if len(awaited) > 0 {
+		c.Round.postpone(left.ID) // a file's arrival changes no record
+	}
+	if isClear && slices.ContainsFunc(awaited, d.spaces.HasBlob) {
+		fields, files[attachment.Field] = []string{attachment.Field}, awaited
+	}
 	// Fields with files come first, because erasing another field may also erase the late edit that names them.
 	slices.SortStableFunc(fields, func(a, b string) int { return len(files[b]) - len(files[a]) })
 	for _, field := range fields {
-		if !d.hasAll(files[field]) { // the device that has the only copy of a file must not delete it
-			c.Round.postpone(left.ID)
-			continue
-		}
-		unused, err := d.unusedFiles(c, left, files[field])
+		leaving, err := d.sortFiles(c, left, files[field])
 		if err != nil {
 			return nil, false, err
 		}
-		drafts = append(drafts, record.VacateDraft(left, field, unused))
+		drafts = append(drafts, record.VacateDraft(left, field, leaving))
 	}
-	return drafts, len(fields) == 0, nil
+	return drafts, isClear, nil
 }
 
-// isAttachmentOf returns a test for the mutations that attach a file to a record.
-func isAttachmentOf(id record.ID) func(record.Mutation) bool {
-	return func(m record.Mutation) bool { return m.Record == id && m.Field == attachment.Field }
-}
-
-// hasAll reports whether this device has all the files.
-func (d Restrictions) hasAll(files []record.Hash) bool {
-	return !slices.ContainsFunc(files, func(file record.Hash) bool { return !d.spaces.HasBlob(file) })
-}
-
-// unusedFiles returns those files of a copy that was left behind which no other record of its space has.
-func (d Restrictions) unusedFiles(c *JobContext, left *record.State, files []record.Hash) ([]record.Hash, error) {
-	if len(files) == 0 {
-		return nil, nil
+// sortFiles says which files of a copy that was left behind can leave its space now.
+func (d Restrictions) sortFiles(c *JobContext, left *record.State, files []record.Hash) (record.LeavingFiles, error) {
+	var sorted record.LeavingFiles
+	isOtherUser := func(user fileUser) bool { return user.space == left.Space && user.id != left.ID }
+	for _, file := range files {
+		round, err := d.scanned(c)
+		switch {
+		case err != nil:
+			return sorted, err
+		case slices.ContainsFunc(round.fileUsers[file], isOtherUser):
+			sorted.Shared = append(sorted.Shared, file)
+		case d.spaces.HasBlob(file):
+			sorted.Unused = append(sorted.Unused, file)
+		default:
+			sorted.Awaited = append(sorted.Awaited, file)
+		}
 	}
-	round, err := d.scanned(c)
-	if err != nil {
-		return nil, err
-	}
-	return slices.DeleteFunc(slices.Clone(files), func(file record.Hash) bool {
-		return slices.ContainsFunc(round.fileUsers[file], func(user fileUser) bool { return user.space == left.Space && user.id != left.ID })
-	}), nil
+	return sorted, nil
 }
 
 // followerDrafts returns the edits that give the restriction of a transferred record to the records that belong to it. One that has a

@@ -16,15 +16,20 @@ import (
 // an edit of a record that this device may not read, with RestrictionUnavailable, and with the errors of DefaultRestriction.
 func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, positions []int, err error) {
 	r := router{Restrictions: d, created: map[record.ID]*newRecord{}}
+	positions = make([]int, len(drafts))
+	var ordinary []int
 	for i := range drafts {
+		if drafts[i].NamesItsSpace() { // these go first, because the others may wait for them
+			positions[i], r.routed = len(r.routed), append(r.routed, drafts[i])
+			continue
+		}
 		r.noteCreations(&drafts[i])
+		ordinary = append(ordinary, i)
 	}
-	for i := range drafts {
-		position, err := r.route(drafts[i])
-		if err != nil {
+	for _, i := range ordinary {
+		if positions[i], err = r.route(drafts[i]); err != nil {
 			return nil, nil, err
 		}
-		positions = append(positions, position)
 	}
 	return r.routed, positions, nil
 }
@@ -54,23 +59,15 @@ type part struct {
 // noteCreations remembers the records that a draft creates.
 func (r *router) noteCreations(draft *record.Draft) {
 	for i := range draft.Mutations {
-		if m := &draft.Mutations[i]; m.Op == record.OpCreate && draft.Action != record.ActionReserve {
+		if m := &draft.Mutations[i]; m.Op == record.OpCreate {
 			r.created[m.Record] = &newRecord{kind: m.Kind, draft: draft}
 		}
 	}
 }
 
-// isRouted reports whether a draft is a step of a restriction, which names its space itself.
-func isRouted(draft *record.Draft) bool {
-	e := record.Edit{Header: record.Header{Space: draft.Space, Author: draft.Author, Action: draft.Action}}
-	e.Mutations = draft.Mutations
-	_, delivered := record.DeliveryIn(draft.Mutations)
-	return delivered || e.IsRestrictionStep()
-}
-
 // route adds the drafts that stand for one draft, and returns the index of the first that is not a reservation.
 func (r *router) route(draft record.Draft) (int, error) {
-	if isRouted(&draft) || len(draft.Mutations) == 0 {
+	if len(draft.Mutations) == 0 {
 		r.routed = append(r.routed, draft)
 		return len(r.routed) - 1, nil
 	}

@@ -85,7 +85,7 @@ func (e *evaluation) buildWrites() []Write {
 func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 	e.updateChanged(s)
 	w.Changed = &Origin{Edit: e.edit.ID, Author: e.edit.Author, At: e.at}
-	if e.before[s.ID] == nil {
+	if e.before[s.ID] == nil || e.isTransfer {
 		created := s.Created
 		w.Kind, w.Space, w.Created = s.Kind, s.Space, &created
 	}
@@ -93,7 +93,7 @@ func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 
 // newItems returns those items of a record's list that this edit added.
 func (e *evaluation) newItems(id ID, list string, items []Item) []Item {
-	if e.writesOlderItems {
+	if e.isTransfer {
 		return items[len(e.before[id].copy(id).Fields[list].Items):]
 	}
 	var fresh []Item

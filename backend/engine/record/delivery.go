@@ -54,13 +54,13 @@ func AfterNote(id ID, restricting EditID) Mutation {
 	return Mutation{Op: OpSettle, Record: id, Seen: []EditID{restricting}, Value: Named(map[string]Value{noteKey: Text(noteAfter)})}
 }
 
-// After returns the record and the restricting edit that the edit's AfterNote names, or false if it has none.
-func (e *Edit) After() (ID, EditID, bool) {
+// After returns the restricting edit that the edit's AfterNote names, or false if it has none.
+func (e *Edit) After() (EditID, bool) {
 	note := routingNote(e.Mutations, noteAfter)
 	if note == nil {
-		return ID{}, EditID{}, false
+		return EditID{}, false
 	}
-	return note.Record, note.Seen[0], true
+	return note.Seen[0], true
 }
 
 // Delivery says that a node has saved somebody else's edit again, in the space where its record now is.
@@ -118,6 +118,13 @@ func (d Delivery) AddReceipt(e *Edit, o *Outcome, states map[ID]*State) map[ID]*
 	}
 	states[receipt.ID] = receipt
 	return states
+}
+
+// NamesItsSpace reports whether a draft is a step of a restriction or a delivery, which must be saved in its space as it is.
+func (d *Draft) NamesItsSpace() bool {
+	e := Edit{Header: Header{Space: d.Space, Author: d.Author, Action: d.Action}, Payload: Payload{Mutations: d.Mutations}}
+	_, delivered := DeliveryIn(d.Mutations)
+	return delivered || e.IsRestrictionStep()
 }
 
 // RefusedOutcome returns the outcome that parks an edit for the reason and keeps nothing of it in its records.

@@ -98,8 +98,8 @@ type evaluation struct {
 	order          []ID            // their ids in order of first use
 	modifiedFields map[ID][]string // the modified fields of each record, in order
 	resolvedParked []EditID
-	// writesOlderItems makes the outcome write the list entries that a record gains although other edits added them, as in a transfer.
-	writesOlderItems bool
+	// isTransfer makes the outcome write a record's creation, and the list entries that it gains although other edits added them.
+	isTransfer bool
 
 	redaction *Redaction
 }

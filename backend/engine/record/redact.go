@@ -29,6 +29,8 @@ type Redaction struct {
 	// Commits lists, in ascending order, the commits that contained the data. The leader fills it in when planning the entry, so that
 	// the chain can be verified across erased commits.
 	Commits []RedactedCommit
+	// WholeRecord makes the leader also list the record's commits that do not name Field, such as dismissed edits. It is never encoded.
+	WholeRecord bool
 }
 
 // RedactedCommit is an erased commit with the chain hashes before and after it. Both are zero if the leader no longer has the earlier

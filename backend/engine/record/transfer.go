@@ -22,6 +22,8 @@ const (
 	FieldPlacement = "placement"
 	// fieldTransferred counts the history rows that a copy has received while its transfer is incomplete.
 	fieldTransferred = "transferred"
+	// fieldAwaitedFiles holds the hashes of the files that are to leave a copy's space as soon as the leader has them.
+	fieldAwaitedFiles = "awaited_files"
 )
 
 // transferBytesMax bounds the history rows, and separately the list entries, that one edit transfers.
@@ -29,7 +31,8 @@ const transferBytesMax = 400 << 10
 
 // IsPlacementField reports whether only the engine writes a field, to keep track of a record's copies in several spaces.
 func IsPlacementField(field string) bool {
-	return field == FieldPlaceholder || field == FieldPlacement || field == fieldTransferred || field == fieldEnvelope
+	return field == FieldPlaceholder || field == FieldPlacement || field == fieldTransferred || field == fieldAwaitedFiles ||
+		field == fieldEnvelope
 }
 
 // Destination returns the space in which the record belongs according to FieldRestrictedTo. A record whose field was never set stays where
@@ -156,12 +159,9 @@ func Transfer(r Reader, kinds Catalogue, source *State, e *Edit, received clock.
 		before != nil && (!before.IsPlaceholder() || !before.IsStaged() && len(before.FieldsToVacate()) > 0) {
 		return NoOpOutcome(e, received), nil, nil
 	}
-	s.Kind, s.Space = source.Kind, e.Space
-	if before == nil {
-		s.Created = source.Created
-	}
+	s.Kind, s.Space, s.Created = source.Kind, e.Space, source.Created
 	v.addWorkingCopy(before, s)
-	v.writesOlderItems = true
+	v.isTransfer = true
 	done := m.Delta + int64(len(rows))
 	if v.copyItems(source, s) && done >= expected[fieldTransferred].AsInteger() {
 		v.copyFields(source, s)
@@ -200,7 +200,7 @@ func (e *evaluation) copyItems(source, s *State) bool {
 
 // copyFields completes a transfer: it gives s all fields of source other than lists, and makes it the record's current copy.
 func (e *evaluation) copyFields(source, s *State) {
-	for _, name := range []string{FieldPlaceholder, fieldTransferred, FieldArchived} {
+	for _, name := range []string{FieldPlaceholder, fieldTransferred, fieldAwaitedFiles, FieldArchived} {
 		if _, present := s.Fields[name]; present {
 			e.replaceField(s, name, vacantField)
 		}
@@ -259,7 +259,9 @@ func CurrentHistory(rows []Change) []Change {
 
 // IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. None of these is news
 // about a record.
-func (e *Edit) IsRestrictionStep() bool { return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating() }
+func (e *Edit) IsRestrictionStep() bool {
+	return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating()
+}
 
 // IsTransfer reports whether an edit comes from TransferDraft.
 func (e *Edit) IsTransfer() bool {

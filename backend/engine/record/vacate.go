@@ -27,16 +27,50 @@ func isVacatable(name string) bool {
 	return name != FieldNumber && name != FieldArchived && !IsPlacementField(name)
 }
 
-// VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind. An
-// erasure covers only one field, because that is what devices of earlier releases can carry out. files are deleted from devices that no
-// longer need them.
-func VacateDraft(left *State, field string, files []Hash) Draft {
-	var hashes []byte
-	for _, file := range files {
-		hashes = append(hashes, file[:]...)
+// LeavingFiles sorts the files of a field that is about to be erased from a copy.
+type LeavingFiles struct {
+	Unused []Hash // leave the space now, and are deleted from the devices that no longer need them
+	Shared []Hash // stay, because other records of the space have them too
+	// Awaited leave later. The leader does not have them yet, and the device with the only copy must not delete it.
+	Awaited []Hash
+}
+
+// Keys of the lists of LeavingFiles in a mutation's value.
+const (
+	filesUnused  = "unused"
+	filesShared  = "shared"
+	filesAwaited = "awaited"
+)
+
+// hashesValue returns hashes as one value, or nil if there are none.
+func hashesValue(hashes []Hash) Value {
+	var raw []byte
+	for _, hash := range hashes {
+		raw = append(raw, hash[:]...)
 	}
+	return Bytes(raw)
+}
+
+// hashesIn returns the hashes in a value from hashesValue.
+func hashesIn(value Value) []Hash {
+	var hashes []Hash
+	for raw := value.AsBytes(); len(raw) >= len(Hash{}); raw = raw[len(Hash{}):] {
+		hashes = append(hashes, Hash(raw))
+	}
+	return hashes
+}
+
+// AwaitedFiles returns the files that earlier erasures have left in a copy's space; see LeavingFiles.Awaited.
+func (s *State) AwaitedFiles() []Hash { return hashesIn(s.Shown(fieldAwaitedFiles)) }
+
+// VacateDraft returns the system edit that permanently erases one field from the copy of a record that a transfer has left behind. An
+// erasure covers only one field, because that is what devices of earlier releases can carry out.
+func VacateDraft(left *State, field string, files LeavingFiles) Draft {
 	return Draft{Space: left.Space, Action: ActionRedact, Mutations: []Mutation{{
-		Op: OpRedact, Record: left.ID, Field: field, Value: Text(vacateReason), Base: Bytes(hashes),
+		Op: OpRedact, Record: left.ID, Field: field, Value: Text(vacateReason),
+		Base: Named(map[string]Value{
+			filesUnused: hashesValue(files.Unused), filesShared: hashesValue(files.Shared), filesAwaited: hashesValue(files.Awaited),
+		}),
 	}}}
 }
 
@@ -51,24 +85,32 @@ func (e *Edit) IsVacating() bool {
 // erase has no effect.
 func Vacate(r Reader, left *State, parked []*Edit, e *Edit, received clock.Stamp) (*Outcome, map[ID]*State, error) {
 	v, m := newEvaluation(r, nil, nil, e, received), &e.Mutations[0]
-	v.redaction = &Redaction{Record: left.ID, Field: m.Field}
-	for hash := range slices.Chunk(m.Base.AsBytes(), len(Hash{})) {
-		if len(hash) == len(Hash{}) {
-			v.redaction.Blobs = append(v.redaction.Blobs, Hash(hash))
+	files := m.Base.AsNamed()
+	v.redaction = &Redaction{Record: left.ID, Field: m.Field, Blobs: hashesIn(files[filesUnused]), WholeRecord: true}
+	awaited := slices.DeleteFunc(left.AwaitedFiles(), func(file Hash) bool {
+		return slices.Contains(v.redaction.Blobs, file) || slices.Contains(hashesIn(files[filesShared]), file)
+	})
+	for _, file := range hashesIn(files[filesAwaited]) {
+		if !slices.Contains(awaited, file) {
+			awaited = append(awaited, file)
 		}
 	}
+	changesAwaited := !slices.Equal(awaited, left.AwaitedFiles())
 	for _, late := range parked {
 		if v.redaction.Affects(late) {
 			v.resolvedParked = append(v.resolvedParked, late.ID)
 		}
 	}
 	hasField := slices.Contains(left.FieldsToVacate(), m.Field)
-	if !hasField && len(v.resolvedParked) == 0 {
+	if !hasField && !changesAwaited && len(v.resolvedParked) == 0 {
 		return NoOpOutcome(e, received), nil, nil
 	}
 	s := v.addWorkingCopy(left, left.copy(left.ID))
 	if !s.IsPlaceholder() {
 		v.makePlaceholder(s)
+	}
+	if changesAwaited {
+		v.replaceField(s, fieldAwaitedFiles, v.register(hashesValue(awaited)))
 	}
 	if hasField {
 		if left.Fields[m.Field].Rule == RuleUnique {

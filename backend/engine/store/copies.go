@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -110,6 +111,11 @@ func (s *Store) HasCommitsElsewhere(space record.Space, incarnation record.Incar
 	})
 }
 
+// IsDecided reports whether an edit has been committed or parked in any space.
+func (s *Store) IsDecided(edit record.EditID) bool {
+	return slices.ContainsFunc(s.Spaces(), func(space record.Space) bool { return s.CommittedSequence(space, edit.Incarnation) >= edit.Sequence })
+}
+
 // HasBlob reports whether a file is complete on this device.
 func (s *Store) HasBlob(hash record.Hash) bool { return s.blobs.Has(hash) }
 
@@ -140,20 +146,89 @@ func (s *Store) appendRouted(ctx context.Context, drafts []record.Draft) ([]reco
 	return own, nil
 }
 
-// blocksTransferIn reports whether the drafts transfer a record to the space, and could be stuck for ever behind an earlier edit of the
-// incarnation that waits for the record to arrive.
+// blocksTransferIn reports whether the drafts include a step of a transfer in the space, which could be stuck for ever behind an earlier
+// edit of the incarnation that waits for a record to arrive there.
 func (s *Store) blocksTransferIn(drafts []record.Draft, space record.Space, incarnation record.Incarnation) bool {
-	if !slices.ContainsFunc(drafts, func(d record.Draft) bool { return d.Action == record.ActionTransfer && d.Space == space }) {
+	if !space.IsRestricted() || !slices.ContainsFunc(drafts, func(d record.Draft) bool { return d.Space == space && d.NamesItsSpace() }) {
 		return false
 	}
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	for _, earlier := range s.pending.tails[spaceIncarnation{space, incarnation}] {
-		if !earlier.IsTransfer() {
-			return true
+	return slices.ContainsFunc(s.pending.tails[spaceIncarnation{space, incarnation}], func(earlier *record.Edit) bool {
+		_, isAhead := earlier.After()
+		return isAhead
+	})
+}
+
+// isSettledContent reports whether the log still has the content of a commit that is neither a step of a restriction nor awaiting review.
+func (r *reader) isSettledContent(space record.Space, commit uint64) (bool, error) {
+	raw, err := r.get("store.Redactable", numberKey(famCommit, space, commit))
+	if err != nil || raw == nil {
+		return false, err
+	}
+	var c Commit
+	if err := record.Decode(raw, &c); err != nil || c.Redacted {
+		return false, err
+	}
+	edit, err := record.Open(c.Sealed)
+	if err != nil || edit.IsRestrictionStep() {
+		return false, nil // an edit that cannot be decoded has no history rows
+	}
+	parked, err := r.get("store.Redactable", editKey(famParked, space, edit.ID))
+	return parked == nil, err
+}
+
+// holdsVacatedContent reports whether a row is this device's own copy, or a quarantined one, of an edit of a record that has left the row's
+// space. Applying an erasure removes such rows, but a snapshot that already includes the erasure does not.
+func holdsVacatedContent(txn *readTxn, key, value []byte) (bool, error) {
+	var own Commit
+	var quarantined Quarantined
+	switch {
+	case key[0] == famOwn && record.Decode(value, &own) == nil:
+	case key[0] == famQuarantine && record.Decode(value, &quarantined) == nil && !quarantined.Reissue:
+		own.Sealed = quarantined.Sealed
+	default:
+		return false, nil
+	}
+	edit, err := record.Open(own.Sealed)
+	if err != nil || edit.IsRestrictionStep() {
+		return false, nil
+	}
+	for _, id := range affectedRecords(edit) {
+		raw, err := get(txn, recordKey(famState, edit.Space, id))
+		if err != nil {
+			return false, err
+		}
+		if state, err := record.DecodeState(raw); raw != nil && err == nil && state.IsPlaceholder() {
+			return true, nil
 		}
 	}
-	return false
+	return false, nil
+}
+
+// vacatedRows returns the keys of the rows for which holdsVacatedContent is true.
+func (s *Store) vacatedRows() (map[string]bool, error) {
+	keys := map[string]bool{}
+	return keys, s.db.view("store.Purge", func(txn *readTxn) error {
+		note := func(key, value []byte) error {
+			holds, err := holdsVacatedContent(txn, key, value)
+			if holds {
+				keys[string(key)] = true
+			}
+			return err
+		}
+		return cmp.Or(scan(txn, []byte{famOwn}, note), scan(txn, []byte{famQuarantine}, note))
+	})
+}
+
+// isVacatingCommit reports whether the commit behind the key of a redactionRow only took files out of its space. An earlier release does not
+// note that in the row. It returns false if the log no longer has the commit.
+func isVacatingCommit(txn *readTxn, redactionKey []byte) bool {
+	raw, err := get(txn, append([]byte{famCommit}, redactionKey[1:]...))
+	var c Commit
+	var o record.Outcome
+	return err == nil && raw != nil && record.Decode(raw, &c) == nil && record.Decode(c.Outcome, &o) == nil && o.Redacts != nil &&
+		o.Redacts.IsVacating()
 }
 
 // removeVacatedBlobs deletes the files that transfers have taken out of a space, unless a space on this device still refers to them. The

@@ -43,6 +43,7 @@ func (s *Store) loadRedactions(txn *readTxn) error {
 		if err := record.Decode(value, &row); err != nil || !ok {
 			return err
 		}
+		row.Vacated = row.Vacated || len(row.Blobs) > 0 && isVacatingCommit(txn, key)
 		all.add(space, &row)
 		return nil
 	})
@@ -94,6 +95,9 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 	r.Commits = nil
 	err = at.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
 		contains, err := at.containsRedactedData(space, commit, rows, r)
+		if err == nil && !contains && r.WholeRecord && len(found) < redactedCommitsMax/2 {
+			contains, err = at.isSettledContent(space, commit)
+		}
 		if contains {
 			found[commit] = &record.RedactedCommit{Number: commit}
 		}
@@ -350,9 +354,19 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 	if err := s.removeVacatedBlobs(); err != nil {
 		return err
 	}
+	vacated, err := s.vacatedRows()
+	if err != nil {
+		return err
+	}
+	unlessVacated := func(key []byte) []byte {
+		if vacated[string(key)] {
+			return nil
+		}
+		return key
+	}
 	return s.rebuild(func(fresh *database) error {
 		w := &rowCopier{fresh: fresh, diskGuard: s.diskGuard}
-		if err := s.copyRows(ctx, "store.Purge", w, func(key []byte) []byte { return key }); err != nil {
+		if err := s.copyRows(ctx, "store.Purge", w, unlessVacated); err != nil {
 			return err
 		}
 		if err := w.put(metaKey(purgedName), binary.BigEndian.AppendUint64(nil, uint64(count))); err != nil {

@@ -139,6 +139,9 @@ func (w *withdrawal) carryOverCommit(c *Commit) error {
 			return nil
 		}
 		return w.put(editKey(famOwn, space, o.Edit), c)
+	case c.Redacted: // it could never be decided again, so its successors need new ids like those of a fork
+		w.forked[o.Edit.Incarnation] = true
+		return nil
 	case forked || w.forked[o.Edit.Incarnation]:
 		w.forked[o.Edit.Incarnation] = true
 		q := Quarantined{Edit: o.Edit, Sealed: c.Sealed, Space: space, Reissue: o.Edit.Device == s.device}
