@@ -2,6 +2,7 @@ package scheduler
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"sync"
 	"time"
@@ -17,8 +18,17 @@ const restrictedKindsInterval = 5 * time.Second
 func RestrictedKinds() Job {
 	return Job{
 		Name: "restricted-kinds", Interval: restrictedKindsInterval, Failure: "the records of a restricted type could not be restricted",
-		Run: func(ctx context.Context, env *Env) error { return State[kindRestrictions](env).apply(ctx, env) },
+		Run: func(ctx context.Context, env *Env) error {
+			return errors.Join(markDefaultTeams(ctx, env), State[kindRestrictions](env).apply(ctx, env))
+		},
 	}
+}
+
+// markDefaultTeams proposes the edits that mark the teams of the default restrictions as confidential.
+func markDefaultTeams(ctx context.Context, env *Env) error {
+	drafts, err := env.Desk.Restrictions().DefaultTeamEdits()
+	proposals := env.Proposals()
+	return errors.Join(err, proposals.Add(ctx, drafts...), proposals.Send(ctx))
 }
 
 // kindRestrictions remembers the teams, by kind, for which the existing records have been examined.

@@ -187,6 +187,26 @@ func (d Restrictions) RestrictedKinds() map[string]record.ID {
 	return teams
 }
 
+// DefaultTeamEdits returns the system edits that mark the teams of all default restrictions as confidential, so that nobody can join them
+// unchecked before their first record.
+func (d Restrictions) DefaultTeamEdits() (drafts []record.Draft, err error) {
+	all, names := d.restrictions(), map[string]bool{}
+	for _, teams := range []map[string]string{all.Kinds, all.Forms, all.Categories} {
+		for _, name := range teams {
+			names[name] = true
+		}
+	}
+	for name := range names {
+		team, _ := d.restrictionTeam(d.store, name) // whoever saves a record is told of an unknown team
+		flagging, err := ConfidentialTeamEdits(d.store, team)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, flagging...)
+	}
+	return drafts, nil
+}
+
 // KindRestrictionEdit returns the system edit that restricts an existing record because its whole kind is restricted to team.
 func KindRestrictionEdit(state *record.State, team record.ID) record.Draft {
 	return SystemDraft(state.Space, actionRestrictKind, []record.Mutation{state.SetMutation(record.FieldRestrictedTo, record.Ref(team))})

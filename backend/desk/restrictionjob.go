@@ -61,7 +61,7 @@ func (d Restrictions) followUp(c *JobContext) ([]record.Draft, error) {
 			return []record.Draft{inheritanceDraft(state, team)}, err
 		}
 	}
-	drafts, err := flagTeam(c.Reader, c.State.RestrictedTo())
+	drafts, err := ConfidentialTeamEdits(c.Reader, c.State.RestrictedTo())
 	if err != nil || !c.State.MayHaveCopies() {
 		return drafts, err
 	}
@@ -74,8 +74,8 @@ func inheritanceDraft(state *record.State, team record.ID) record.Draft {
 	return SystemDraft(state.Space, ActionInheritRestriction, []record.Mutation{state.SetMutation(record.FieldRestrictedTo, record.Ref(team))})
 }
 
-// flagTeam returns the system edit that marks a team as holding restricted records, unless it is marked or id is zero.
-func flagTeam(r record.Reader, id record.ID) ([]record.Draft, error) {
+// ConfidentialTeamEdits returns the system edit that marks a team as holding restricted records, unless it is marked or id is zero.
+func ConfidentialTeamEdits(r record.Reader, id record.ID) ([]record.Draft, error) {
 	if id == (record.ID{}) {
 		return nil, nil
 	}

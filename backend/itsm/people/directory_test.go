@@ -43,6 +43,8 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 	const address = "eva@k.example"
 	eva, linkedEva := existing("Eva", "", address, ""), existing("Account eva", "eva", address, "eva")
 	two := []Entry{account("eva", address), account("adm", "EVA@k.example")}
+	impostor := existing("Mallory", "", "", "")
+	impostor.Fields[identity.FieldSignInID] = linkedEva.Fields[identity.FieldDirectoryID]
 	for name, c := range map[string]struct {
 		entries   []Entry
 		here      []*record.State
@@ -60,7 +62,8 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		"a leaver's address is reused": {
 			[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0,
 		},
-		"the only account is deleted": {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
+		"a single sign-on id is no link": {two[:1], []*record.State{impostor, linkedEva}, "Account eva stays", 0},
+		"the only account is deleted":    {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
 	} {
 		run, updates, _ := PlanSync(testDirectory, c.entries, c.here)
 		var got []string

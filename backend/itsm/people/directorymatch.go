@@ -40,7 +40,11 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
 	}
 	book, logins := identity.NewAddressBook(persons), map[string]*record.State{}
+	linked := map[string]*record.State{} // not the address book, which also files people under their single sign-on ids
 	for _, person := range persons {
+		if id := person.Text(identity.FieldDirectoryID); linked[id] == nil || !identity.IsActive(linked[id]) {
+			linked[id] = person
+		}
 		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
 	}
 	delete(logins, "")
@@ -61,7 +65,7 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 		found[i] = candidates{
 			current(book.ByAddress(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])]),
 		}
-		if person := book[DirectoryID(directory, entry.ID)]; person != nil {
+		if person := linked[DirectoryID(directory, entry.ID)]; person != nil {
 			m.people[entry.ID], found[i] = person, candidates{person, person}
 		}
 		if !entry.Disabled {

@@ -66,7 +66,9 @@ func IsAdministrator(records *desk.RecordCache, person record.ID) bool {
 }
 
 // matchedFields are the fields of a person by which an account is matched to them, at sign-in or by the directory sync.
-var matchedFields = []string{identity.FieldEmail, identity.FieldOtherEmails, identity.FieldLogin, identity.FieldDirectoryID}
+var matchedFields = []string{
+	identity.FieldEmail, identity.FieldOtherEmails, identity.FieldLogin, identity.FieldDirectoryID, identity.FieldSignInID,
+}
 
 // IsSafeToMatch reports whether an account may be matched to a person by their fields. That is not so for an administrator with a field
 // that somebody of lower rank wrote, which can happen before browser access is set up or before the person is promoted.

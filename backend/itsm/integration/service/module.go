@@ -20,6 +20,7 @@ func Module() desk.Module {
 			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
 			{Stage: desk.Authorisation, Check: guardMappedDirectory},
 		},
+		Jobs:    []desk.Job{mailboxTeamJob()},
 		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}},
 	}
 }

@@ -19,7 +19,8 @@ func signInRules() map[string]desk.KindRules {
 	}
 }
 
-// guardSignIn refuses an edit through which its author could sign in to browser access as somebody else.
+// guardSignIn refuses an edit through which its author could sign in to browser access as somebody else, or get at another team's
+// restricted records.
 func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
 	records := c.Desk.RecordsFrom(c.Reader)
 	created := map[record.ID]string{}
@@ -41,6 +42,8 @@ func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
 				"integration.signInTrusted",
 				"Sign-in to browser access relies on this value, so only an administrator can change it.",
 			))
+		default:
+			reason = checkRestrictedAccess(c, records, kind, state, m)
 		}
 		if reason != nil {
 			return reason, records.Err()
@@ -56,7 +59,9 @@ func guardBrowserSettings(c *desk.GuardContext) (*record.Reason, error) {
 	if problem.IsZero() || m.Op == record.OpRemove || m.Op.Redacts() {
 		return nil, nil
 	}
-	createsAccess := func(other record.Mutation) bool { return other.Record == m.Record && other.Kind == connection.KindBrowserAccess }
+	createsAccess := func(other record.Mutation) bool {
+		return other.Record == m.Record && other.Kind == connection.KindBrowserAccess
+	}
 	state := c.Records.Get(m.Record)
 	if state != nil && state.Kind == connection.KindBrowserAccess || slices.ContainsFunc(c.Mutations, createsAccess) {
 		return desk.Invalid(problem), nil
