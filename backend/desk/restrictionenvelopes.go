@@ -24,6 +24,8 @@ type sealedDraft struct {
 	Blobs     []record.Hash     `cbor:"4,keyasint,omitempty"`
 	// Envelope is the id of the envelope's record, so that nobody can submit a copy of somebody else's envelope as their own.
 	Envelope record.ID `cbor:"5,keyasint"`
+	// Replaces is the edit that was handed over, if any. It may have reached a node by itself.
+	Replaces record.EditID `cbor:"6,keyasint,omitzero"`
 }
 
 // isValid reports whether the content names a team, and can be saved as an edit together with its delivery's routing note.
@@ -36,13 +38,13 @@ func (s *sealedDraft) isValid(delivery record.Delivery) bool {
 	return err == nil
 }
 
-// seal returns the envelope that carries a draft of a restricted space through the unrestricted one.
-func (d Restrictions) seal(draft record.Draft) (record.Draft, error) {
+// seal returns the envelope that carries a draft of a restricted space through the unrestricted one. replaces may be zero.
+func (d Restrictions) seal(draft record.Draft, replaces record.EditID) (record.Draft, error) {
 	id, err := d.newID()
 	if err != nil {
 		return record.Draft{}, err
 	}
-	plain, err := record.Encode(sealedDraft{draft.Space.Team(), draft.Action, draft.Mutations, draft.Blobs, id})
+	plain, err := record.Encode(sealedDraft{draft.Space.Team(), draft.Action, draft.Mutations, draft.Blobs, id, replaces})
 	if err != nil {
 		return record.Draft{}, err
 	}
@@ -52,7 +54,7 @@ func (d Restrictions) seal(draft record.Draft) (record.Draft, error) {
 
 // HandOver saves this device's tentative edits of a restricted space again, encrypted to the nodes, so that the device can erase the space.
 // The leader decides them like any edit of somebody outside the team: it creates new records and keeps comments, and parks the rest for the
-// team to review. Files that no other device has received are lost.
+// team to review.
 func (d *Desk) HandOver(ctx context.Context, edits []*record.Edit) error {
 	var envelopes []record.Draft
 	for _, e := range edits {
@@ -61,7 +63,7 @@ func (d *Desk) HandOver(ctx context.Context, edits []*record.Edit) error {
 		}
 		envelope, err := d.Restrictions().seal(record.Draft{
 			Space: e.Space, Author: e.Author, Action: e.Action, Mutations: e.WithoutRoutingNotes().Mutations, Blobs: e.Blobs,
-		})
+		}, e.ID)
 		if err != nil {
 			return err
 		}
@@ -86,6 +88,9 @@ func (d Restrictions) openEnvelope(c *JobContext) ([]record.Draft, error) {
 	var sealed sealedDraft
 	if err != nil || record.Decode(plain, &sealed) != nil || sealed.Envelope != envelope.ID || !sealed.isValid(delivery) {
 		d.log.Warn("an encrypted edit for a restricted record is not valid and is ignored", "edit", delivery.Original.String())
+		return nil, nil
+	}
+	if !sealed.Replaces.IsZero() && d.spaces.IsDecided(sealed.Replaces) {
 		return nil, nil
 	}
 	draft := record.Draft{

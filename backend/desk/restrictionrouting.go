@@ -254,7 +254,7 @@ func (r *router) add(p *part) error {
 			"Only the team’s members can attach files to a restricted record. Save it without the files, and send them to the team.",
 		))
 	}
-	envelope, err := r.seal(p.Draft)
+	envelope, err := r.seal(p.Draft, record.EditID{})
 	r.routed = append(r.routed, envelope)
 	return err
 }
