@@ -81,7 +81,7 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 	if len(scope.Kinds) > 0 {
 		reader.CheckDrafts = func(drafts []record.Draft) error { return scope.checkDrafts(&own, drafts) }
 	}
-	own.Desk = all.Desk.ForReader(reader)
+	own.Desk = all.Desk.Restrictions().ForReader(reader)
 	own.Config = readersConfiguration{all.Config, reader}
 	return &own
 }
@@ -143,7 +143,7 @@ func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string)
 		return nil, nil, err
 	}
 	if retroactive != nil {
-		retroactive = retroactive.ForReader(c.reader)
+		retroactive = retroactive.Restrictions().ForReader(c.reader)
 	}
-	return draft.ForReader(c.reader), retroactive, nil
+	return draft.Restrictions().ForReader(c.reader), retroactive, nil
 }

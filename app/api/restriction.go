@@ -54,7 +54,7 @@ func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput)
 		}
 	}
 	fields := map[string]record.Value{"category": record.Text(in.Category), trait.FieldForm: record.Text(in.Form)}
-	team, err := r.Desk.DefaultRestriction(r.Store, in.Kind, fields)
+	team, err := r.Desk.Restrictions().DefaultRestriction(r.Store, in.Kind, fields)
 	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
 }
 

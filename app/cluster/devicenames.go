@@ -30,9 +30,9 @@ func (a Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
-	}}})
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(ctx), desk.Intent{
+		Record: state.ID, Action: "rename", Mutations: []record.Mutation{state.SetMutation(identity.FieldTitle, record.Text(name))},
+	})
 	return err
 }
 

@@ -54,7 +54,7 @@ func (e *environment) newCommand() *cobra.Command {
 				); err != nil {
 					return withRequiredFieldsHint(err, kind, fields)
 				}
-				if err := e.applyLinkEdits(c.Context(), conn, created.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), e, conn, created.ID, links); err != nil {
 					return err
 				}
 				return e.printWhenCommitted(c.Context(), conn, created.ID, i18n.Text{})
@@ -92,7 +92,7 @@ func (e *environment) changeCommand() *cobra.Command {
 				if err := editRecord(c.Context(), conn, kind, found, typed); err != nil {
 					return err
 				}
-				if err := e.applyLinkEdits(c.Context(), conn, found.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), e, conn, found.ID, links); err != nil {
 					return err
 				}
 				return e.printWhenCommitted(c.Context(), conn, found.ID, i18n.Text{})
@@ -128,7 +128,7 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	var now api.RecordDetail
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
 		if restricted, is := errors.AsType[*restrictedRecord](err); is {
-			return e.printPlaceholder(&restricted.placeholder, confirmation)
+			return printPlaceholder(e, &restricted.placeholder, confirmation)
 		}
 		return err
 	}

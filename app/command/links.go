@@ -132,7 +132,7 @@ func inverseLinkType(linkType string) string {
 
 // applyLinkEdits adds or removes each link with a request of its own, and stops at the first error. If the command has just restricted the
 // record to a team that the user is not in, it warns instead of failing, because the record itself was saved.
-func (e *environment) applyLinkEdits(ctx context.Context, conn *client, id string, links []linkEdit) error {
+func applyLinkEdits(ctx context.Context, e *environment, conn *client, id string, links []linkEdit) error {
 	for _, l := range links {
 		path := "/records/" + id + "/links"
 		if l.remove {

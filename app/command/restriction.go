@@ -18,7 +18,7 @@ func (r *restrictedRecord) Error() string { return "the record " + r.placeholder
 
 // printPlaceholder confirms an edit whose record the user cannot open, because it is restricted to a team that they are not in. A
 // confirmation, if not empty, comes first.
-func (e *environment) printPlaceholder(placeholder *api.RecordView, confirmation i18n.Text) error {
+func printPlaceholder(e *environment, placeholder *api.RecordView, confirmation i18n.Text) error {
 	number := placeholder.Provisional
 	if placeholder.Number != nil {
 		number = *placeholder.Number

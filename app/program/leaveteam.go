@@ -22,7 +22,7 @@ func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space
 	}
 	s.store.Retire(spaces...)
 	if edits := s.store.EditsToHandOver(spaces...); len(edits) > 0 {
-		if err := s.desk.HandOver(ctx, edits); err != nil {
+		if err := s.desk.Restrictions().HandOver(ctx, edits); err != nil {
 			return err
 		}
 		if err := s.store.MarkHandedOver(context.WithoutCancel(ctx), edits); err != nil {

@@ -295,9 +295,10 @@ func TestAFileThatNoNodeHasYetLeavesTheSiteLater(t *testing.T) {
 	hr := teamOf(t, ana, "HR", ana)
 	id := newTicket(t, ana, "Contract", record.ID{})
 	file := attachment.File{ID: uuid.New(), Blob: sha256.Sum256([]byte("late")), Name: confidentialWord, Size: 4, Media: "text/plain"}
-	_, err := ana.Desk().Edit(t.Context(), ana.Actor(), desk.Intent{Record: id, Blobs: []record.Hash{file.Blob}, Mutations: []record.Mutation{
-		{Op: record.OpAppend, Field: attachment.Field, Item: file.ID, Value: file.Value()},
-	}})
+	_, err := ana.Desk().Edit(t.Context(), ana.Actor(), desk.Intent{
+		Record: id, Blobs: []record.Hash{file.Blob},
+		Mutations: []record.Mutation{{Op: record.OpAppend, Field: attachment.Field, Item: file.ID, Value: file.Value()}},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -112,7 +112,8 @@ type Config struct {
 	Log *slog.Logger
 }
 
-// Desk is the service desk of one replica. It is safe for concurrent use. ForReader copies it, so mutable state is held by pointer.
+// Desk is the service desk of one replica. It is safe for concurrent use. Restrictions.ForReader copies it, so mutable state is held by
+// pointer.
 type Desk struct {
 	store            Store
 	kinds            record.Catalogue // without the organisation's own fields

@@ -23,7 +23,8 @@ func (d Permissions) checkAssigneeIsMember(state *record.State, mutations []reco
 	if value, isSet := edited[record.FieldRestrictedTo]; isSet {
 		team = value.AsRef()
 	} else if team == (record.ID{}) && len(mutations) > 0 && mutations[0].Op == record.OpCreate {
-		team, _ = d.DefaultRestriction(d.Views(), mutations[0].Kind, edited) // guardDefaultRestrictions reports an unknown team
+		// guardDefaultRestrictions reports an unknown team.
+		team, _ = d.Restrictions().DefaultRestriction(d.Views(), mutations[0].Kind, edited)
 	}
 	if team == (record.ID{}) || identity.IsMember(d.Views(), assignee, team) {
 		return nil
@@ -76,7 +77,7 @@ func (d Restrictions) OutsiderEdits() (drafts []record.Draft, err error) {
 	}
 	wanted := map[string][]string{record.FieldRestrictedTo: teams, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}
 	for _, kind := range d.Kinds().Having(trait.Assignable) {
-		if !d.Restrictions().isRestrictable(kind) || !d.Kinds().Has(kind, trait.HasWorkflow) {
+		if !d.isRestrictable(kind) || !d.Kinds().Has(kind, trait.HasWorkflow) {
 			continue // its list lacks the filters
 		}
 		for _, state := range records.Find(kind, wanted) {

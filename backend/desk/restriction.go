@@ -107,7 +107,8 @@ func (d Restrictions) validate(r record.Reader, author record.ID, mutations []re
 		if m.Op == record.OpCreate {
 			kinds[m.Record] = m.Kind
 		}
-		if record.IsPlacementField(m.Field) || slices.ContainsFunc(m.With, func(p record.Pair) bool { return record.IsPlacementField(p.Field) }) {
+		if record.IsPlacementField(m.Field) ||
+			slices.ContainsFunc(m.With, func(p record.Pair) bool { return record.IsPlacementField(p.Field) }) {
 			return Invalid(i18n.T("desk.placementField", "This field is maintained by Holdfast and cannot be edited.")), nil
 		}
 		value, restricts := restrictionSetBy(m)
@@ -180,7 +181,8 @@ func (d Restrictions) hasMembers(team record.ID) bool {
 	if err != nil || state == nil {
 		return false
 	}
-	people := append(state.Refs(identity.FieldMembers), d.Having(identity.Person, map[string][]string{identity.FieldTeam: {team.String()}})...)
+	primary := d.Having(identity.Person, map[string][]string{identity.FieldTeam: {team.String()}})
+	people := append(state.Refs(identity.FieldMembers), primary...)
 	return slices.ContainsFunc(people, func(person record.ID) bool { return identity.IsMember(d.Views(), person, team) })
 }
 

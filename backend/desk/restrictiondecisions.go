@@ -136,8 +136,8 @@ func (reservationRules) Consequences(record.Reader, *record.Edit, map[record.ID]
 	return nil
 }
 
-// decideVacating erases a field of the copy that a transfer has left behind. It has no effect unless a newer copy is committed elsewhere and
-// all late edits have been delivered to it.
+// decideVacating erases a field of the copy that a transfer has left behind. It has no effect unless a newer copy is committed elsewhere
+// and all late edits have been delivered to it.
 func (d *Decider) decideVacating(r record.Reader, e *record.Edit, received clock.Stamp) (*decision, error) {
 	left, err := r.Committed(e.Mutations[0].Record)
 	if err != nil {
@@ -215,8 +215,8 @@ func (d *Decider) withReservations(r record.Reader, e *record.Edit) (record.Read
 	return reserved, nil, nil
 }
 
-// awaitsRestriction reports whether an edit must wait for another space: for the team that it names, for the placeholder of a record that it
-// creates, or for a record that is on its way to the edit's space. An error counts as having to wait.
+// awaitsRestriction reports whether an edit must wait for another space: for the team that it names, for the placeholder of a record that
+// it creates, or for a record that is on its way to the edit's space. An error counts as having to wait.
 func (d *Decider) awaitsRestriction(r record.Reader, e *record.Edit) bool {
 	if restricting, isAhead := e.After(); isAhead && !d.desk.spaces.IsDecided(restricting) {
 		return true

@@ -17,13 +17,13 @@ const RestrictionTeamUnknown fault.Code = "restriction_team_unknown"
 // DefaultRestriction returns the team to which the configuration restricts a new record with these fields, or zero. The restriction of a
 // whole kind comes before what KindRules.DefaultRestriction finds. It fails if the team cannot be found, so that the record is never saved
 // unrestricted. The kind may be organisation-wide (Kind.Shared with trait.Confidential): risks, data breaches, budgets and expenses are.
-func (d *Desk) DefaultRestriction(r record.Reader, kind string, fields map[string]record.Value) (team record.ID, err error) {
-	restrictions := d.Restrictions().defaults()
+func (d Restrictions) DefaultRestriction(r record.Reader, kind string, fields map[string]record.Value) (team record.ID, err error) {
+	restrictions := d.defaults()
 	name := restrictions.Kinds[kind]
 	if ofFields := d.RulesOf(kind).DefaultRestriction; name == "" && ofFields != nil {
 		name = ofFields(restrictions, func(field string) record.Value { return fields[field] })
 	}
-	return d.Restrictions().restrictionTeam(r, name)
+	return d.restrictionTeam(r, name)
 }
 
 var noRestrictions config.Restrictions
@@ -190,7 +190,7 @@ func (d Restrictions) RestrictedKinds() map[string]record.ID {
 // DefaultTeamEdits returns the system edits that mark the teams of all default restrictions as confidential, so that nobody can join them
 // unchecked before their first record.
 func (d Restrictions) DefaultTeamEdits() (drafts []record.Draft, err error) {
-	all, names := d.restrictions(), map[string]bool{}
+	all, names := d.defaults(), map[string]bool{}
 	for _, teams := range []map[string]string{all.Kinds, all.Forms, all.Categories} {
 		for _, name := range teams {
 			names[name] = true

@@ -55,13 +55,13 @@ func (d Restrictions) seal(draft record.Draft, replaces record.EditID) (record.D
 // HandOver saves this device's tentative edits of a restricted space again, encrypted to the nodes, so that the device can erase the space.
 // The leader decides them like any edit of somebody outside the team: it creates new records and keeps comments, and parks the rest for the
 // team to review.
-func (d *Desk) HandOver(ctx context.Context, edits []*record.Edit) error {
+func (d Restrictions) HandOver(ctx context.Context, edits []*record.Edit) error {
 	var envelopes []record.Draft
 	for _, e := range edits {
 		if len(e.Mutations) == 0 || e.Author == (record.ID{}) {
 			continue
 		}
-		envelope, err := d.Restrictions().seal(record.Draft{
+		envelope, err := d.seal(record.Draft{
 			Space: e.Space, Author: e.Author, Action: e.Action, Mutations: e.WithoutRoutingNotes().Mutations, Blobs: e.Blobs,
 		}, e.ID)
 		if err != nil {

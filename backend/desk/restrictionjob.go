@@ -15,7 +15,8 @@ import (
 // ActionInheritRestriction is the action of a system edit that gives a record the restriction of the record it belongs to.
 const ActionInheritRestriction = "inherit_restriction"
 
-// Round is what the jobs share while the leader works through one batch of queued records. The zero value is ready to use, by one goroutine.
+// Round is what the jobs share while the leader works through one batch of queued records. The zero value is ready to use, by one
+// goroutine.
 type Round struct {
 	// Postponed lists the records whose work waits for something that will not queue them again.
 	Postponed []record.ID
@@ -71,7 +72,8 @@ func (d Restrictions) followUp(c *JobContext) ([]record.Draft, error) {
 
 // inheritanceDraft returns the system edit that restricts a record to a team, or lifts its restriction if team is zero.
 func inheritanceDraft(state *record.State, team record.ID) record.Draft {
-	return SystemDraft(state.Space, ActionInheritRestriction, []record.Mutation{state.SetMutation(record.FieldRestrictedTo, record.Ref(team))})
+	restriction := state.SetMutation(record.FieldRestrictedTo, record.Ref(team))
+	return SystemDraft(state.Space, ActionInheritRestriction, []record.Mutation{restriction})
 }
 
 // ConfidentialTeamEdits returns the system edit that marks a team as holding restricted records, unless it is marked or id is zero.
@@ -255,8 +257,8 @@ type pendingDelivery struct {
 	delivery record.Delivery
 }
 
-// lateEdits returns the parked edits of a copy that was left behind. Edits that waited for a restriction in vain stay where they are, because
-// their authors did not mean them for the record's present readers.
+// lateEdits returns the parked edits of a copy that was left behind. Edits that waited for a restriction in vain stay where they are,
+// because their authors did not mean them for the record's present readers.
 func (d Restrictions) lateEdits(left *record.State) (lateEditSet, error) {
 	var late lateEditSet
 	var reasons []*record.Reason
@@ -274,8 +276,8 @@ func (d Restrictions) lateEdits(left *record.State) (lateEditSet, error) {
 	return late, err
 }
 
-// undeliveredParts splits a parked edit by the spaces that its records are in now, and returns the parts that have no receipt. New records go
-// with the first record that was transferred. An edit that was parked for another reason than being late is delivered for review only.
+// undeliveredParts splits a parked edit by the spaces that its records are in now, and returns the parts that have no receipt. New records
+// go with the first record that was transferred. An edit that was parked for another reason than being late is delivered for review only.
 func (d Restrictions) undeliveredParts(e *record.Edit, reason *record.Reason) ([]pendingDelivery, error) {
 	delivery, wasDelivered := record.DeliveryIn(e.Mutations)
 	if !wasDelivered {

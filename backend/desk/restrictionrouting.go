@@ -96,7 +96,7 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 		if m.IsRoutingNote() {
 			continue
 		}
-		if current == nil || m.Op == record.OpSettle || draft.Mutations[i-1].Op == record.OpSettle || m.Record != draft.Mutations[i-1].Record {
+		if current == nil || !sharesSpace(&draft.Mutations[i-1], m) {
 			space, after, err := r.spaceOf(draft, m)
 			if err != nil {
 				return nil, err
@@ -120,6 +120,11 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 		}
 	}
 	return parts, nil
+}
+
+// sharesSpace reports whether two mutations are certain to belong in the same space.
+func sharesSpace(a, b *record.Mutation) bool {
+	return a.Record == b.Record && a.Op != record.OpSettle && b.Op != record.OpSettle
 }
 
 // spaceOf returns the space for a mutation of a draft. If its record is restricted by an edit that is still tentative, it also returns the

@@ -153,7 +153,7 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 	site := sitemove.SiteIn(m.Value)
 	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo ||
 		!m.Value.Equal(sitemove.MovedToValue(site)) ||
-		!d.desk.IsMovable(state.Kind) {
+		!IsMovable(d.desk.Kinds(), state.Kind) {
 		return invalidMoveRefusal(), nil
 	}
 	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
@@ -190,8 +190,8 @@ func (d *Decider) deviceServesSite(r record.Reader, id record.DeviceID, site str
 }
 
 // IsMovable reports whether people can move records of a kind to another site. A task moves only with its parent.
-func (d *Desk) IsMovable(kind string) bool {
-	return kind != task.Task && d.Kinds().Has(kind, trait.Movable)
+func IsMovable(kinds record.Catalogue, kind string) bool {
+	return kind != task.Task && kinds.Has(kind, trait.Movable)
 }
 
 // isArrival reports whether an edit creates a moved ticket at its new site.

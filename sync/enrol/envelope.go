@@ -48,6 +48,7 @@ func (a *Authority) OpenEnvelope(sealed []byte) ([]byte, error) {
 		}
 	}
 	return plain, fault.Wrap(
-		err, fault.Corrupt, "enrol.OpenEnvelope", i18n.T("enrol.cannotDecrypt", "The data was encrypted for another device, or it is damaged."),
+		err, fault.Corrupt, "enrol.OpenEnvelope",
+		i18n.T("enrol.cannotDecrypt", "The data was encrypted for another device, or it is damaged."),
 	)
 }

@@ -31,7 +31,9 @@ func excerpt(t *testing.T, wanted ...uint64) []byte {
 		outcome, err := record.Encode(&record.Outcome{Edit: id, Hash: sealed.Hash(), Commit: n, Result: record.Applied})
 		check(err)
 		chain = record.ChainHash(chain, outcome)
-		c := audit.Commit{Space: lyon, Number: n, Outcome: outcome, Header: sealed.Header, Payload: sealed.Payload, Signature: sealed.Signature}
+		c := audit.Commit{
+			Space: lyon, Number: n, Outcome: outcome, Header: sealed.Header, Payload: sealed.Payload, Signature: sealed.Signature,
+		}
 		check(w.Offer(&c, record.Hash{}, id.Incarnation, slices.Contains(wanted, n)))
 	}
 	check(w.WriteEnd(record.Frontier{Space: lyon, Commit: 8, Chain: chain}))

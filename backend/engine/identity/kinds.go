@@ -155,7 +155,7 @@ func Kinds() []record.Kind {
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldPerson, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 			{Name: FieldPeople, Label: "Shared with", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
-			{Name: FieldSignInCodes, Label: "Sign-in codes", Rule: record.RuleSet, Type: record.TypeEntry},
+			{Name: FieldSignInCodes, Label: "Sign-in codes", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldRole, Label: "Device type", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: RoleDesktop, Label: "Desktop"}, {Key: RoleNode, Label: "Sync node"},
 			}},

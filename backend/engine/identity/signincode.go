@@ -1,7 +1,12 @@
 package identity
 
 import (
+	"fmt"
+	"strconv"
+	"strings"
 	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/backend/engine/record"
 )
@@ -19,14 +24,19 @@ type SignInCode struct {
 
 // Value returns the code as an element of FieldSignInCodes.
 func (c SignInCode) Value() record.Value {
-	return record.Named(map[string]record.Value{
-		"person": record.Ref(c.Person), "digest": record.Text(c.Digest), "expires": record.Integer(c.Expires.Unix()),
-	})
+	return record.Text(fmt.Sprintf("%s %d %s", c.Person, c.Expires.Unix(), c.Digest))
 }
 
 // SignInCodeFrom reads an element of FieldSignInCodes. Any other value yields a code for nobody.
 func SignInCodeFrom(value record.Value) SignInCode {
-	named := value.AsNamed()
-	expires := time.Unix(named["expires"].AsInteger(), 0)
-	return SignInCode{Person: named["person"].AsRef(), Digest: named["digest"].AsText(), Expires: expires}
+	parts := strings.SplitN(value.AsText(), " ", 3)
+	if len(parts) != 3 {
+		return SignInCode{}
+	}
+	person, personErr := uuid.Parse(parts[0])
+	expires, expiresErr := strconv.ParseInt(parts[1], 10, 64)
+	if personErr != nil || expiresErr != nil {
+		return SignInCode{}
+	}
+	return SignInCode{Person: person, Digest: parts[2], Expires: time.Unix(expires, 0)}
 }

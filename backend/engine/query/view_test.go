@@ -105,7 +105,8 @@ func TestLinkCountsLeaveOutHiddenRecords(t *testing.T) {
 	})
 	first, second, hr := record.ID{'a'}, record.ID{'b'}, record.ID{'h'}
 	incident := func(id byte, problem, team record.ID) *record.State {
-		return &record.State{ID: record.ID{id}, Kind: "incident", Space: record.RestrictedSpace("LYO", team), Fields: map[string]record.Field{
+		space := record.RestrictedSpace("LYO", team)
+		return &record.State{ID: record.ID{id}, Kind: "incident", Space: space, Fields: map[string]record.Field{
 			record.FieldLinks: {Elements: []record.Element{{Value: record.Link{As: link.CausedBy, To: problem}.Value()}}},
 		}}
 	}

@@ -68,8 +68,8 @@ func (e *editMerger) fold(s *State) bool {
 	return true
 }
 
-// isShownOn reports whether a tentative edit is folded into the state s of one of its records. Besides edits of the record's own space, that
-// is true of those that wait in a restricted space for the record to arrive. A placeholder takes only the creation that it stands for.
+// isShownOn reports whether a tentative edit is folded into the state s of one of its records. Besides edits of the record's own space,
+// that is true of those that wait in a restricted space for the record to arrive. A placeholder takes only the creation that it stands for.
 func (e *Edit) isShownOn(s *State) bool {
 	switch {
 	case e.IsTransfer() || e.IsEnvelope():

@@ -257,8 +257,8 @@ func CurrentHistory(rows []Change) []Change {
 	return rows
 }
 
-// IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. None of these is news
-// about a record.
+// IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. None of these is
+// news about a record.
 func (e *Edit) IsRestrictionStep() bool {
 	return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating()
 }

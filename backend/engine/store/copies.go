@@ -113,7 +113,9 @@ func (s *Store) HasCommitsElsewhere(space record.Space, incarnation record.Incar
 
 // IsDecided reports whether an edit has been committed or parked in any space.
 func (s *Store) IsDecided(edit record.EditID) bool {
-	return slices.ContainsFunc(s.Spaces(), func(space record.Space) bool { return s.CommittedSequence(space, edit.Incarnation) >= edit.Sequence })
+	return slices.ContainsFunc(s.Spaces(), func(space record.Space) bool {
+		return s.CommittedSequence(space, edit.Incarnation) >= edit.Sequence
+	})
 }
 
 // HasBlob reports whether a file is complete on this device.
@@ -221,8 +223,8 @@ func (s *Store) vacatedRows() (map[string]bool, error) {
 	})
 }
 
-// isVacatingCommit reports whether the commit behind the key of a redactionRow only took files out of its space. An earlier release does not
-// note that in the row. It returns false if the log no longer has the commit.
+// isVacatingCommit reports whether the commit behind the key of a redactionRow only took files out of its space. An earlier release does
+// not note that in the row. It returns false if the log no longer has the commit.
 func isVacatingCommit(txn *readTxn, redactionKey []byte) bool {
 	raw, err := get(txn, append([]byte{famCommit}, redactionKey[1:]...))
 	var c Commit

@@ -48,7 +48,8 @@ func Kinds() []record.Kind {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true}
 	}
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Kind, Label: "Major incident", Prefix: "MAJ", Title: trait.FieldTitle, Like: "ticket", RestrictedWith: []string{FieldIncident},
+		Name: Kind, Label: "Major incident", Prefix: "MAJ", Title: trait.FieldTitle, Like: "ticket",
+		RestrictedWith: []string{FieldIncident},
 		Fields: []record.Definition{
 			{
 				Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident,

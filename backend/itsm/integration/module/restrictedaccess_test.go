@@ -42,7 +42,8 @@ func TestAManagerCannotRouteATeamsRecordsToThemselves(t *testing.T) {
 	manager.AssertRefused(t, "/records/script_token", apptest.Fields{"fields": token}, "Only an administrator")
 	manager.AssertRefused(t, "/records/"+p.Create(t, "script_token", token)+"/changes", set("title", "Mine"), "Only an administrator")
 	token["token_restricted"] = false
-	manager.AssertRefused(t, "/records/"+manager.Create(t, "script_token", token)+"/changes", set("token_restricted", true), "Only an admin")
+	ordinary := manager.Create(t, "script_token", token)
+	manager.AssertRefused(t, "/records/"+ordinary+"/changes", set("token_restricted", true), "Only an administrator")
 
 	hook := apptest.Fields{"title": "Feed", "url": "https://hooks.northlake.example/in", "hook_teams": []string{hr}}
 	manager.AssertRefused(t, "/records/webhook", apptest.Fields{"fields": hook}, "Only a member")

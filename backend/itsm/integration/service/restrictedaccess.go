@@ -63,9 +63,9 @@ func readsAsOther(c *desk.GuardContext, token *record.State, id record.ID) bool 
 		}
 		return token.Shown(field)
 	}
-	hasConflict := token != nil && slices.ContainsFunc([]string{connection.FieldSeesRestricted, connection.FieldActsAs}, func(name string) bool {
-		return len(token.Fields[name].Values) > 1 // the value that is not shown may win later
-	})
+	// Of conflicting values, the one that is not shown may win later.
+	hasConflict := token != nil &&
+		(len(token.Fields[connection.FieldSeesRestricted].Values) > 1 || len(token.Fields[connection.FieldActsAs].Values) > 1)
 	return hasConflict || after(connection.FieldSeesRestricted).AsFlag() && after(connection.FieldActsAs).AsRef() != c.Author
 }
 

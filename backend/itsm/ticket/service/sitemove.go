@@ -54,7 +54,7 @@ func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.I
 		return nil, err
 	}
 	switch {
-	case !d.IsMovable(state.Kind):
+	case !desk.IsMovable(d.Kinds(), state.Kind):
 		return nil, fault.New(fault.Invalid, op, i18n.T("ticket.moveNotTicket", "Only tickets can be moved to another site."))
 	case state.Archived:
 		return nil, fault.New(fault.Conflict, op, i18n.T("ticket.moveArchived", "This ticket is archived. Restore it before you move it."))
