@@ -54,7 +54,7 @@ func blockingOutsiders(r record.Reader, state *record.State, round *approval.Rou
 // The note mentions the assignee or owner and the team's lead, or the whole team if none of those is a member.
 func (d Approvals) reportOutsiders(r record.Reader, state *record.State) []record.Draft {
 	team := state.RestrictedTo()
-	if team == (record.ID{}) || !d.Kinds().Has(state.Kind, trait.HasComments) {
+	if team == (record.ID{}) || state.IsInTransit() || !d.Kinds().Has(state.Kind, trait.HasComments) {
 		return nil
 	}
 	round := d.pendingRound(r, state)

@@ -56,9 +56,10 @@ func outsideAssigneeJob() Job {
 	}
 }
 
-// unassignOutsider returns the system edit that removes an assignee who may not read their record, or none.
+// unassignOutsider returns the system edit that removes an assignee who may not read their record, or none. It waits until the record has
+// arrived in its restricted space.
 func (d Restrictions) unassignOutsider(r record.Reader, state *record.State) []record.Draft {
-	if !d.hasOutsideAssignee(r, state) {
+	if state.IsInTransit() || !d.hasOutsideAssignee(r, state) {
 		return nil
 	}
 	removal := state.SetMutation(trait.FieldAssignee, nil)
