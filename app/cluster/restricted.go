@@ -23,6 +23,17 @@ func (r *Replica) MayHold(device record.DeviceID, space record.Space) bool {
 type organisationCache struct {
 	mu      sync.Mutex
 	records *organisationRecords
+	// sites holds the spaces of the sites in which a team or a person was found. An import of tickets creates them there.
+	sites sync.Map
+}
+
+// MembershipRevision changes whenever MayHold's answers may, apart from commits of the organisation. It stays zero unless a team or a
+// member that MayHold has met is stored in a site's space.
+func (r *Replica) MembershipRevision() (revision uint64) {
+	for space := range r.organisation.sites.Range {
+		revision += r.Store.Frontier(space.(record.Space)).Commit
+	}
+	return revision
 }
 
 // current returns a reader of the organisation's committed records that is at least as new as the store was at the call.
@@ -30,16 +41,17 @@ func (c *organisationCache) current(from *store.Store) record.Reader {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if at := from.Frontier(record.Organisation); c.records == nil || c.records.at != at {
-		c.records = &organisationRecords{store: from, at: at}
+		c.records = &organisationRecords{store: from, at: at, sites: &c.sites}
 	}
 	return c.records
 }
 
-// organisationRecords reads each committed record of the organisation once.
+// organisationRecords reads each committed record of the organisation once, and those of sites every time.
 type organisationRecords struct {
 	store  *store.Store
 	at     record.Frontier
 	states sync.Map
+	sites  *sync.Map // see organisationCache
 }
 
 // Committed implements record.Reader.
@@ -47,9 +59,13 @@ func (o *organisationRecords) Committed(id record.ID) (*record.State, error) {
 	if known, found := o.states.Load(id); found {
 		return known.(*record.State), nil
 	}
-	state, err := o.store.CommittedIn(record.Organisation, id)
-	if state != nil && err == nil {
+	state, err := o.store.Committed(id)
+	switch {
+	case state == nil || err != nil:
+	case state.Space == record.Organisation:
 		o.states.Store(id, state)
+	default:
+		o.sites.Store(state.Space, true)
 	}
 	return state, err
 }

@@ -22,7 +22,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	config := syncer.Config{
 		Store: s.replica.Store, Credentials: s.replica.Trust, Dialer: s.dialer, Listener: s.listener.Protocol(transport.Session),
 		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall,
-		MayHold: s.replica.MayHold, Log: s.log,
+		MayHold: s.replica.MayHold, MembershipRevision: s.replica.MembershipRevision, Log: s.log,
 	}
 	config.Version, config.Paused = s.config.Version, config.Paused || s.replica.Store.ReadOnly()
 	config.Generations, config.AbandonedNodes = s.replica.Generations, s.replica.formerNodes

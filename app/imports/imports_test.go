@@ -10,7 +10,8 @@ import (
 
 func TestCancelEndsAPlannedImportButNotAFinishedOne(t *testing.T) {
 	for state, want := range map[string]string{"planned": "cancelled", "done": "done", "failed": "failed"} {
-		im := &Imports{config: Config{Wall: time.Now}, ctx: t.Context(), jobs: map[string]*job{"j": {view: api.Import{State: "receiving"}}}}
+		jobs := map[string]*job{"j": {view: api.Import{State: "receiving"}}}
+		im := &Imports{config: Config{Wall: time.Now}, jobTable: &jobTable{ctx: t.Context(), jobs: jobs}}
 		err := im.start("j", "planning", []string{"receiving"}, func(_ context.Context, j *job) error {
 			im.update(j, func(view *api.Import) { view.State = state })
 			return nil

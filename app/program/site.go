@@ -25,7 +25,6 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
@@ -228,7 +227,7 @@ func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.
 		History: s.store.History, Tentative: s.store.PendingOf, IsLeaderless: s.isLeaderless, HasOutdatedNode: s.hasOutdatedNode,
 		Spaces: s.store, Envelopes: s.replica,
 		MayHold: func(space record.Space) bool {
-			return s.replica.IsNode() || identity.MayHold(s.store, s.program.folder.Device.ID(), space)
+			return s.replica.IsNode() || s.replica.MayHold(s.program.folder.Device.ID(), space)
 		},
 	})
 }

@@ -18,6 +18,7 @@ import (
 	changeapi "holdfast/backend/itsm/change/httpapi"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -33,6 +34,7 @@ var constrainedValues = map[string][2]string{
 	identity.FieldZone:           {"Europe/Paris", "Asia/Tokyo"},
 	finance.FieldRate:            {"0.9", "1,1"},
 	governance.FieldRetainedKind: {"incident", "request"},
+	connection.FieldIssuer:                {"https://one.example", "https://two.example"},
 	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
 }
 
@@ -53,7 +55,7 @@ func (c *genericClient) sampleValue(t *testing.T, p *apptest.App, field api.Fiel
 	case record.TypeFlag:
 		return which == 0
 	case record.TypeInteger, record.TypeMoney:
-		return which + 1
+		return which + 5 // the shortest idle timeout
 	case record.TypeInstant: // in the future, or the leader would expire the record and add a third value to the conflict
 		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+which).Format(time.RFC3339)
 	}

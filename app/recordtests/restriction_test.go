@@ -370,6 +370,28 @@ func TestALongRecordIsTransferredInSeveralEditsAndBetweenTeams(t *testing.T) {
 	}
 }
 
+// An import of tickets creates their teams in the site's space.
+func TestATeamThatIsStoredInItsSitesSpaceHasRestrictedRecordsToo(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	hr, member := uuid.New(), record.Ref(ben.Actor().Person)
+	ana.CatchUpWith(t, ben)
+	_, err := ana.Store().Append(t.Context(), desk.SystemDraft(record.SiteSpace(ana.Actor().Site), desk.ActionImport, []record.Mutation{
+		{Op: record.OpCreate, Record: hr, Kind: identity.Team},
+		{Op: record.OpSet, Record: hr, Field: identity.FieldTitle, Value: record.Text("HR")},
+		{Op: record.OpAdd, Record: hr, Field: identity.FieldMembers, Value: record.Ref(ana.Actor().Person)},
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	id := newTicket(t, ana, foldertest.Marker, hr)
+	awaitSettled(t, ana, id, hr)
+	ben.CatchUpWith(t, ana)
+	ana.CommitMutations(t, hr, record.Mutation{Op: record.OpAdd, Field: identity.FieldMembers, Value: member})
+	ben.WaitForField(t, id.String(), "title", foldertest.Marker)
+	ana.CommitMutations(t, hr, record.Mutation{Op: record.OpRemove, Field: identity.FieldMembers, Value: member})
+	foldertest.AwaitErased(t, ben.Folder, foldertest.Marker)
+}
+
 func TestAnOrganisationWideRecordCanBeRestricted(t *testing.T) {
 	ana := apptest.New(t)
 	hr := teamOf(t, ana, "Security", ana)

@@ -32,9 +32,19 @@ type Selection struct {
 	spaces   []record.Space // sorted
 
 	mu        sync.Mutex
-	decidedAt record.Frontier // of the organisation
+	decidedAt decisionBasis
+	revision  func() uint64 // nil unless DependOn was called
 	decided   map[record.Space]bool
 }
+
+// decisionBasis identifies the records from which the answers of mayShare follow.
+type decisionBasis struct {
+	organisation record.Frontier
+	revision     uint64
+}
+
+// DependOn makes the selection also discard its answers whenever revision changes. It must be called before the session starts.
+func (s *Selection) DependOn(revision func() uint64) { s.revision = revision }
 
 // Select begins the selection for a session. mayShare reports whether both devices may hold a restricted space. Its answers are kept
 // until the organisation's committed records change.
@@ -97,7 +107,11 @@ func (s *Selection) currentOffer() []record.Space {
 func (s *Selection) allowed(spaces []record.Space) []record.Space {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if now := s.store.Frontier(record.Organisation); now != s.decidedAt {
+	now := decisionBasis{organisation: s.store.Frontier(record.Organisation)}
+	if s.revision != nil {
+		now.revision = s.revision()
+	}
+	if now != s.decidedAt {
 		s.decidedAt = now
 		clear(s.decided)
 	}

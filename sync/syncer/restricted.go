@@ -12,12 +12,14 @@ import (
 // records do not show the new node yet.
 func (c *Config) selectRestricted(peer enrol.Identity) *restricted.Selection {
 	self := c.Credentials.Identity()
-	return restricted.Select(c.Store, func(space record.Space) bool {
+	selection := restricted.Select(c.Store, func(space record.Space) bool {
 		mayHold := func(device enrol.Identity) bool {
 			return device.Role == enrol.Node || device.MayRead(space.Unrestricted()) && c.MayHold(device.Device, space)
 		}
 		return c.MayHold != nil && mayHold(self) && mayHold(peer)
 	})
+	selection.DependOn(c.MembershipRevision)
+	return selection
 }
 
 // guardRestricted makes a session end when its restricted spaces are outdated, and keeps the files of other restricted spaces from the

@@ -43,6 +43,8 @@ type Config struct {
 	Devices session.Devices
 	// MayHold reports whether a device may store a restricted space, by the organisation's committed records. Nil shares none.
 	MayHold func(record.DeviceID, record.Space) bool
+	// MembershipRevision changes whenever MayHold's answers may without a commit of the organisation. It may be nil.
+	MembershipRevision func() uint64
 	// Raft is set on a node, which gets its commits from the Raft cluster. It is nil on a desktop.
 	Raft RaftCluster
 	// Generation is that Raft cluster's generation. Generations knows the cluster's recoveries and may be nil.
