@@ -1247,6 +1247,9 @@ export interface Messages {
     conflict: string;
     forbidden: string;
     restricted: string;
+    not_reserved: string;
+    duties_not_separated: string;
+    local_only: string;
     restriction_unavailable: string;
     restriction_team_unknown: string;
     unavailable: string;
@@ -1311,6 +1314,7 @@ export interface Messages {
     bundle_altered: string;
     bundle_broken: string;
     bundle_truncated: string;
+    bundle_not_a_member: string;
     bundle_not_for_us: string;
     bundle_no_readers: string;
     bundle_too_new: string;
