@@ -64,6 +64,9 @@ func haveConverged(ctx context.Context, first, second *desktop) (bool, error) {
 	err := errors.Join(
 		first.call(ctx, http.MethodGet, "/sync", nil, &firstStatus), second.call(ctx, http.MethodGet, "/sync", nil, &secondStatus),
 	)
+	isSame := func(a, b api.SpaceStatus) bool {
+		return a.Space == b.Space && a.Generation == b.Generation && a.Commit == b.Commit && a.Digest == b.Digest && a.Pending == b.Pending
+	}
 	return firstStatus.Waiting+secondStatus.Waiting == 0 && secondStatus.InitialSync == nil &&
-		slices.Equal(firstStatus.Spaces, secondStatus.Spaces), err
+		slices.EqualFunc(firstStatus.Spaces, secondStatus.Spaces, isSame), err
 }
