@@ -179,9 +179,13 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 // parkedView returns the JSON form of a parked edit with its reason and typed texts. The caller fills in Proposed and Changed. The edit
 // must have a mutation.
 func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
+	typed := parked.Edit
+	if delivery, delivered := record.DeliveryIn(typed.Mutations); delivered { // a node has only saved it again
+		typed = delivery.AsOriginal(typed)
+	}
 	view := ParkedEdit{
 		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
-		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.deviceName(parked.Edit.ID.Device).Name,
+		By: v.Ref(parked.Edit.Author), At: typed.Time.Time(), Device: v.deviceName(typed.ID.Device).Name,
 		Texts: typedTexts(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })

@@ -34,7 +34,7 @@ var constrainedValues = map[string][2]string{
 	identity.FieldZone:           {"Europe/Paris", "Asia/Tokyo"},
 	finance.FieldRate:            {"0.9", "1,1"},
 	governance.FieldRetainedKind: {"incident", "request"},
-	connection.FieldIssuer:                {"https://one.example", "https://two.example"},
+	connection.FieldIssuer:       {"https://one.example", "https://two.example"},
 	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
 }
 

@@ -270,9 +270,9 @@ func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
 	}
 	parked, _, err := ana.Store().Parked(t.Context(), "")
 	isLocation := func(m record.Mutation) bool { return m.Field == "location" }
-	if err != nil || state.Text("location") != "" || len(parked) != 2 || !parked[0].Edit.Space.IsRestricted() ||
-		!slices.ContainsFunc(slices.Concat(parked[0].Edit.Mutations, parked[1].Edit.Mutations), isLocation) {
-		t.Errorf("the outsider's edits are not up for review: location %q, %v, %v", state.Text("location"), parked, err)
+	if err != nil || state.Text("location") != "" || len(parked) != 1 || !parked[0].Edit.Space.IsRestricted() ||
+		!slices.ContainsFunc(parked[0].Edit.Mutations, isLocation) {
+		t.Errorf("the outsider's edit is not up for review: location %q, %v, %v", state.Text("location"), parked, err)
 	}
 }
 

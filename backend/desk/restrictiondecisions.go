@@ -159,11 +159,16 @@ func isLeftBehind(left, current *record.State) bool {
 	return current != nil && current.Space != left.Space && !current.IsPlaceholder() && current.IsNewerCopyThan(left) && !left.IsStaged()
 }
 
-// refuseOutsider refuses an edit of existing restricted records by somebody outside their team, and keeps its comments. Anybody may create
-// a record for a team. A node's own edits pass, because it decides itself whom it lets write, such as a requester in the portal.
+// refuseOutsider refuses an edit of existing restricted records by somebody outside their team, and keeps its comments. An edit that only
+// creates records or adds comments passes, since there would be nothing to review. So does a node's own, because the node decides whom it
+// lets write, such as a requester in the portal.
 func refuseOutsider(r record.Reader, e *record.Edit) *record.Reason {
+	needsMembership := func(m record.Mutation) bool {
+		isComment := m.Op == record.OpAppend && slices.Contains(commentLists, m.Field)
+		return !isComment && !e.Creates(m.Record)
+	}
 	if !e.Space.IsRestricted() || e.Author == (record.ID{}) || identity.IsMember(r, e.Author, e.Space.Team()) || isNode(r, e.ID.Device) ||
-		!slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool { return !e.Creates(m.Record) }) {
+		!slices.ContainsFunc(e.Mutations, needsMembership) {
 		return nil
 	}
 	reason := record.NewReason(Restricted, i18n.T(

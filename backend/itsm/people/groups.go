@@ -129,15 +129,15 @@ func (p *GroupPlan) changesOf(person *record.State, held, wanted []identity.Gran
 	return changes, gains, loses
 }
 
-// account is a person who is linked to the directory once the updates are applied.
-type account struct {
+// linkedPerson is a person who is linked to the directory once the updates are applied.
+type linkedPerson struct {
 	person     *record.State // before the updates; it has only an id if the person is new
 	name, link string
 	active     bool
 }
 
 // accounts returns the directory's people as they are after the updates.
-func (p *GroupPlan) accounts() (accounts []account) {
+func (p *GroupPlan) accounts() (accounts []linkedPerson) {
 	persons, updated := slices.Clone(p.Existing), map[record.ID]map[string]record.Value{}
 	for _, update := range p.Updates {
 		if updated[update.ID] = update.Fields; p.Find(update.ID) == nil {
@@ -147,7 +147,7 @@ func (p *GroupPlan) accounts() (accounts []account) {
 	for _, person := range persons {
 		fields := updated[person.ID]
 		text := func(field string) string { return cmp.Or(fields[field].AsText(), person.Text(field)) }
-		linked := account{person, text(identity.FieldTitle), text(identity.FieldDirectoryID), identity.IsActive(person)}
+		linked := linkedPerson{person, text(identity.FieldTitle), text(identity.FieldDirectoryID), identity.IsActive(person)}
 		if active := fields[identity.FieldActive]; len(active) > 0 {
 			linked.active = active.AsFlag()
 		}

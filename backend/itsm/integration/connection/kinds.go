@@ -146,7 +146,7 @@ func Kinds() []record.Kind {
 			{Name: alert.FieldTokenUntil, Label: "Token valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
-		connectionKind(KindBrowserAccess, "Browser access", server, browserAccessFields()),
+		withoutPlural(connectionKind(KindBrowserAccess, "Browser access", server, browserAccessFields())),
 		signInMethodKind(),
 	}, bookkeepingKinds()...)
 }
@@ -226,4 +226,10 @@ func PortalAddress(portal *record.State) string {
 		return ""
 	}
 	return address.Scheme + "://" + address.Host + PortalPath
+}
+
+// withoutPlural returns a kind whose label also names several of its records.
+func withoutPlural(kind record.Kind) record.Kind {
+	kind.Plural = kind.Label
+	return kind
 }

@@ -38,7 +38,9 @@ func TestAManagerCannotRouteATeamsRecordsToThemselves(t *testing.T) {
 	manager.AssertRefused(t, "/records/"+hanna+"/changes", set("active", true), "only an administrator")
 	p.Set(t, hanna, "active", true)
 
-	token := apptest.Fields{"title": "Report", "acts_as": hanna, "token_restricted": true}
+	token := apptest.Fields{
+		"title": "Report", "acts_as": hanna, "token_restricted": true, "token_rights": "read", "token_until": p.Clock.Day(30) + "T00:00:00Z",
+	}
 	manager.AssertRefused(t, "/records/script_token", apptest.Fields{"fields": token}, "Only an administrator")
 	manager.AssertRefused(t, "/records/"+p.Create(t, "script_token", token)+"/changes", set("title", "Mine"), "Only an administrator")
 	token["token_restricted"] = false
