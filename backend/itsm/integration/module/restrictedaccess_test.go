@@ -39,7 +39,7 @@ func TestAManagerCannotRouteATeamsRecordsToThemselves(t *testing.T) {
 	p.Set(t, hanna, "active", true)
 
 	token := apptest.Fields{
-		"title": "Report", "acts_as": hanna, "token_restricted": true, "token_rights": "read", "token_until": p.Clock.Day(30) + "T00:00:00Z",
+		"title": "Report", "acts_as": hanna, "token_restricted": true, "token_rights": "read", "token_until": p.Clock.Day(30),
 	}
 	manager.AssertRefused(t, "/records/script_token", apptest.Fields{"fields": token}, "Only an administrator")
 	manager.AssertRefused(t, "/records/"+p.Create(t, "script_token", token)+"/changes", set("title", "Mine"), "Only an administrator")
