@@ -48,8 +48,10 @@ journey('an agent logs a ticket for a team that she is not in', async ({ world }
   await expect(page.getByText('The ticket was not created')).toBeVisible();
   await page.getByRole('button', { name: /letter\.txt/ }).click();
   await form.titled().press('Control+Enter');
+  await expect(page.getByText('was created and restricted to HR')).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Restricted record');
   await expect(page.getByRole('main')).toContainText('INC-LYO-00001 is a restricted record');
+  await expect(page.getByText('The ticket was not created')).toBeHidden();
   expect(await accessibilityViolations(page, false)).toEqual([]);
 
   const list = new TicketList(member.page);

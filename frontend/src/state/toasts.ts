@@ -66,6 +66,11 @@ export function dismissToast(id: number): void {
   toasts.set((before) => before.filter((existing) => existing.id !== id));
 }
 
+/** Dismisses the toasts that show one of the messages. */
+export function dismissMessages(...messages: string[]): void {
+  toasts.set((before) => before.filter((existing) => !messages.includes(existing.message)));
+}
+
 /** Dismisses the toast whose Undo button belongs to `undone`, an entry of the undo stack. */
 export function dismissUndoToast(undone: unknown): void {
   toasts.set((before) => before.filter((existing) => existing.undoes === undefined || existing.undoes !== undone));

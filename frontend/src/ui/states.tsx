@@ -86,7 +86,15 @@ function RestrictedScreen({ sentence }: { sentence: string }) {
   const back = () => {
     history.back();
   };
-  return <Empty screen icon={IconLock} title={title} hint={sentence} action={{ label: t.common.back, run: back }} />;
+  return (
+    <Empty
+      screen
+      icon={IconLock}
+      title={title}
+      hint={`${sentence} ${t.restriction.teamNotShown}`}
+      action={{ label: t.common.back, run: back }}
+    />
+  );
 }
 
 /** Skeleton lines shown while data loads, which is only noticeable on a slow disk. */

@@ -19,7 +19,8 @@ import { useSubmission } from '@/records/fields/useSubmission';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './catalogue.module.css';
-import { NewRestriction } from '@/records/restriction/NewRestriction';
+import { numberOf } from '@/records/links';
+import { NewRestriction, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
 
 /** Links to the request forms of a service, or to a free-text request if it has none. */
 export function RequestFormLinks({ service }: { service: string }) {
@@ -102,6 +103,8 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
   const updateDraft = (part: Partial<Draft>) => {
     setDraft({ ...draft, id: draft.id || newId(), ...part });
   };
+  const restriction = { facts: { kind: 'request', form: form.key }, chosen: draft.restrictedTo ?? '' };
+  const outsiderConfirmation = useOutsiderConfirmation(restriction);
   const submit = async () => {
     setSubmitted(true);
     if (busy) return;
@@ -123,7 +126,10 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
         void client.invalidateQueries({ queryKey: keys.tickets });
         toast({
           tone: 'good',
-          message: t.requests.sent({ title: created.placeholder === true ? t.term(form.label) : created.title }),
+          message:
+            created.placeholder === true
+              ? outsiderConfirmation({ number: numberOf(created) || t.term(form.label) })
+              : t.requests.sent({ title: created.title }),
         });
         await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
@@ -186,8 +192,7 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
           );
         })}
         <NewRestriction
-          facts={{ kind: 'request', form: form.key }}
-          chosen={draft.restrictedTo ?? ''}
+          {...restriction}
           onChange={(team) => {
             updateDraft({ restrictedTo: team ?? '' });
           }}

@@ -170,6 +170,7 @@ function ImportFileForm() {
  */
 function ExportSection() {
   const t = useText();
+  const mayExport = useMay('record.export');
   const run = useMutation({
     mutationFn: async () => {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
@@ -187,6 +188,7 @@ function ExportSection() {
     },
     onError: toastError,
   });
+  if (!mayExport) return <p className="muted">{t.importExport.exportNotAllowed}</p>;
   return (
     <div className={classes.form}>
       <p className="muted">{inBrowserSession() ? t.browserAccess.exportHint : t.importExport.exportHint}</p>

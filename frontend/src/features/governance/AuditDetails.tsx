@@ -2,6 +2,7 @@ import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { useLanguage, useText } from '@/state/language';
+import { useMay } from '@/state/metadata';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
@@ -9,10 +10,11 @@ import { AddRecordButton } from './AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 
-/** Shows an audit's findings and samples, with buttons to add a finding and to export the audit pack as HTML. */
+/** Shows an audit's findings and samples, with buttons to add a finding and, for those who may, to export the audit pack as HTML. */
 export function AuditDetails({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
+  const mayExport = useMay('audit_pack.export');
   const audit = useQuery(governanceQueries.audit(record.id)).data;
   const saving = useMutation({
     mutationFn: () =>
@@ -21,25 +23,27 @@ export function AuditDetails({ record }: SectionProps) {
   if (audit === undefined) return null;
   return (
     <>
-      <Section
-        title={t.governance.pack}
-        action={
-          <Button
-            size="compact-sm"
-            variant="default"
-            loading={saving.isPending}
-            onClick={() => {
-              saving.mutate();
-            }}
-          >
-            {t.governance.savePack}
-          </Button>
-        }
-      >
-        <p className="muted">
-          {t.governance.packHint} <code>{verifyCommand}</code>
-        </p>
-      </Section>
+      {mayExport && (
+        <Section
+          title={t.governance.pack}
+          action={
+            <Button
+              size="compact-sm"
+              variant="default"
+              loading={saving.isPending}
+              onClick={() => {
+                saving.mutate();
+              }}
+            >
+              {t.governance.savePack}
+            </Button>
+          }
+        >
+          <p className="muted">
+            {t.governance.packHint} <code>{verifyCommand}</code>
+          </p>
+        </Section>
+      )}
       <Section
         title={t.governance.findings}
         action={

@@ -7,6 +7,7 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
@@ -147,7 +148,8 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
     mutationFn: () => governanceApi.findPersonalData(person, extraTerms, language),
     onError: toastError,
   });
-  const ready = person !== '' || extraTerms.length > 0;
+  const maySearch = useMay('personal_data.search');
+  const ready = maySearch && (person !== '' || extraTerms.length > 0);
   const find = () => {
     setRemoved(undefined);
     mutate();
@@ -160,7 +162,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
         <ListButton key={kind} kind={kind} />
       ))}
     >
-      <p className="muted">{t.governance.findHint}</p>
+      <p className="muted">{maySearch ? t.governance.findHint : t.governance.findNotAllowed}</p>
       <Group align="end" mt="sm">
         <FieldInput
           key={name}
@@ -182,6 +184,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
         />
         <TextInput
           label={t.governance.otherTerms}
+          disabled={!maySearch}
           value={typed}
           onKeyDown={(event) => {
             if (event.key === 'Enter' && ready && !isPending) find();

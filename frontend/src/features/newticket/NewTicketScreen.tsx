@@ -15,7 +15,7 @@ import { useText } from '@/state/language';
 import { type NewPerson, useAddPerson } from '@/state/newPerson';
 import { useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
-import { toast, toastError } from '@/state/toasts';
+import { dismissMessages, toast, toastError } from '@/state/toasts';
 import { useTypeAhead } from '@/state/typeAhead';
 import { isFieldApplicable } from '@/records/fields/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
@@ -28,7 +28,7 @@ import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmissi
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
-import { NewRestriction, useOutsiderCheck } from '@/records/restriction/NewRestriction';
+import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
 import { restrictionField } from '@/records/restriction/restriction';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
@@ -192,6 +192,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   const text = (name: string) => (typeof values[name] === 'string' ? values[name] : '');
   const restriction = { facts: { kind, category: text('category') }, chosen: text(restrictionField) };
   const isOutsider = useOutsiderCheck(restriction);
+  const outsiderConfirmation = useOutsiderConfirmation(restriction);
 
   // True for a restored draft that has not been edited. Its title is selected, and typing over it starts a new ticket.
   const untouched = useRef(restored);
@@ -248,6 +249,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
     }
     if (busy) return;
     setBusy(true);
+    dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError);
     try {
       // Files and the link are added once the ticket exists, which only the members of its team can do.
       const hasLaterEdits = files.length > 0 || (draft.behind ?? '') !== '';
@@ -273,7 +275,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       void client.invalidateQueries({ queryKey: keys.tickets });
       void client.invalidateQueries({ queryKey: keys.syncAll });
       const open = () => void navigate({ to: '/tickets/$id', params: { id: record.id } });
-      const confirmation = record.placeholder === true ? t.restriction.created : t.newTicket.created;
+      const confirmation = record.placeholder === true ? outsiderConfirmation : t.newTicket.created;
       toast({
         tone: 'good',
         message: confirmation({ number: numberOf(record) }),

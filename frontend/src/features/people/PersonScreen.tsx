@@ -19,6 +19,7 @@ import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
+import { FewReadersNotice } from '@/records/restriction/FewReadersNotice';
 import { Loaded } from '@/ui/states';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
@@ -70,6 +71,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
     >
       {(edits) => (
         <>
+          {kind === 'team' && <FewReadersNotice team={record} />}
           {record.duplicateOf.map((duplicate) => (
             <div key={duplicate.id} className={classes.duplicate} role="alert">
               {t.people.duplicate} <RecordLink record={duplicate} />

@@ -21,6 +21,7 @@ import { RequesterDevices } from './RequesterDevices';
 import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
 import { Links } from '@/records/page/Links';
+import { CategoryProperty } from '@/records/restriction/CategoryProperty';
 import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
@@ -248,6 +249,7 @@ function TicketProperty({
   assignSignal: number;
 }) {
   if (field.name === 'caller') return <RequesterProperty ticket={ticket} field={field} edits={edits} />;
+  if (field.name === 'category') return <CategoryProperty record={ticket} field={field} edits={edits} />;
   const show = field.type === 'ref' ? <RefValue field={field} person={personFields.has(field.name)} /> : undefined;
   return (
     <>

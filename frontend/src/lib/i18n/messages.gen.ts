@@ -1608,6 +1608,7 @@ export interface Messages {
     sampleSourcesHint: string;
     sampleSeedHint: string;
     tierLegend: string;
+    findNotAllowed: string;
   };
   groupMappings: {
     title: string;
@@ -1834,6 +1835,7 @@ export interface Messages {
     exportKind: string;
     requirePermission: string;
     requirePermissionHint: string;
+    exportNotAllowed: string;
   };
   kinds: {
     asset: {
@@ -3332,6 +3334,14 @@ export interface Messages {
     removeKnownError: string;
     restrictedIt: string;
     liftedIt: string;
+    byCategory: (values: { team: string }) => string;
+    confirmCategory: string;
+    noMembersYet: (values: { team: string }) => string;
+    noReaders: string;
+    lastReader: (values: { name: string }) => string;
+    wholeType: (values: { team: string }) => string;
+    createdFor: (values: { number: string; team: string }) => string;
+    teamNotShown: string;
   };
   revocation: {
     title: (values: { name: string }) => string;

@@ -22,7 +22,7 @@ import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useKind } from '../kinds';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
 import { numberOf } from '../links';
-import { NewRestriction } from '../restriction/NewRestriction';
+import { NewRestriction, useOutsiderConfirmation } from '../restriction/NewRestriction';
 import { restrictionField } from '../restriction/restriction';
 
 interface Draft {
@@ -137,6 +137,11 @@ export function CreateForm({
       names: display === undefined ? draft.names : { ...draft.names, [spec.name]: display },
     });
   };
+  const restriction = {
+    facts: { kind, category: rawText(draft.values['category']) },
+    chosen: rawText({ ...initial, ...draft.values }[restrictionField]),
+  };
+  const outsiderConfirmation = useOutsiderConfirmation(restriction);
   const submit = async () => {
     setTried(true);
     // An untouched required switch counts as false.
@@ -166,7 +171,7 @@ export function CreateForm({
         tone: 'good',
         message:
           record.placeholder === true
-            ? t.restriction.created({ number: numberOf(record) || record.title })
+            ? outsiderConfirmation({ number: numberOf(record) || record.title })
             : t.newTicket.created({ number: record.title }),
       });
       onCreated(record);
@@ -272,8 +277,7 @@ export function CreateForm({
       )}
       <NewRestriction
         className={classes.wide}
-        facts={{ kind, category: rawText(draft.values['category']) }}
-        chosen={rawText({ ...initial, ...draft.values }[restrictionField])}
+        {...restriction}
         onChange={(team) => {
           setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, [restrictionField]: team } });
         }}

@@ -71,6 +71,9 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const isRestriction = name === restrictionField;
   const isUnavailable =
     useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
+  const category = name === 'category' ? rawText(value) : '';
+  const categoryTeam = useQuery({ ...optionsQuery({ kind: kind.name, category }), enabled: category !== '' }).data
+    ?.default;
   const complete = isStatus || extraFields.every((one) => one.name in filledValues);
   const changes = field === undefined || !complete || isUnavailable ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
@@ -129,6 +132,12 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
       )}
       {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
+      {category !== '' && categoryTeam !== undefined && (
+        <>
+          <RestrictionWarning>{t.restriction.byCategory({ team: categoryTeam.title })}</RestrictionWarning>
+          <RestrictionEffects team={categoryTeam.id} byDefault />
+        </>
+      )}
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}

@@ -38,6 +38,16 @@ export function useOutsiderCheck({ facts, chosen }: Pick<NewRestrictionProps, 'f
   };
 }
 
+/** Returns a function that words the confirmation for a new record that the user cannot open. It names the team if the form shows one. */
+export function useOutsiderConfirmation({ facts, chosen }: Pick<NewRestrictionProps, 'facts' | 'chosen'>) {
+  const t = useText();
+  const byDefault = useQuery({ ...optionsQuery(facts), enabled: useIsRestrictable(facts.kind) }).data?.default;
+  const chosenName = useTitles(chosen === '' ? [] : [chosen]).get(chosen);
+  const team = chosen === '' ? byDefault?.title : chosenName;
+  return ({ number }: { number: string }): string =>
+    team === undefined ? t.restriction.created({ number }) : t.restriction.createdFor({ number, team });
+}
+
 /**
  * The control that restricts a new record to a team. It is a quiet button until it is used or the configuration implies a team, and renders
  * nothing for a kind that cannot be restricted.
@@ -89,7 +99,7 @@ export function NewRestriction({ facts, chosen, onChange, className = '' }: NewR
           />
         </div>
       )}
-      <TeamReaders team={team} outsiderWarning={t.restriction.youCannotOpen} />
+      <TeamReaders team={team} outsiderWarning={t.restriction.youCannotOpen} byDefault={chosen === ''} />
     </div>
   );
 }

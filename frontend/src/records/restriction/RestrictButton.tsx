@@ -2,7 +2,7 @@ import { ActionIcon, Button, Group, Radio, Tooltip } from '@mantine/core';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
-import type { FieldView, RecordView } from '@/bridge/api.gen';
+import type { FieldView, RecordView, Ref } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { rawText, seenOfAll } from '@/state/mutations';
@@ -21,6 +21,9 @@ export function RestrictButton({ record }: { record: RecordView }) {
   const field = record.fields.find(({ name }) => name === restrictionField);
   const isOffered = field !== undefined && field.readOnly !== true;
   const isRestricted = rawText(field?.value) !== '';
+  // Without a category or a form, the only default is that of the whole kind.
+  const kindTeam = useQuery({ ...optionsQuery({ kind: record.kind }), enabled: isOffered && isRestricted }).data
+    ?.default;
   const label = isRestricted ? t.restriction.change : t.restriction.restrict;
   const open = () => {
     setOpened(true);
@@ -39,18 +42,30 @@ export function RestrictButton({ record }: { record: RecordView }) {
         </ActionIcon>
       </Tooltip>
       <Dialog opened={opened} onClose={close} title={label}>
-        <RestrictForm record={record} field={field} close={close} />
+        {kindTeam?.id === rawText(field.value) ? (
+          <p>{t.restriction.wholeType({ team: kindTeam.title })}</p>
+        ) : (
+          <RestrictForm key={kindTeam?.id} record={record} field={field} kindTeam={kindTeam} close={close} />
+        )}
       </Dialog>
     </>
   );
 }
 
+interface RestrictFormProps {
+  record: RecordView;
+  field: FieldView;
+  /** the team to which the configuration restricts the record's whole kind, which is then the only choice */
+  kindTeam: Ref | undefined;
+  close: () => void;
+}
+
 /** Asks for the team, or whether to lift the restriction, explains the consequences and saves the choice. */
-function RestrictForm({ record, field, close }: { record: RecordView; field: FieldView; close: () => void }) {
+function RestrictForm({ record, field, kindTeam, close }: RestrictFormProps) {
   const t = useText();
   const edits = useRecordEdits(record.id);
   const current = rawText(field.value);
-  const [team, setTeam] = useState({ id: current, name: field.display ?? '' });
+  const [team, setTeam] = useState({ id: kindTeam?.id ?? current, name: kindTeam?.title ?? field.display ?? '' });
   const [lifts, setLifts] = useState(false);
   const [busy, setBusy] = useState(false);
   const isUnavailable = useQuery(optionsQuery()).data?.available === false;
@@ -74,7 +89,8 @@ function RestrictForm({ record, field, close }: { record: RecordView; field: Fie
     <form className={classes.stack} onSubmit={submit}>
       {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {current === '' && record.restrictedTo !== undefined && <p>{t.restriction.liftPending}</p>}
-      {current !== '' && (
+      {kindTeam !== undefined && <p>{t.restriction.wholeType({ team: kindTeam.title })}</p>}
+      {current !== '' && kindTeam === undefined && (
         <Radio.Group
           aria-label={t.restriction.change}
           value={lifts ? 'lift' : 'team'}
@@ -88,7 +104,7 @@ function RestrictForm({ record, field, close }: { record: RecordView; field: Fie
           </Group>
         </Radio.Group>
       )}
-      {!lifts && (
+      {!lifts && kindTeam === undefined && (
         <RefInput
           target="team"
           label={t.fields.team}

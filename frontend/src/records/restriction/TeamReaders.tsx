@@ -20,16 +20,18 @@ interface TeamReadersProps {
   team: string;
   /** the warning for a user who is not a member */
   outsiderWarning: string;
+  /** the configuration names the team, which may then have no members */
+  byDefault: boolean;
 }
 
 /** Names the people who can read a team's restricted records. It warns if there are none, or if the user is not among them. */
-export function TeamReaders({ team, outsiderWarning }: TeamReadersProps) {
+export function TeamReaders({ team, outsiderWarning, byDefault }: TeamReadersProps) {
   const t = useText();
   const readers = useReaders(team);
   if (readers === undefined) return null;
   const { members, isMember } = readers;
-  if (members.length === 0)
-    return <RestrictionWarning>{t.restriction.noMembers({ team: readers.team.title })}</RestrictionWarning>;
+  const noMembers = byDefault ? t.restriction.noMembersYet : t.restriction.noMembers;
+  if (members.length === 0) return <RestrictionWarning>{noMembers({ team: readers.team.title })}</RestrictionWarning>;
   const names = members
     .slice(0, namesMax)
     .map((member) => member.title)
@@ -47,12 +49,12 @@ export function TeamReaders({ team, outsiderWarning }: TeamReadersProps) {
 }
 
 /** Explains what restricting existing records to `team` does or, if it is empty, what lifting their restriction does. */
-export function RestrictionEffects({ team }: { team: string }) {
+export function RestrictionEffects({ team, byDefault = false }: { team: string; byDefault?: boolean }) {
   const t = useText();
   if (team === '') return <RestrictionWarning>{t.restriction.liftEffect}</RestrictionWarning>;
   return (
     <div className={classes.stack}>
-      <TeamReaders team={team} outsiderWarning={t.restriction.youLoseAccess} />
+      <TeamReaders team={team} outsiderWarning={t.restriction.youLoseAccess} byDefault={byDefault} />
       <p className="muted">{t.restriction.erasedElsewhere}</p>
     </div>
   );
