@@ -346,6 +346,7 @@ func TestAnOutsiderLogsATicketForATeamWithoutItReachingOtherDevices(t *testing.T
 	}
 }
 
+//holdfast:slow
 func TestALongRecordIsTransferredInSeveralEditsAndBetweenTeams(t *testing.T) {
 	ana := apptest.New(t)
 	hr, legal := teamOf(t, ana, "HR", ana), teamOf(t, ana, "Legal", ana)

@@ -208,6 +208,6 @@ func (d *device) importTicket(t *testing.T, title string) {
 func (d *device) awaitTicket(t *testing.T, title string) {
 	t.Helper()
 	await(t, d.name+" has the ticket "+title, syncTimeout, func() bool {
-		return strings.Contains(mustRun(t, "export", "--data", d.folder, "-"), title)
+		return strings.Contains(mustRun(t, "list", "incident", "--csv", "--data", d.folder), title)
 	})
 }
