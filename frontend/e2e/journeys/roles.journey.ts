@@ -24,7 +24,7 @@ journey('an administrator builds a role in the matrix and checks what a person c
   await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).not.toContainText('follows');
   await expect(box('Technician: Problems')).toBeChecked(); // what it had inherited stays
   await box('Finance: Tickets').click();
-  await expect(a.page.getByText(/inherited rights of this role have changed too/)).toBeVisible();
+  await expect(a.page.getByText(/inherited permissions of this role have changed too/)).toBeVisible();
   await configuration.review();
   await configuration.publish('Add problem analysts');
   await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
@@ -35,7 +35,7 @@ journey('an administrator builds a role in the matrix and checks what a person c
   const access = a.page.getByRole('region', { name: 'What this person can see and do' });
   await expect(access).toContainText('Problem analyst assigned manually');
   await expect(access).toContainText('Analysts primary team');
-  await access.getByText(/^1 of \d+ rights$/).click();
+  await access.getByText(/^1 of \d+ permissions$/).click();
   await expect(access).toContainText('May edit problems Problem analyst');
   await expect(access).toContainText('May not edit tickets');
 });

@@ -81,18 +81,19 @@ export function SignInMethods({ person }: { person: string }) {
   );
 }
 
-/** One sign-in method with its name, who set it up and when, and a button that removes it after confirmation. */
+/** One sign-in method with its name, who issued its setup link and when, and a button that removes it after confirmation. */
 function MethodLine({ method }: { method: SignInMethod }) {
   const messages = useText().browserAccess;
   const client = useQueryClient();
   const type = messages.types[method.type];
+  const issuedBy = method.type === 'link' ? messages.linkCreatedBy : messages.createdBy;
   return (
     <li>
       <div className={shared.wide}>
         <b>{method.name === '' ? type : method.name}</b>
         <div className="muted">
           {method.name !== '' && `${type} · `}
-          {method.creator !== undefined && `${messages.createdBy({ person: method.creator.title })} · `}
+          {method.creator !== undefined && `${issuedBy({ person: method.creator.title })} · `}
           <RelativeTime at={method.created} />
         </div>
       </div>

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { RoleEdit, RoleMatrix, RoleView } from '@/bridge/api.gen';
 import { loaderOf, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
+import { useApplicableAreas } from '@/records/permissions';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
@@ -43,7 +44,9 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
     },
     onError: toastError,
   });
-  const followed = saving.data?.followed ?? [];
+  const areas = useApplicableAreas(matrix.areas);
+  const shownLabels = new Set(areas.flatMap(({ rights }) => rights.map(({ label }) => label)));
+  const followed = (saving.data?.followed ?? []).filter((label) => shownLabels.has(label));
   const close = () => {
     setEdited(null);
   };
@@ -84,7 +87,7 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
             {t.roles.add}
           </Button>
         </div>
-        <RightsMatrix matrix={matrix} filter={filter} save={saving.mutate} editRole={setEdited} />
+        <RightsMatrix matrix={{ ...matrix, areas }} filter={filter} save={saving.mutate} editRole={setEdited} />
       </Section>
       <div role="status" className={classes.followed}>
         {followed.length > 0 && (

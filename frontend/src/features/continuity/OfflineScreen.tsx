@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage } from '@/lib/i18n';
 import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
@@ -25,7 +26,8 @@ import { OutageCapabilities, OutageDelays, useOutageEffects } from './OutageEffe
 export function OfflineScreen() {
   const t = useText();
   const query = useQuery(queries.sync());
-  const isOutage = query.data?.outage !== undefined;
+  // The advice for an outage concerns the device that runs the program, which in a browser session is the server.
+  const isOutage = query.data?.outage !== undefined && !inBrowserSession();
   return (
     <ContinuityPage title={t.continuity.tabs.cutOff}>
       <Loaded query={query}>{(status) => <ConnectivityStatus status={status} />}</Loaded>
@@ -33,7 +35,7 @@ export function OfflineScreen() {
       <Section title={t.offline.plans}>
         <PlanList thisSiteOnly />
       </Section>
-      <OutageCapabilities />
+      {!inBrowserSession() && <OutageCapabilities />}
       <PaperTicketNumbers isOutage={isOutage} />
     </ContinuityPage>
   );
@@ -67,8 +69,11 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
     [isRelayed ? t.offline.indirect : t.offline.unreachable, describePeers(false)],
   ] as const;
   const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : t.offline.online;
+  const hint = inBrowserSession()
+    ? t.browserAccess.outageHint({ node: status.device.name })
+    : (status.disk?.sentence ?? outage ?? onlineHint);
   return (
-    <Section title={t.offline.status} hint={status.disk?.sentence ?? outage ?? onlineHint}>
+    <Section title={t.offline.status} hint={hint}>
       <ul className={shared.lines}>
         {facts.map(([name, value]) => (
           <li key={name}>
@@ -78,7 +83,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
         ))}
       </ul>
       {isRelayed && <p className="muted">{t.offline.indirectHint}</p>}
-      {status.outage !== undefined && status.outage.cause !== 'paused' && (
+      {status.outage !== undefined && status.outage.cause !== 'paused' && !inBrowserSession() && (
         <p>
           {t.offline.lost}:{' '}
           <Link to="/manual/$name" params={{ name: 'emergency-rebuild-from-a-laptop' }}>

@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { PersonAccess as Access, Right } from '@/bridge/api.gen';
+import { connectionQueries } from '@/bridge/connections';
 import { liveQuery } from '@/bridge/liveQuery';
 import type { Catalogue } from '@/lib/i18n';
 import { formatDate } from '@/lib/time';
 import { RecordLink } from '@/records/links';
+import { useApplicableAreas } from '@/records/permissions';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import shared from '@/ui/area.module.css';
@@ -24,6 +26,7 @@ export function PersonAccess({ id }: { id: string }) {
   const language = useLanguage();
   const meta = useMeta();
   const access = useQuery(liveQuery('/people/{id}/access', { path: { id } })).data;
+  const mayUseBrowser = useQuery(connectionQueries.signInMethods(id)).data?.address !== undefined;
   if (access === undefined) return null;
   const siteName = (code: string) => meta?.sites.find((site) => site.code === code)?.name ?? code;
   const kindName = (name: string) => t.term(meta?.kinds.find((kind) => kind.name === name)?.many ?? name);
@@ -57,9 +60,20 @@ export function PersonAccess({ id }: { id: string }) {
             ))}
         </Line>
         <Line label={t.people.site}>
-          {access.sites.map((code) => (
-            <div key={code}>{siteName(code)}</div>
-          ))}
+          {[
+            ...(mayUseBrowser
+              ? [
+                  <Item key="*" note={t.access.inBrowser}>
+                    {t.access.allSites}
+                  </Item>,
+                ]
+              : []),
+            ...access.sites.map((code) => (
+              <Item key={code} note={t.access.onDesktop}>
+                {siteName(code)}
+              </Item>
+            )),
+          ]}
         </Line>
         <Line label={t.access.devices}>
           {access.devices.map(({ device, node, shared: isShared, sites, restricted }) => (
@@ -118,8 +132,10 @@ function Item({ note, children }: { note: string; children: ReactNode }) {
 }
 
 /** Lists every right by area, with the roles that give it or a note that the person lacks it. */
-function Rights({ access: { areas, roles } }: { access: Access }) {
+function Rights({ access }: { access: Access }) {
   const t = useText();
+  const { roles } = access;
+  const areas = useApplicableAreas(access.areas);
   const [isOpen, setOpen] = useState(false);
   const all = areas.flatMap((area) => area.rights);
   const rolesGiving = (right: Right) => roles.filter(({ key }) => key in right.holders).map(({ label }) => label);

@@ -6,6 +6,7 @@ import { api } from '@/bridge/api';
 import type { Device, Member } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/lib/browserSession';
 import { useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
@@ -100,7 +101,12 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                       <tr key={device.id}>
                         <td>
                           <b>{displayName(device)}</b>
-                          {device.id === ownDeviceId && <span className="muted"> · {t.sync.thisDevice}</span>}
+                          {device.id === ownDeviceId && (
+                            <span className="muted">
+                              {' '}
+                              · {inBrowserSession() ? t.browserAccess.thisServer : t.sync.thisDevice}
+                            </span>
+                          )}
                           <div className="muted">
                             {device.role === 'node' || device.role === 'desktop'
                               ? t.sync.role[device.role]
@@ -371,7 +377,11 @@ export function ClusterMembers() {
               {warning !== undefined && warning !== '' && (
                 <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`}>{warning}</p>
               )}
-              {seen === true && <p className={`muted ${classes.said ?? ''}`}>{t.clusterHealth.seenOnly}</p>}
+              {seen === true && (
+                <p className={`muted ${classes.said ?? ''}`}>
+                  {inBrowserSession() ? t.browserAccess.seenOnly : t.clusterHealth.seenOnly}
+                </p>
+              )}
               <p className={`muted ${classes.said ?? ''}`}>{t.sync.voterHint}</p>
               <table className={classes.table} aria-label={t.sync.members}>
                 <thead>

@@ -85,3 +85,18 @@ it('masks the recovery key, and shows only the latest refusal, in the form', asy
   expect(screen.queryByText('The key is malformed.')).toBeNull();
   expect(key).toHaveValue('HK1');
 });
+
+it.each([
+  ['node', /do not allow you to invite/, 0],
+  ['authorised_device', /is authorised to admit/, 1],
+  ['recovery_key', /with the recovery key/, 1],
+])('without the permission, inviting by %s is offered only if it can succeed', async (method, text, buttons) => {
+  mockApi({
+    'GET /me': { person: { id: 'p1', kind: 'person', title: 'Mei Lin' }, may: { 'device.invite': false } },
+    'GET /sync/invites': { invites: [], method },
+    'GET /sync': { embedded: false, peers: [] },
+  });
+  await renderWithProviders(<Invites />);
+  expect(await screen.findByText(text)).toBeVisible();
+  expect(screen.queryAllByRole('button', { name: 'Create invitation' })).toHaveLength(buttons);
+});

@@ -8,6 +8,7 @@ import { queries } from '@/bridge/queries';
 import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
+import { useMay, useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
@@ -27,6 +28,9 @@ export function Invites() {
   const query = useQuery(queries.invites());
   const [created, setCreated] = useState<Invite | null>(null);
   const method = query.data?.method ?? 'node';
+  // A node that belongs to no person always may invite. A laptop invites with its grant or the recovery key instead.
+  const hasNoUser = useMyself() === null;
+  const mayInvite = useMay('device.invite') || hasNoUser;
   const create = async (request: InviteRequest) => {
     setCreated(await api.invite(request));
     void client.invalidateQueries({ queryKey: keys.invites });
@@ -42,7 +46,9 @@ export function Invites() {
   };
   return (
     <>
-      {method === 'node' ? <NodeInviteForm create={create} /> : <SpareInviteForm method={method} create={create} />}
+      {method !== 'node' && <SpareInviteForm method={method} create={create} />}
+      {method === 'node' && mayInvite && <NodeInviteForm create={create} />}
+      {query.data?.method === 'node' && !mayInvite && <p className={classes.said}>{t.sync.mayNotInvite}</p>}
       {created !== null && (
         <CreatedInvite
           invite={created}

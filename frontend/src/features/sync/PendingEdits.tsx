@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SyncStatus, PendingEdit } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { inBrowserSession } from '@/lib/browserSession';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -44,7 +45,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
               />
             ))}
             <p className={classes.intro}>
-              {t.sync.waitingIntro} {pendingReason(t, status)}
+              {inBrowserSession() ? t.browserAccess.waitingIntro : `${t.sync.waitingIntro} ${pendingReason(t, status)}`}
             </p>
             <table className={classes.table} aria-label={t.sync.waiting}>
               <thead>

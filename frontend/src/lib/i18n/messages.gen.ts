@@ -24,6 +24,9 @@ export interface Messages {
     includesRestricted: string;
     expired: string;
     until: (values: { date: string }) => string;
+    allSites: string;
+    inBrowser: string;
+    onDesktop: string;
   };
   actions: {
     create: string;
@@ -222,6 +225,11 @@ export interface Messages {
       tls_proxies: string;
     };
     exportHint: string;
+    linkCreatedBy: (values: { person: string }) => string;
+    thisServer: string;
+    waitingIntro: string;
+    seenOnly: string;
+    outageHint: (values: { node: string }) => string;
   };
   bundles: {
     title: string;
@@ -3988,6 +3996,7 @@ export interface Messages {
     historyDownloading: string;
     invitePersonHint: string;
     deviceActive: string;
+    mayNotInvite: string;
   };
   synonyms: {
     screens: {

@@ -190,6 +190,7 @@ function SetInput(props: FieldInputProps) {
     value: asList(value),
     onChange,
     autoFocus,
+    closesOnPick: hideLabel, // an inline editor has its Save and Cancel buttons directly below
   };
   if (spec.type === 'ref') return <RefsInput {...field} target={spec.target} />;
   if (spec.name === sampleSourcesField) return <SampleSourcesInput {...field} />;

@@ -15,6 +15,7 @@ function Watchers({ onChange }: { onChange: (ids: string[]) => void }) {
     <RefsInput
       label="Watchers"
       target="person"
+      closesOnPick
       value={value}
       onChange={(next) => {
         setValue(next);
@@ -64,4 +65,17 @@ it('keeps ambiguous text on Tab and shows an error', async () => {
   expect(await screen.findByText('Select a match for “a” or clear the field.')).toBeVisible();
   expect(field()).toHaveValue('a');
   expect(chosen).not.toHaveBeenCalled();
+});
+
+it('closes the list after a pick, and opens it again on typing', async () => {
+  const chosen = await open([
+    { ...ana, fields: {} },
+    { ...mia, fields: {} },
+  ]);
+  await userEvent.click(field());
+  await userEvent.click(await screen.findByText(ana.title));
+  expect(chosen).toHaveBeenCalledExactlyOnceWith(['p-ana']);
+  expect(field()).toHaveAttribute('aria-expanded', 'false');
+  await userEvent.keyboard('m');
+  expect(field()).toHaveAttribute('aria-expanded', 'true');
 });

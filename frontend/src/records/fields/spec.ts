@@ -65,10 +65,24 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
 
 const peopleKinds: readonly string[] = ['person', 'team', 'site'];
 
+/** The kinds that hold Holdfast's own bookkeeping, which are not offered for a token's scope. */
+const internalKinds: readonly string[] = [
+  'invite',
+  'cluster',
+  'repository',
+  'connection_secret',
+  'connection_progress',
+  'delivery',
+  'sign_in_method',
+];
+
 /** Returns the choices for text fields with a fixed set of values: site codes, a site's time zone and the record types of a webhook or token. */
 function listedChoices(t: Catalogue, meta: Meta | undefined, kind: string, name: string): Choice[] {
   if (name === 'hook_kinds' || name === 'token_kinds')
-    return (meta?.kinds ?? []).map((one) => ({ key: one.name, label: t.term(one.label) }));
+    return (meta?.kinds ?? [])
+      .filter((one) => name === 'hook_kinds' || !internalKinds.includes(one.name))
+      .map((one) => ({ key: one.name, label: t.term(one.label) }))
+      .sort((a, b) => a.label.localeCompare(b.label));
   if (name === 'site')
     return (meta?.sites ?? []).map((site) => ({ key: site.code, label: `${site.name} (${site.code})` }));
   if (kind === 'site' && name === 'zone')

@@ -14,6 +14,8 @@ export interface MultiPickerProps {
   value: string[];
   onChange: (value: string[]) => void;
   autoFocus?: boolean;
+  /** closes the list after each pick, so that it does not cover the buttons below the field */
+  closesOnPick?: boolean;
 }
 
 interface SearchedPickerProps extends MultiPickerProps {
@@ -40,18 +42,24 @@ export function MultiPicker({
   options,
   settled = true,
   autoFocus = false,
+  closesOnPick = false,
 }: SearchedPickerProps) {
   const t = useText();
   const [blurred, setBlurred] = useState(false);
   const [entered, setEntered] = useState(false);
+  const [isOpen, setOpen] = useState(false);
   const leaving = useRef(false);
   const words = typed.trim();
+  const change = (next: string[]) => {
+    if (closesOnPick && next.length > value.length) setOpen(false);
+    onChange(next);
+  };
   const selectMatch = () => {
     const offered = options.filter((option) => !value.includes(option.value));
     const match = findUnambiguousMatch(words, offered) ?? (entered ? findUniquePrefixMatch(words, offered) : undefined);
     if (match === undefined) return;
     onTyped('');
-    onChange([...value, match.value]);
+    change([...value, match.value]);
   };
   const latest = useRef(selectMatch);
   useEffect(() => {
@@ -66,7 +74,14 @@ export function MultiPicker({
       {...(description === undefined ? {} : { description })}
       data={options}
       value={value}
-      onChange={onChange}
+      onChange={change}
+      dropdownOpened={isOpen}
+      onDropdownOpen={() => {
+        setOpen(true);
+      }}
+      onDropdownClose={() => {
+        setOpen(false);
+      }}
       searchable
       searchValue={typed}
       onSearchChange={(next) => {
