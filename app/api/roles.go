@@ -165,7 +165,8 @@ func (se *Services) RightAreas(roles *policy.Policy) []RightArea {
 		if from, inherits := roles.Inherited(action.Name); inherits {
 			right.InheritedFrom = i18n.Term(from.Label)
 			if from.Label == from.Name { // only a wildcard grants it
-				right.InheritedFrom = i18n.T("api.allRightsOf", "all rights for {{.area}}", "area", se.areaLabel(policy.AreaOf(from.Name)))
+				area := se.areaLabel(policy.AreaOf(from.Name))
+				right.InheritedFrom = i18n.T("api.allRightsOf", "all permissions for {{.area}}", "area", area)
 			}
 		}
 		areas[at].Rights = append(areas[at].Rights, right)

@@ -63,7 +63,7 @@ func (p *Policy) WithRight(key, pattern string, granted bool) (*Policy, error) {
 	if hasEverything && pattern != Everything {
 		return nil, fault.New(
 			fault.Invalid, op,
-			i18n.T("policy.hasEverything", "This role has all rights. Clear “All rights” before you remove one of them."),
+			i18n.T("policy.hasEverything", "This role has all permissions. Clear “All permissions” before you remove one of them."),
 		)
 	}
 	edit := p.edit()
