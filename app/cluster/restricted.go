@@ -30,6 +30,7 @@ type organisationCache struct {
 // MembershipRevision changes whenever MayHold's answers may, apart from commits of the organisation. It stays zero unless a team or a
 // member that MayHold has met is stored in a site's space.
 func (r *Replica) MembershipRevision() (revision uint64) {
+	r.organisation.current(r.Store).findMissing()
 	for space := range r.organisation.sites.Range {
 		revision += r.Store.Frontier(space.(record.Space)).Commit
 	}
@@ -37,7 +38,7 @@ func (r *Replica) MembershipRevision() (revision uint64) {
 }
 
 // current returns a reader of the organisation's committed records that is at least as new as the store was at the call.
-func (c *organisationCache) current(from *store.Store) record.Reader {
+func (c *organisationCache) current(from *store.Store) *organisationRecords {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if at := from.Frontier(record.Organisation); c.records == nil || c.records.at != at {
@@ -52,6 +53,17 @@ type organisationRecords struct {
 	at     record.Frontier
 	states sync.Map
 	sites  *sync.Map // see organisationCache
+	// missing holds the ids of the records that were not found. They may still be committed in a site's space.
+	missing sync.Map
+}
+
+// findMissing looks again for the records that were not found, so that their sites are noted as soon as they exist.
+func (o *organisationRecords) findMissing() {
+	for id := range o.missing.Range {
+		if state, _ := o.Committed(id.(record.ID)); state != nil { // an unreadable record stays missing
+			o.missing.Delete(id)
+		}
+	}
 }
 
 // Committed implements record.Reader.
@@ -62,6 +74,7 @@ func (o *organisationRecords) Committed(id record.ID) (*record.State, error) {
 	state, err := o.store.Committed(id)
 	switch {
 	case state == nil || err != nil:
+		o.missing.Store(id, true)
 	case state.Space == record.Organisation:
 		o.states.Store(id, state)
 	default:
