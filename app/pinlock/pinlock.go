@@ -61,7 +61,7 @@ type Lock struct {
 	commands map[string]*session
 }
 
-// Open loads the PINs. A computer that has any starts locked.
+// Open loads the PINs. The computer starts locked if at least one PIN is set.
 func Open(c Config) *Lock {
 	l := &Lock{config: c}
 	l.Reload()

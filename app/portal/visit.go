@@ -1,7 +1,6 @@
 package portal
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/rand"
 	_ "embed"
@@ -17,6 +16,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/connector"
+	"holdfast/app/htmlpage"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -128,16 +128,7 @@ func (v *visit) render(page, title string, content any) error {
 // renderWithStatus writes a page between the common head and foot. It writes nothing if a template fails.
 func (v *visit) renderWithStatus(status int, page, title string, content any) error {
 	v.Title, v.Page = title, content
-	var out bytes.Buffer
-	for _, part := range []string{"head", page, "foot"} {
-		if err := pages().ExecuteTemplate(&out, part, v); err != nil {
-			return err
-		}
-	}
-	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	v.w.WriteHeader(status)
-	_, _ = out.WriteTo(v.w) // a failure means that the visitor has disconnected
-	return nil
+	return htmlpage.Write(v.w, status, pages(), page, v)
 }
 
 // renderError shows the error page: 404 or 400 with the error's message, and otherwise 503 with a general message, logging the cause.

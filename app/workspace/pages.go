@@ -1,7 +1,6 @@
 package workspace
 
 import (
-	"bytes"
 	_ "embed"
 	"errors"
 	"fmt"
@@ -13,6 +12,7 @@ import (
 	"sync"
 
 	"holdfast/app/connector"
+	"holdfast/app/htmlpage"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/frontend"
@@ -97,16 +97,7 @@ func (v *visit) render(status int, name string, p page) error {
 	p.Passkey = notAnIP != nil // browsers bind passkeys to host names only
 	p.Directory, p.Provider = connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != ""
 	p.Portal = connector.ActivePortal(v.records) != nil
-	var out bytes.Buffer
-	for _, part := range []string{"head", name, "foot"} {
-		if err := pages().ExecuteTemplate(&out, part, p); err != nil {
-			return err
-		}
-	}
-	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	v.w.WriteHeader(status)
-	_, _ = out.WriteTo(v.w) // a failure means that the browser has disconnected
-	return nil
+	return htmlpage.Write(v.w, status, pages(), name, p)
 }
 
 // next returns the path to open after signing in. Callers append it to the configured origin, so it cannot lead to another website.

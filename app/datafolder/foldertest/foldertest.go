@@ -2,15 +2,13 @@
 package foldertest
 
 import (
-	"bytes"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"holdfast/app/metriccache"
+	"holdfast/backend/core/diskfile/diskfiletest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/store/storetest"
 )
@@ -24,25 +22,10 @@ const sharedPrefixMax = 3
 // FilesWith returns the files below a data folder that contain a marker, ignoring case. It decompresses the database's tables and decodes
 // the metric cache; the journal, the Raft log, attachments, drafts, list snapshots and the search index are stored as they are. The
 // marker must be one ASCII word of at least twelve letters.
-func FilesWith(t testing.TB, folder, marker string) (found []string) {
+func FilesWith(t testing.TB, folder, marker string) []string {
 	t.Helper()
-	wanted := bytes.ToLower([]byte(marker[sharedPrefixMax:]))
-	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.Type().IsRegular() {
-			var content []byte
-			if content, err = readDecoded(t, path); bytes.Contains(bytes.ToLower(content), wanted) {
-				found = append(found, path)
-			}
-		}
-		if errors.Is(err, fs.ErrNotExist) && path != folder {
-			return nil
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return found
+	read := func(path string) ([]byte, error) { return readDecoded(t, path) }
+	return diskfiletest.DecodedFilesContaining(t, folder, marker[sharedPrefixMax:], read)
 }
 
 // AwaitErased waits until no file below a data folder contains a marker.

@@ -35,7 +35,8 @@ export function watchTyping(): () => void {
 
 /** Text areas, and the text inputs of forms and dialogs. Searches are left out, and so are secrets, even while they are revealed. */
 const rescuedFields =
-  'textarea, :is(form, [role=dialog]) input:is(:not([type]), [type=text]):not([role=combobox], .mantine-PasswordInput-innerInput, [autocomplete=one-time-code])';
+  'textarea, :is(form, [role=dialog]) input:is(:not([type]), [type=text])' +
+  ':not([role=combobox], .mantine-PasswordInput-innerInput, [autocomplete=one-time-code])';
 
 /** Reports whether a draft's value holds a text, at any depth. */
 function holds(value: unknown, text: string): boolean {

@@ -12,13 +12,19 @@ import (
 
 // FilesContaining returns the paths of the files below folder that contain an ASCII text, ignoring case. Files deleted during the
 // search are skipped; any other read error fails the test.
-func FilesContaining(t testing.TB, folder, text string) (found []string) {
+func FilesContaining(t testing.TB, folder, text string) []string {
+	t.Helper()
+	return DecodedFilesContaining(t, folder, text, os.ReadFile)
+}
+
+// DecodedFilesContaining is like FilesContaining, but searches the content that read returns for each path.
+func DecodedFilesContaining(t testing.TB, folder, text string, read func(path string) ([]byte, error)) (found []string) {
 	t.Helper()
 	wanted := bytes.ToLower([]byte(text))
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.Type().IsRegular() {
 			var raw []byte
-			raw, err = os.ReadFile(path)
+			raw, err = read(path)
 			if bytes.Contains(bytes.ToLower(raw), wanted) {
 				found = append(found, path)
 			}
