@@ -201,9 +201,9 @@ func CompareDeadlines(a, b *time.Time) int {
 	return a.Compare(*b)
 }
 
-// vote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and responds with the record. A vote
-// cast in a meeting also links the record to that meeting. If the overdue approval has escalated to the actor, and they represent none of
-// its approvers, their vote decides in place of all approvers.
+// vote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and responds with the record. A vote cast
+// in a meeting also links the record to that meeting. If the overdue approval has escalated to the actor, their vote decides in place of
+// all approvers, unless they vote for other approvers in that meeting.
 func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.vote", in.ID)
 	if err != nil {

@@ -69,7 +69,8 @@ func (s *Server) withComputerLock(next http.Handler) http.Handler {
 	})
 }
 
-// localUser returns for whom a local request is made, and whether it may be. The person is zero if the computer has no sign-in.
+// localUser returns for whom a local request is made, and whether to admit it. The person is zero if the computer has no sign-in. Somebody
+// whose session has just ended is still admitted to save a draft.
 func (s *Server) localUser(r *http.Request, route string) (person record.ID, admitted bool) {
 	lock, expected := s.program.PINLock(), r.Header.Get(UserHeader)
 	isEnabled := lock.IsEnabled()

@@ -42,7 +42,8 @@ type Holiday struct {
 	Group  string `json:"group" doc:"its category in the file, such as a country"`
 }
 
-// registerConfigForms adds the routes that convert between configuration files and form values, and read holidays from an iCalendar file.
+// registerConfigForms adds the routes that convert between configuration files and form values, read holidays from an iCalendar file, and
+// show and edit the draft's roles.
 func (s configRoutes) registerConfigForms(router huma.API) {
 	Handle(router, http.MethodPost, "/config/form", "config-form",
 		"Read a file for a form, or write a form's value into its text; nothing is saved",

@@ -74,7 +74,7 @@ func (s *Server) registerDirectoryAndPreview(router huma.API) {
 	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.previewMarkdown)
 }
 
-// HandleList registers GET /path as the list of a kind. label is the plural that begins the operation's summary.
+// HandleList registers GET /path as the list of a kind. label is the kind's plural, for the operation's summary.
 func (s *Server) HandleList(router huma.API, path, label, kind string) {
 	Handle(router, http.MethodGet, "/"+path, "list-"+path, "List "+strings.ToLower(label)+" with filters, sorting and counts",
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })

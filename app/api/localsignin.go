@@ -84,7 +84,8 @@ func (s deviceRoutes) localComputer(op string) (*Services, pinlock.Computer, err
 	return v, computerOf(v), nil
 }
 
-// getLocalSignIn responds with the state of the sign-in. Without an open site, and for a remote request, there is none.
+// getLocalSignIn responds with who may sign in on this computer and who has. The response is empty without an open site, for a remote
+// request, and on a node that belongs to no person.
 func (s deviceRoutes) getLocalSignIn(ctx context.Context, _ *None) (*Body[LocalSignIn], error) {
 	status := LocalSignIn{People: []LocalAccount{}}
 	principal, _ := PrincipalFrom(ctx)

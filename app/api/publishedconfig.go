@@ -42,8 +42,8 @@ type PublishedConfig interface {
 	Agreements(isTeam func(file, name string) bool) []AgreementTarget
 }
 
-// Choices returns a field's options: the workflow states for a state field, and otherwise the configured choices, followed by any
-// categories that the site maintains as records.
+// Choices returns a field's options: the workflow states for a state field, and otherwise the configured choices, followed by the titles of
+// any records that extend them, such as a site's own categories.
 func (se *Services) Choices(kind, field string) []Choice {
 	choices := slices.Clone(se.Config.Published().Choices(kind, field))
 	if states, ok := se.stateChoices(kind, field); ok {

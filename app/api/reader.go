@@ -36,8 +36,9 @@ func (se *Services) WithoutRestricted() *Services {
 // all returns the unfiltered services.
 func (se *Services) all() *Services { return cmp.Or(se.unfiltered, se) }
 
-// forRequest returns the services of a request's principal, or of the device's own person if there is none. It refuses a principal who is
-// unknown or inactive. The device's own person is always admitted locally, so that they can read why they cannot work.
+// forRequest returns the services of a request's principal, or of the device's own person if there is none; an Unattended request sees no
+// restricted records. It refuses a principal who is unknown or inactive. The device's own person is always admitted locally, so that they
+// can read why they cannot work.
 func (se *Services) forRequest(ctx context.Context, op string) (*Services, error) {
 	principal, named := PrincipalFrom(ctx)
 	if !named && ctx.Value(unattendedKey{}) != nil { // anybody with its address can read a feed
@@ -123,7 +124,7 @@ func (s readersSearch) narrow(q *search.Request) bool {
 // readersPresence does not tell who has a hidden record open.
 type readersPresence struct{ all Presence }
 
-// Announce implements Presence.
+// Announce publishes a person's activity on a record and returns who else has it open. For a placeholder it does neither.
 func (p readersPresence) Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer {
 	if state.IsPlaceholder() {
 		return nil
@@ -137,7 +138,7 @@ type readersConfiguration struct {
 	reader desk.Reader
 }
 
-// DraftDesks implements Configuration.
+// DraftDesks returns the preview desks of Configuration.DraftDesks, limited to the records that the reader may see.
 func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error) {
 	if draft, retroactive, err = c.Configuration.DraftDesks(ctx, path, text); err != nil {
 		return nil, nil, err

@@ -113,7 +113,8 @@ func editRoles(ctx context.Context, r *ReadContext, in *struct{ Body RoleEdit })
 	return matrix, err
 }
 
-// apply returns the access after the edit.
+// apply returns the roles and access rules as they are after the edit, without saving them. It fails with fault.Conflict if a role to add
+// exists already, or one to rename does not.
 func (e *RoleEdit) apply(access config.Access) (_ config.Access, err error) {
 	const op = "api.editRoles"
 	switch roles, label := access.Policy, strings.TrimSpace(e.Label); e.Op {

@@ -83,7 +83,8 @@ func (m *gatedMux) classify(description *huma.OpenAPI, modules []Module) {
 	}
 }
 
-// admit returns why a request may not call a route, or nil.
+// admit returns why a request may not call a route, or nil. It checks the route's class, an API token's scope, and the permissions to
+// export and, for a remote request, to change the configuration draft.
 func (s *Server) admit(r *http.Request, rule routeRule) error {
 	const op = "api.admit"
 	principal, _ := PrincipalFrom(r.Context())

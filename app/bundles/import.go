@@ -79,7 +79,8 @@ func writeAt(path string, offset int64, data []byte) error {
 	return errors.Join(err, file.Close())
 }
 
-// Read starts a job that imports uploaded files, or only inspects them.
+// Read starts a job that imports uploaded files, or only inspects them. Either way the job deletes the uploads, so inspected files must be
+// uploaded again to import them.
 func (b *Bundles) Read(_ context.Context, request api.ReadBundleRequest) (api.BundleJob, error) {
 	files, err := b.claim(request.Files)
 	if err != nil {

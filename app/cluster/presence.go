@@ -77,8 +77,8 @@ func (s *presenceService) receive(message session.Ephemeral) {
 	}
 }
 
-// personOf returns who works on a device now: the person who last announced something there, if they may, or else its owner. A node serves
-// anybody. It returns the zero id for an unknown device.
+// personOf returns who works on a device now: the person who last announced something there, if they are one of its people or the device is
+// a node, and otherwise its owner. It returns the zero id for an unknown device.
 func (s *presenceService) personOf(device record.DeviceID) record.ID {
 	state, err := s.service.replica.Store.View(record.ID(device))
 	if err != nil || state == nil {

@@ -27,8 +27,8 @@ type organisationCache struct {
 	sites sync.Map
 }
 
-// MembershipRevision changes whenever MayHold's answers may, apart from commits of the organisation. It stays zero unless a team or a
-// member that MayHold has met is stored in a site's space.
+// MembershipRevision returns a number that tells sync sessions to call MayHold again although the organisation has no new commit. It
+// changes with every commit of a site's space that stores a team or person that MayHold has read, and stays zero if there is none.
 func (r *Replica) MembershipRevision() (revision uint64) {
 	r.organisation.current(r.Store).findMissing()
 	for space := range r.organisation.sites.Range {
@@ -57,7 +57,7 @@ type organisationRecords struct {
 	missing sync.Map
 }
 
-// findMissing looks again for the records that were not found, so that their sites are noted as soon as they exist.
+// findMissing reads the records that were not found before, so that the space of one that a site has since committed is added to o.sites.
 func (o *organisationRecords) findMissing() {
 	for id := range o.missing.Range {
 		if state, _ := o.Committed(id.(record.ID)); state != nil { // an unreadable record stays missing
@@ -66,7 +66,8 @@ func (o *organisationRecords) findMissing() {
 	}
 }
 
-// Committed implements record.Reader.
+// Committed returns a record's committed state, or nil. It caches a record of the organisation, notes the space of any other in o.sites,
+// and notes one that is not found in o.missing.
 func (o *organisationRecords) Committed(id record.ID) (*record.State, error) {
 	if known, found := o.states.Load(id); found {
 		return known.(*record.State), nil
@@ -128,5 +129,5 @@ func (s *Service) hasOrganisationOfNode() bool {
 // tentativeRecords reads records with their tentative edits.
 type tentativeRecords struct{ store *store.Store }
 
-// Committed implements record.Reader.
+// Committed returns the record including its tentative edits, despite the name that record.Reader requires.
 func (t tentativeRecords) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }

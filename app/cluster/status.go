@@ -129,8 +129,8 @@ func (s *Service) knownPeers() []enrol.Peer {
 	return append(known, s.syncer.KnownPeers()...)
 }
 
-// commitHeldBy returns the newest commit of a space that a node has reported holding. A session need not carry every restricted
-// space, so the node's progress in the other spaces stands for one that it leaves out.
+// commitHeldBy returns the newest commit of a space that a node has reported holding. For a restricted space that the session with the node
+// does not sync, it returns this device's own newest commit, so that the space does not hold up the node's promotion.
 func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
 	isCarried := func(item session.SpaceStatus) bool { return item.Space == space }
 	if space.IsRestricted() && !slices.ContainsFunc(s.syncer.Spaces(device), isCarried) {

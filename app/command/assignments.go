@@ -586,7 +586,7 @@ func currentPersonID(ctx context.Context, conn *client) (any, error) {
 	return me.Person.ID, nil
 }
 
-// parseInstant parses a date with an optional time, in the site's time zone unless it has an offset.
+// parseInstant parses a date with an optional time, in the site's time zone unless it has an offset, and returns it as RFC 3339 text.
 func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, error) {
 	if day, err := sla.ParseDate(word); err == nil && field.Day { // midnight does not exist on every day
 		return day.Stored(zone).UTC().Format(time.RFC3339), nil

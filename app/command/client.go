@@ -44,8 +44,8 @@ type client struct {
 	records []string      // the ids of the records that the command changes; none: any record
 }
 
-// connect connects to the running Holdfast, or opens the data folder itself. A folder without a site is refused, and not created,
-// unless allowNew is true.
+// connect connects to the running Holdfast, or opens the data folder itself, and signs in if HOLDFAST_USER or HOLDFAST_PIN is set. A folder
+// without a site is refused, and not created, unless allowNew is true.
 func (e *environment) connect(ctx context.Context, allowNew bool) (*client, error) {
 	if transport, ok := browser.DialControl(ctx, e.data); ok {
 		conn := e.newClient(transport, func() error { return nil })

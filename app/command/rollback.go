@@ -101,7 +101,8 @@ func (e *environment) checkNoPendingEdits(ctx context.Context) error {
 	)
 }
 
-// pauseSync saves the setting that pauses sync in a data folder that was set aside, which has the same device identity and may be damaged.
+// pauseSync saves the setting that pauses sync in a data folder. A folder that a rollback has set aside must not sync when it is opened,
+// because it has the same device identity as the restored one and may be damaged.
 func pauseSync(folder string) error {
 	settings, err := prefs.Open(filepath.Join(folder, "settings.json"))
 	if err != nil {

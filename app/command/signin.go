@@ -19,7 +19,7 @@ const (
 	pinVariable  = "HOLDFAST_PIN"
 )
 
-// signedIn returns conn, signed in as the person whom the environment names, if it names one. It closes conn if that fails.
+// signedIn returns conn, signed in with HOLDFAST_USER and HOLDFAST_PIN if either is set. It closes conn if that fails.
 func signedIn(ctx context.Context, conn *client) (*client, error) {
 	user, pin := os.Getenv(userVariable), os.Getenv(pinVariable)
 	if user == "" && pin == "" {
@@ -31,7 +31,8 @@ func signedIn(ctx context.Context, conn *client) (*client, error) {
 	return conn, nil
 }
 
-// signIn makes the client's further requests act as a person of this computer, given by name or id. Without a name it is the owner.
+// signIn makes the client's further requests act as a person of this computer, given by name or id. user may be empty only if the computer
+// is not shared. The owner of a computer without PINs needs no PIN.
 func (c *client) signIn(ctx context.Context, user, pin string) error {
 	var status api.LocalSignIn
 	if err := c.call(ctx, http.MethodGet, "/sign-in", nil, &status); err != nil {

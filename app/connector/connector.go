@@ -130,7 +130,7 @@ func (c *Connector) pageOnCall(ctx context.Context) error {
 	return c.commit(ctx, drafts...)
 }
 
-// Write stores edits durably and waits until the query tables show them.
+// Write stores edits durably and waits until the query tables show them. It does not wait for their commit; pass the ids to Await for that.
 func (c *Connector) Write(ctx context.Context, drafts ...record.Draft) (ids []record.EditID, err error) {
 	defer c.CatchUp(ctx)
 	return c.append(ctx, drafts)

@@ -204,8 +204,8 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 	return err
 }
 
-// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings, and saved
-// is true.
+// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings; saved is then
+// true even if none was found. If the headings cannot be read either, it returns the zero mapping and false.
 func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {

@@ -22,10 +22,11 @@ type readersFacts struct {
 	filter *visibility.Filter
 }
 
-// ForReader implements Source. Only facts are cached, never results, so nothing that one reader computed reaches another.
+// ForReader returns the facts without those of the restricted records that filter hides. Only facts are cached, never results, so nothing
+// that one reader computed reaches another.
 func (c *Cache) ForReader(filter *visibility.Filter) Source { return readersFacts{c, filter} }
 
-// WithFacts implements Source. It copies the visible facts, unless none is hidden.
+// WithFacts brings the facts up to date and calls use with those that the reader may see, which are a copy if any are hidden.
 func (r readersFacts) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
 	return r.withFacts(ctx, func() {
 		var hidden []int32

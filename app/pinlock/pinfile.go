@@ -74,8 +74,8 @@ const (
 	delayMax     = 15 * time.Minute
 )
 
-// remainingDelay returns how long the person must wait before their next attempt. If the clock was set back, the delay starts again
-// instead of lasting until the clock has caught up.
+// remainingDelay returns how long the person must wait before their next attempt. If the clock was set back, it resets p.FailedAt to now,
+// so that the delay starts again instead of lasting until the clock has caught up.
 func (p *storedPIN) remainingDelay(now time.Time) time.Duration {
 	if p.Failures <= freeAttempts {
 		return 0

@@ -20,7 +20,8 @@ type Proof struct {
 	RecoveryKey bool                  // they typed the cluster's recovery key, which the caller has verified
 }
 
-// ChoosePIN sets a person's first or new PIN, clears their delay, and signs them in. A code that it accepts is used up.
+// ChoosePIN sets a person's first or new PIN if proof entitles them to, clears their delay, invalidates their command tokens, and signs
+// them in. A code that it accepts is used up.
 func (l *Lock) ChoosePIN(c Computer, person record.ID, pin string, proof Proof) error {
 	const op = "pinlock.ChoosePIN"
 	if err := checkListed(op, c, person); err != nil {

@@ -95,7 +95,7 @@ func (l *Lock) Suggested() record.ID {
 // draftGrace is how long after a session a page may still save what its person typed.
 const draftGrace = time.Minute
 
-// HasJustEnded reports whether the last session was a person's, and ended a moment ago.
+// HasJustEnded reports whether the last session that ended was this person's, and ended less than draftGrace ago.
 func (l *Lock) HasJustEnded(person record.ID) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -121,7 +121,8 @@ func (l *Lock) SignInCommand(c Computer, person record.ID, pin string) (string, 
 	return token, nil
 }
 
-// CommandUser returns the person of a command's token, or false if it is unknown or was not used for the idle time.
+// CommandUser returns the person of a command's token and restarts the token's idle time. It returns false if the token is unknown or was
+// not used for the idle time, or if its person may no longer sign in.
 func (l *Lock) CommandUser(c Computer, token string) (record.ID, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

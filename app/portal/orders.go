@@ -37,7 +37,8 @@ type question struct {
 	Asked               bool
 }
 
-// orderPage shows a request form. It submits the order once all answers are valid and the visitor has seen the current price.
+// orderPage shows a request form. When the visitor submits it with valid answers and has seen the current price, it creates the request and
+// redirects to it instead.
 func (v *visit) orderPage() error {
 	service := cmp.Or(v.requestedRecord(), &record.State{})
 	forms := catalogapi.FormsOf(v.services, service)

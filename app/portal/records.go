@@ -138,7 +138,7 @@ func (v *visit) visibleMessages(t thread) (all []message) {
 	return all
 }
 
-// messageOn builds a message of a record. One without a named author is attributed to the portal.
+// messageOn builds a message of a record with the author and time in origin. One without a named author is attributed to the portal.
 func (v *visit) messageOn(state *record.State, origin record.Origin, text string, files []attachment.File) message {
 	return message{
 		RecordID: state.ID, Author: cmp.Or(v.services.Desk.NameOf(origin.Author), v.PortalName()), Text: text, At: origin.When(),

@@ -91,7 +91,8 @@ func (v statusVisit) submitSubscription() error {
 	return v.saveOwnSubscription(person, continuityservice.SubscriptionMutations(person, v.FormValue("mail") != "", chosen))
 }
 
-// resetFeed gives the visitor's feed a new address, which invalidates the previous one.
+// resetFeed creates the visitor's status feed or gives it a new address, which invalidates the previous one, and redirects to the status
+// page.
 func (v statusVisit) resetFeed() error {
 	person := v.records.Get(v.person.ID)
 	return v.saveOwnSubscription(person, []record.Mutation{identity.FeedTokenMutation(person, rand.Text())})
