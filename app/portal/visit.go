@@ -93,7 +93,8 @@ func (v *visit) preferredLocale() i18n.Locale {
 	return i18n.For(v.r.URL.Query().Get("language"), v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language"))
 }
 
-// readForm parses the request's form. It keeps files in memory, because a temporary file would not be encrypted.
+// readForm parses the request's form, and fails with fault.Invalid if it is malformed or too large; only a signed-in visitor gets extra
+// room for files. It keeps files in memory, because a temporary file would not be encrypted.
 func (v *visit) readForm() error {
 	sizeMax := int64(formBytesMax)
 	if v.person != nil {
@@ -113,7 +114,7 @@ func (v *visit) readForm() error {
 	return nil
 }
 
-// render writes a page, with status 422 if an error message is set.
+// render writes a page, with status 422 if an error message is set. If reading a record has failed, it returns that error instead.
 func (v *visit) render(page, title string, content any) error {
 	status := http.StatusOK
 	if !v.ErrorMessage.IsZero() {

@@ -12,7 +12,7 @@ import (
 // PINLock returns who can sign in at this computer, and who has.
 func (p *Program) PINLock() *pinlock.Lock { return p.pinLock }
 
-// openPINLock loads the PINs of this computer's people. Pages are told when a session begins or ends.
+// openPINLock loads the PINs of the people who use this computer. The interface gets a change event when a session begins or ends.
 func (p *Program) openPINLock() *pinlock.Lock {
 	return pinlock.Open(pinlock.Config{
 		File: p.folder.Path("device", "pins.json"), Wall: p.config.Wall, Random: p.config.Random, Log: p.config.Log,

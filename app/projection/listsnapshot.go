@@ -271,7 +271,8 @@ func (f *Feed) startSnapshot(minimum threshold) bool {
 func (f *Feed) UnsavedRows() int { return int(f.unsavedRows.Load()) }
 
 // SaveSnapshot writes the snapshot however few rows have changed, unless the store is read-only, and waits for it. It returns false if it
-// must be called again because the lists are behind the store, a job is running, too much work is queued or a snapshot is being written.
+// must be called again because the lists are behind the store, a job is running, too much work is queued or a snapshot is being written. A
+// failed write is only logged.
 func (f *Feed) SaveSnapshot() bool {
 	if !f.startSnapshot(threshold{divisor: 1, extra: math.MinInt32}) {
 		return false

@@ -134,8 +134,8 @@ func (f *Feed) indexRecords(states []*record.State, gone []record.ID) {
 	f.indexState.unmarked.Add(int64(len(documents)))
 }
 
-// markIndex saves the current store position as the search index's checkpoint if more than ahead documents were indexed since the last
-// one and no rebuild is running. It returns false if it must be called again because the feed is behind the store.
+// markIndex saves the current store position as the search index's checkpoint if more than ahead documents were indexed since the last one
+// and no rebuild is running or has failed. It returns false if it must be called again because the feed is behind the store.
 func (f *Feed) markIndex(ahead int) bool {
 	if int(f.indexState.unmarked.Load()) <= ahead || f.indexState.rebuilding.Load() > 0 {
 		return true

@@ -151,7 +151,8 @@ func (in *Inbox) search(criteria imap.SearchCriteria) ([]imap.UID, error) {
 	return found.AllUIDs(), nil
 }
 
-// Fetch returns a message and leaves it unread. If the server refuses it or answers without content, the error is ErrUnreadable.
+// Fetch returns a raw message, cut off at fetchBytesMax, and leaves it unread. If the server refuses it or answers without content, the
+// error is ErrUnreadable.
 func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
 	body := &imap.FetchItemBodySection{Peek: true, Partial: &imap.SectionPartial{Size: fetchBytesMax}}
 	err = in.conn.withTimeout(transferTimeout, func() error {

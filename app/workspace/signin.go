@@ -145,8 +145,8 @@ func (v *visit) signInByPassword() error {
 	return v.admitAndRedirect(person, record.ID{}, v.next())
 }
 
-// linkDirectoryAccount stores a directory account on the agent or approver with its address, and returns them, or nil if there is none. It
-// refuses a person who has another account, because the address may have been passed on.
+// linkDirectoryAccount finds the agent or approver with an email address, saves the directory account's id on them and returns them, or nil
+// if there is none. It refuses a person who already has an account, because the address may have been passed on.
 func (v *visit) linkDirectoryAccount(account, address string) (*record.State, error) {
 	person, err := v.personWith(identity.FieldEmail, address)
 	if err != nil || person == nil {
@@ -216,7 +216,8 @@ func (v *visit) providerCallback() error {
 }
 
 // signInByAddress links an OIDC account to the agent or approver with its address, and signs them in. It refuses an address that is not
-// verified, and a person who already has another account at the same provider.
+// verified, and a person who already has another account at the same provider. If nobody has the address, it redirects to the portal, or
+// fails if there is none.
 func (v *visit) signInByAddress(user signin.Claims, next string) error {
 	person, err := v.personWith(identity.FieldEmail, cmp.Or(user.Email, user.Login))
 	if err != nil {

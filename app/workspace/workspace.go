@@ -52,7 +52,7 @@ func New(c Config) *Workspace {
 func (ws *Workspace) Close() { ws.close() }
 
 // Serve answers a request and returns true, or leaves it to the gateway's other endpoints: browser access is off, the request has an API
-// token, or it is for "/" and comes from a visitor of the portal.
+// token, it is for "/" and comes from a visitor of the portal, or it is for neither a page nor a file of the frontend.
 func (ws *Workspace) Serve(w http.ResponseWriter, r *http.Request) bool {
 	isAPI := strings.HasPrefix(r.URL.Path+"/", api.Base+"/")
 	if isAPI && r.Header.Get("Authorization") != "" {
@@ -87,8 +87,8 @@ func isNavigation(r *http.Request) bool {
 	return r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html")
 }
 
-// serveInterface serves the frontend's files, and its page to a person who is signed in. The files are public, so that a page whose session
-// has expired can still load its code. It returns false for a request that is for neither.
+// serveInterface serves the frontend's files, and its page to a person who is signed in; others are redirected to sign in. The files are
+// public, so that a page whose session has expired can still load its code. It returns false for a request that is for neither.
 func (v *visit) serveInterface() bool {
 	name := strings.TrimPrefix(v.r.URL.Path, "/")
 	if info, err := fs.Stat(v.workspace.Files, name); err == nil && !info.IsDir() {

@@ -58,8 +58,8 @@ func (d Approvals) SubjectVersion(state *record.State) record.Value {
 	return subjectVersion(kind, state)
 }
 
-// bindToSubjectVersion stores in an approving or rejecting transition the version that its author saw: the one that the page sent, or
-// else the current one. It fails with SubjectChanged if the record has changed since.
+// bindToSubjectVersion sets m.Base of an approving or rejecting transition to the version that its author saw: the one that the page sent,
+// or else the current one. It fails with SubjectChanged if the record has changed since. For other transitions it clears m.Base.
 func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation) error {
 	if m.Op != record.OpTransition {
 		return nil

@@ -31,7 +31,7 @@ func (d *Decider) Decide(
 	return d.decide(committed, edit, received)
 }
 
-// decide is Decide, which also applies to the original of a delivered edit.
+// decide implements Decide. It is also called for the original edit inside a delivery.
 func (d *Decider) decide(
 	committed record.Reader, edit *record.Edit, received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {

@@ -378,9 +378,10 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	return append([]record.Draft{draft}, following...), nil
 }
 
-// PrepareMutations completes an edit of a record with intermediate transitions, resuming on a reply, the priority, other derived fields and
-// the values that the author saw. It fails on an invalid value or assignee, a transition that is not allowed, or a missing required field.
-// An undo skips the checks of the assignee and the allowed transitions, and resends the fields that the earlier state requires.
+// PrepareMutations completes an edit of a record with intermediate transitions, resuming on a reply, the default restriction, the priority,
+// other derived fields and the values that the author saw. It fails on an invalid value or assignee, a transition that is not allowed, or a
+// missing required field. An undo skips the checks of the assignee and the allowed transitions, and resends the fields that the earlier
+// state requires.
 func (d *Desk) PrepareMutations(
 	state *record.State, author record.ID, action string, mutations []record.Mutation,
 ) ([]record.Mutation, error) {

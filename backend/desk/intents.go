@@ -235,7 +235,8 @@ func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	return d.checkValue(field, m.Value)
 }
 
-// checkValue refuses a value of the wrong type. It does not check that a referenced record exists, because it may not be synced yet.
+// checkValue refuses a value of the wrong type for a text, choice, reference or entry field; other fields accept anything. It does not
+// check that a referenced record exists, because it may not be synced yet.
 func (d validator) checkValue(field record.Definition, value record.Value) error {
 	if len(value) == 0 {
 		return nil

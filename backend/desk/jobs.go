@@ -62,20 +62,21 @@ type ProposalContext struct {
 	Received clock.Stamp
 }
 
-// MayHaveWork reports whether an automation rule or a job may have to do something about a record.
+// MayHaveWork reports whether a record may need work by an automation rule or a job, or because of a restriction.
 func (d Jobs) MayHaveWork(state *record.State) bool {
 	return d.Restrictions().mayHaveWork(state) || len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
 }
 
-// HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because it has a
-// pending automation run or a job says so.
+// HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because of its
+// restriction or a pending automation run, or because a job says so.
 func (d Jobs) HasPersistentWork(state *record.State) bool {
 	return d.Restrictions().hasLastingWork(state) || len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 
-// PendingWork returns the system edits that jobs and automation rules propose for a committed record.
+// PendingWork returns the system edits that restrictions, jobs and automation rules call for on a committed record. A placeholder, an
+// internal record or one that is moving between spaces gets only those for restrictions.
 func (d Jobs) PendingWork(c JobContext) ([]record.Draft, error) {
 	c.Desk = d.Desk
 	early, err := d.Restrictions().followUp(&c)

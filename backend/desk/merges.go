@@ -21,7 +21,7 @@ func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
 	return record.ID{}
 }
 
-// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another one.
+// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another record.
 func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
 	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{})
 }

@@ -206,8 +206,9 @@ type views struct{ store Store }
 // Committed implements record.Reader. Despite its name, it returns the record with its tentative edits applied.
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
-// CheckLocally returns at once the error for a draft that lacks permissions, edits a moved ticket, fails a guard or has invalid values, as
-// far as this device can know. It does not check that the workflow allows a transition. op names the caller in the error.
+// CheckLocally returns at once the error for a draft that lacks permissions, sets an invalid restriction, edits a moved ticket, fails a
+// guard or has invalid values, as far as this device can know. It does not check that the workflow allows a transition. op names the caller
+// in the error.
 func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
@@ -252,9 +253,9 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 }
 
 // authorize returns the reason why a person may not make an edit, or nil. They must have the permissions, except for their own contact
-// details and personal views, and be active, unless endsLockout applies. It also protects the last administrator, confidential teams,
-// attestations, votes and the evidence of offline admissions. The zero author is the system, which only must not remove the last
-// administrator.
+// details, personal views and sign-in on a shared device, and be active, unless endsLockout applies. It also protects the last
+// administrator, confidential teams, attestations, votes and the evidence of offline admissions. The zero author is the system, which only
+// must not remove the last administrator.
 func (d Permissions) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.protectLastAdministrator(r, mutations)

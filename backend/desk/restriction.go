@@ -152,8 +152,8 @@ func (d Restrictions) validateTeam(r record.Reader, kind string, value record.Va
 	return Invalid(i18n.T("desk.restrictionNeedsTeam", "A record can only be restricted to an existing team. Select a team.")), nil
 }
 
-// checkLocally returns the error for a person's draft that validate refuses, that edits a placeholder, or that restricts a record to a team
-// without active members, because nobody could read it any more.
+// checkLocally returns the error for a person's draft that validate refuses, or that restricts a record to a team without active members,
+// because nobody could read it any more.
 func (d Restrictions) checkLocally(op string, draft record.Draft) error {
 	reason, err := d.validate(d.Views(), draft.Author, draft.Mutations)
 	if err != nil {

@@ -15,7 +15,7 @@ type decision struct {
 	states  map[record.ID]*record.State
 }
 
-// decided combines the results of a function that decides an edit.
+// decided packs an outcome and its states into a decision, and passes err on.
 func decided(outcome *record.Outcome, states map[record.ID]*record.State, err error) (*decision, error) {
 	return &decision{outcome, states}, err
 }
@@ -185,7 +185,7 @@ type reservedReader struct {
 	numbers map[record.ID]record.Value
 }
 
-// Committed implements record.Reader.
+// Committed returns a committed record, or nil for a placeholder whose record the edit creates.
 func (r reservedReader) Committed(id record.ID) (*record.State, error) {
 	state, err := r.Reader.Committed(id)
 	if _, reserved := r.numbers[id]; reserved && state != nil && state.IsPlaceholder() {
@@ -194,11 +194,11 @@ func (r reservedReader) Committed(id record.ID) (*record.State, error) {
 	return state, err
 }
 
-// ReservedNumber implements record.Reservations.
+// ReservedNumber returns the number that a placeholder holds for a record that the edit creates, or nil.
 func (r reservedReader) ReservedNumber(id record.ID) record.Value { return r.numbers[id] }
 
-// withReservations returns the reader with which to decide an edit of a restricted space. It refuses the creation of a numbered record that
-// has no placeholder.
+// withReservations wraps r for deciding an edit of a restricted space: it hides the placeholders of the records that the edit creates, and
+// supplies their numbers. It returns a reason instead if the edit creates a numbered record without a matching placeholder.
 func (d *Decider) withReservations(r record.Reader, e *record.Edit) (record.Reader, *record.Reason, error) {
 	reserved := reservedReader{r, map[record.ID]record.Value{}}
 	for i := range e.Mutations {

@@ -54,7 +54,7 @@ func (d Restrictions) seal(draft record.Draft, replaces record.EditID) (record.D
 
 // HandOver saves this device's tentative edits of a restricted space again, encrypted to the nodes, so that the device can erase the space.
 // The leader decides them like any edit of somebody outside the team: it creates new records and keeps comments, and parks the rest for the
-// team to review.
+// team to review. System edits are skipped.
 func (d Restrictions) HandOver(ctx context.Context, edits []*record.Edit) error {
 	var envelopes []record.Draft
 	for _, e := range edits {

@@ -121,7 +121,8 @@ func (d Restrictions) moveDrafts(c *JobContext) ([]record.Draft, error) {
 }
 
 // clearingDrafts returns the next edits for the copy that a record has left behind, and whether nothing remains to be done. Late edits are
-// delivered first. Then the records that belong to it follow, and the copy's fields are erased.
+// delivered first. Then the records that belong to it follow, and the copy's fields are erased. While deliveries or files are outstanding,
+// it postpones the record to a later round.
 func (d Restrictions) clearingDrafts(c *JobContext, left *record.State) (drafts []record.Draft, isClear bool, err error) {
 	late, err := d.lateEdits(left)
 	if err != nil {
@@ -173,7 +174,8 @@ func (d Restrictions) clearingDrafts(c *JobContext, left *record.State) (drafts 
 	return drafts, isClear, nil
 }
 
-// sortFiles says which files of a copy that was left behind can leave its space now.
+// sortFiles divides the files of a copy that was left behind into those that can leave its space now, those that other records there still
+// use, and those that this device has not received yet.
 func (d Restrictions) sortFiles(c *JobContext, left *record.State, files []record.Hash) (record.LeavingFiles, error) {
 	var sorted record.LeavingFiles
 	isOtherUser := func(user fileUser) bool { return user.space == left.Space && user.id != left.ID }
@@ -217,8 +219,8 @@ func (d Restrictions) followerDrafts(c *JobContext, left *record.State) ([]recor
 	return drafts, nil
 }
 
-// scanned returns the round after reading all records once, to find those that belong to others and those that have files. The lists cannot
-// answer that, because they leave out archived records. A ticket's copy at its former site counts as belonging to it.
+// scanned returns c.Round with its indexes of each record's children and each file's users, which it builds once per round by reading all
+// records. The lists cannot answer that, because they leave out archived records. A ticket's copy at its former site counts as its child.
 func (d Restrictions) scanned(c *JobContext) (*Round, error) {
 	if c.Round == nil {
 		c.Round = &Round{}
@@ -257,8 +259,8 @@ type pendingDelivery struct {
 	delivery record.Delivery
 }
 
-// lateEdits returns the parked edits of a copy that was left behind. Edits that waited for a restriction in vain stay where they are,
-// because their authors did not mean them for the record's present readers.
+// lateEdits returns the parked edits of a copy that was left behind, and their parts that are not delivered yet. It omits edits made for a
+// restriction that never took effect, because their authors did not mean them for the record's present readers.
 func (d Restrictions) lateEdits(left *record.State) (lateEditSet, error) {
 	var late lateEditSet
 	var reasons []*record.Reason

@@ -163,8 +163,8 @@ func (t teamMirror) followPrimaryTeam(id record.ID) (derived []record.Mutation) 
 	return derived
 }
 
-// clearPrimaryTeam returns the mutation that takes a team out of the primary team of a person whom it no longer lists. If the team is only
-// the losing value of a conflict, the shown value is confirmed, so that resolving the conflict cannot restore the membership.
+// clearPrimaryTeam returns the mutation that clears a person's primary team if it is teamID and that team no longer lists them. If the team
+// is only the losing value of a conflict, the shown value is confirmed, so that resolving the conflict cannot restore the membership.
 func (t teamMirror) clearPrimaryTeam(id, teamID record.ID) []record.Mutation {
 	person, team := t.current(identity.Person, id), t.current(identity.Team, teamID)
 	if person == nil || team == nil || slices.Contains(team.Refs(identity.FieldMembers), id) ||

@@ -57,8 +57,9 @@ func NewExcerptWriter(w io.Writer, head Head) (*Writer, error) {
 	return &Writer{out: out, unsigned: map[record.Incarnation]bool{}}, out.Encode(head)
 }
 
-// Offer is WriteCommit for an excerpt, and must get every commit too. by made the commit's edit. A commit that is not wanted or was erased
-// is left out, except for its header if the signature of a written edit depends on it.
+// Offer adds a commit to an excerpt of the history, and must be called for every commit in order. A commit that is not wanted or was erased
+// is left out, except for its header if the signature of a written edit depends on it. by is the device incarnation that made the commit's
+// edit.
 func (w *Writer) Offer(c *Commit, after record.Hash, by record.Incarnation, isWanted bool) error {
 	c.Before = w.advance(c, after).String()
 	if !isWanted || c.Removed {

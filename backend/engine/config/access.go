@@ -31,8 +31,9 @@ func (s *Schema) LoadAccess(tree Tree) (Access, []Problem) {
 	return Access{Policy: l.config.Policy, Duties: l.config.Duties, Exports: l.config.Exports}, nil
 }
 
-// EditAccess returns a copy of a tree whose files say what edit makes of their content. Comments, and entries that this release does not
-// know, are preserved. It fails with fault.Invalid if the files have problems before or after the edit.
+// EditAccess loads the access settings from a tree, passes them to edit, and returns a copy of the tree with the result written to its
+// files. Comments, and entries that this release does not know, are preserved. It fails with fault.Invalid if the files have problems
+// before or after the edit.
 func (s *Schema) EditAccess(tree Tree, edit func(Access) (Access, error)) (Tree, error) {
 	const op = "config.EditAccess"
 	before, _ := s.LoadAccess(tree)
@@ -82,7 +83,7 @@ func (f accessFiles) content(file string) map[string]any {
 	return f[file]
 }
 
-// setRoles changes the files from saying before to saying after, and returns the paths of those that it has changed.
+// setRoles applies the differences between the roles before and after to the parsed files, and returns the paths of the changed files.
 func (f accessFiles) setRoles(before, after []policy.Role) map[string]bool {
 	changed := map[string]bool{}
 	for _, file := range slices.Collect(maps.Keys(f)) {

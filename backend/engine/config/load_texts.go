@@ -90,7 +90,8 @@ func (l *Loader) parseFieldValuesAt(d *Document, at, kind string, written map[st
 	return values
 }
 
-// checkValue reports a value that is not one of the field's choices.
+// checkValue reports a value that is not one of the field's choices. It accepts anything if the field has none, or if the priorities or
+// roles failed to load.
 func (l *Loader) checkValue(d *Document, path, kind, field, value string) {
 	if l.config.Priorities == nil || l.config.Policy == nil || value == "" {
 		return

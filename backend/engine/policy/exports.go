@@ -8,8 +8,8 @@ const (
 	AuditExport   = "audit_pack.export"
 )
 
-// ExportActions returns those actions. Until a role mentions one of them, it is granted to whoever may edit tickets, in the case of lists,
-// or else export all records.
+// ExportActions returns the actions for exporting lists, searching for personal data and exporting audit packs. Until a role mentions one
+// of them, it is granted to whoever may edit tickets, in the case of lists, or else export all records.
 func ExportActions() []Action {
 	return []Action{
 		{Name: ListExport, Label: "export lists", Like: TicketEdit},

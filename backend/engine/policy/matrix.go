@@ -207,8 +207,9 @@ func (e *roleEdit) revoke(role int, pattern string) {
 	}
 }
 
-// finish returns the edited policy. It first undoes side effects on actions that pattern covers neither directly nor through their
-// fallback, and keeps an area from inheriting again because its last entry has gone.
+// finish returns the policy after an edit of the rights that match pattern. Where the edit would change who inherits other actions, it
+// first lists their area's rights explicitly. If no role mentions an explicit area any more, it adds the area to a role that may do
+// everything, so that its rights are not inherited again, and fails if there is no such role.
 func (e *roleEdit) finish(pattern string) (*Policy, error) {
 	after, err := e.policy()
 	if err != nil {

@@ -146,7 +146,8 @@ func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
 	return roaring.New()
 }
 
-// Matching returns the records that have at least one of the listed keys in every named facet, in no particular order.
+// Matching returns the records that have at least one of the listed keys in every named facet, in no particular order. A facet without keys
+// is ignored; any other must exist in the table.
 func (t *Table) Matching(wanted map[string][]string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()

@@ -80,8 +80,8 @@ func NewTables(c TablesConfig) *Tables {
 	return t
 }
 
-// Redefine rebuilds the tables if the fields of the kinds have changed, and reports whether it did. Readers see the old tables until
-// the new ones are complete. The caller must not update the tables meanwhile.
+// Redefine adopts new definitions of the kinds, rebuilds the tables if that changes their facets or columns, and reports whether it did.
+// Readers see the old tables until the new ones are complete. The caller must not update the tables meanwhile.
 func (t *Tables) Redefine(ctx context.Context, kinds record.Catalogue) (bool, error) {
 	next := &Tables{tablesData: &tablesData{config: t.config}}
 	next.current.Store(newTableSet(t.config, kinds))

@@ -91,7 +91,7 @@ func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 	}
 }
 
-// newItems returns those items of a record's list that this edit added.
+// newItems returns those items of a record's list that this edit added or, for a transfer, brought along from the former space.
 func (e *evaluation) newItems(id ID, list string, items []Item) []Item {
 	if e.isTransfer {
 		return items[len(e.before[id].copy(id).Fields[list].Items):]

@@ -107,7 +107,8 @@ func (d Delivery) ReceiptID() ID {
 	return internalID(noteDelivery, d.Original.String(), d.Part.String())
 }
 
-// AddReceipt extends the outcome of the delivered edit e, whatever its result, and the states that it writes with the delivery's receipt.
+// AddReceipt adds the record that marks this delivery as done to the outcome o, whatever its result, and to states, which it returns. It
+// also sets o.Edit to the id of the delivered edit e.
 func (d Delivery) AddReceipt(e *Edit, o *Outcome, states map[ID]*State) map[ID]*State {
 	origin := Origin{Edit: e.ID, At: o.Effective}
 	receipt := &State{ID: d.ReceiptID(), Kind: kindHolder, Space: e.Space, Created: origin, Changed: origin, Fields: map[string]Field{}}

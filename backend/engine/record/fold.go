@@ -36,8 +36,8 @@ func (s *State) copy(id ID) *State {
 	return &c
 }
 
-// fold applies the tentative edit to the record in place and reports whether the edit refers to it. If a transition or claim no longer
-// matches, only the edit's comments are applied.
+// fold applies the tentative edit to the record in place. It returns false if the edit does not refer to the record or is not shown on this
+// copy of it. If a transition or claim no longer matches, only the edit's comments are applied.
 func (e *editMerger) fold(s *State) bool {
 	mutationCount := 0
 	guarded := false

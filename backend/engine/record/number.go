@@ -31,7 +31,8 @@ const (
 // internalNamespace is the namespace of the internal records' ids.
 var internalNamespace = uuid.UUID{0x0b, 0x6c, 0x1d, 0x0e, 0x5a, 0x55, 0x4b, 0x8e, 0x9d, 0x11, 0x68, 0x6f, 0x6c, 0x64, 0x66, 0x61}
 
-// Internal reports whether the kind is the engine's own bookkeeping, hidden from people: number sequences and holders of unique values.
+// Internal reports whether the kind is the engine's own bookkeeping, hidden from people: number sequences, holders of unique values,
+// envelopes and delivery receipts.
 func Internal(kind string) bool { return kind == kindSequence || kind == kindHolder }
 
 // internalID derives an internal record's id from its key, so that every leader computes the same one.
