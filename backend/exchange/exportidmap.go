@@ -43,7 +43,7 @@ func findEquivalent(directory *Directory, read *exportLine) (DirectoryEntry, boo
 }
 
 // fillMissingFields turns the item into an update that gives the equivalent existing record the values it lacks, such as an address, a
-// login or a telephone number.
+// login or a telephone number. It marks the item as skipped if there are none.
 func (r *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *exportLine, equivalent DirectoryEntry) error {
 	existing, err := r.views.View(equivalent.ID)
 	if err != nil || existing == nil {

@@ -33,7 +33,7 @@ type Item struct {
 	Continuation  bool       // the overflow of the previous item, which did not fit one edit; counted and validated with it
 	Number        string     // the number that a new record had in the exporting site
 	Skip          i18n.Text  // why there is nothing to do; empty if there is
-	Problem       i18n.Text  // why the line cannot be imported; the other fields are then empty
+	Problem       i18n.Text  // why the line cannot be imported; nothing of the item is then stored
 	Chunk         *FileChunk // a chunk of an attachment; the item then has no mutations
 	Matches       []Match
 	MissingFields []string // labels of the required fields that a new record lacks

@@ -385,7 +385,7 @@ func (t *Table) discardRow(rejected *Item) {
 	t.queue = nil
 }
 
-// skipReason returns why an existing record must not be updated, or "" if it may be.
+// skipReason returns why an existing record must not be updated, or the zero text if it may be.
 func (t *Table) skipReason(existing *record.State) i18n.Text {
 	switch {
 	case existing.IsPlaceholder():

@@ -54,7 +54,8 @@ func (a *Answers) SetAnswer(about, answer string) bool {
 	return known
 }
 
-// SuggestTable suggests a mapping for the columns whose headings match a field's name, its label or a known synonym.
+// SuggestTable suggests a mapping for the columns whose headings match a field's name, its label or a known synonym, and picks the key
+// column.
 func SuggestTable(header []string, kind *record.Kind) TableMapping {
 	mapping := TableMapping{Kind: kind.Name, Fields: map[string]string{}}
 	tool := vocabulary.Tool(header)
@@ -172,7 +173,7 @@ func isKnownByName(kind *record.Kind) bool {
 	return nameFields[kind.Name] != nil || kind.Prefix == "" || !hasWorkflow
 }
 
-// IsImportable reports whether a table can be imported as records of the kind, which holds for the kinds that people create.
+// IsImportable reports whether a table can be imported as records of the kind: it has a title field and is not one of clusterKinds.
 func IsImportable(kind *record.Kind) bool {
 	return !slices.Contains(clusterKinds, kind.Name) && kind.Title != ""
 }

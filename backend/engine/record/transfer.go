@@ -94,7 +94,7 @@ func (s *State) ReservesFor(kind string, space Space) bool {
 	return s != nil && s.IsPlaceholder() && !s.WasTransferred() && s.Kind == kind && space.IsRestricted() && s.Space == space.Unrestricted()
 }
 
-// Files returns the files that are attached in one of the record's lists, or in all of them if list is "".
+// Files returns the sorted, distinct hashes of the files that are attached in one of the record's lists, or in all of them if list is "".
 func (s *State) Files(list string) []Hash {
 	var files []Hash
 	for name := range s.Fields {
@@ -140,9 +140,10 @@ func withinTransferLimit(row Change) Change {
 	return row
 }
 
-// Transfer is the leader's decision on an edit from TransferDraft. source is the record's current copy, and r must return the copy in the
-// edit's space if there is one. Fields are copied with their origins, so that edits made before the transfer still merge. The new copy
-// remains a placeholder until it has all history rows and list entries. An obsolete edit has no effect.
+// Transfer decides, on the leader, an edit from TransferDraft, and returns its outcome and the resulting states. source is the record's
+// current copy, and r must return the copy in the edit's space if there is one. Fields are copied with their origins, so that edits made
+// before the transfer still merge. The new copy remains a placeholder until it has all history rows and list entries. An obsolete edit has
+// no effect.
 func Transfer(r Reader, kinds Catalogue, source *State, e *Edit, received clock.Stamp) (*Outcome, map[ID]*State, error) {
 	v, m := newEvaluation(r, nil, kinds, e, received), &e.Mutations[0]
 	before, err := r.Committed(m.Record)
@@ -257,8 +258,8 @@ func CurrentHistory(rows []Change) []Change {
 	return rows
 }
 
-// IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. None of these is
-// news about a record.
+// IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. These only carry out
+// a restriction, and do not count as changes to the record.
 func (e *Edit) IsRestrictionStep() bool {
 	return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating()
 }

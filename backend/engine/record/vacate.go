@@ -22,12 +22,13 @@ func (s *State) FieldsToVacate() []string {
 	})
 }
 
-// isVacatable reports whether a placeholder does without a field.
+// isVacatable reports whether a field is erased from the copy that a transfer leaves behind. The number, the archived flag and the
+// placement fields stay, because the placeholder needs them.
 func isVacatable(name string) bool {
 	return name != FieldNumber && name != FieldArchived && !IsPlacementField(name)
 }
 
-// LeavingFiles sorts the files of a field that is about to be erased from a copy.
+// LeavingFiles groups the files of a field that is about to be erased from a copy by what happens to them.
 type LeavingFiles struct {
 	Unused []Hash // leave the space now, and are deleted from the devices that no longer need them
 	Shared []Hash // stay, because other records of the space have them too
@@ -80,9 +81,9 @@ func (e *Edit) IsVacating() bool {
 		e.Mutations[0].Item == (ID{}) && e.Mutations[0].Value.AsText() == vacateReason
 }
 
-// Vacate is the leader's decision on an edit from VacateDraft. left is the copy in the edit's space, and parked are its parked edits, which
-// must have been delivered to the current copy. Those that contain the field are erased and settled too. An edit that finds nothing to
-// erase has no effect.
+// Vacate decides, on the leader, an edit from VacateDraft, and returns its outcome and the resulting states. It erases one field from left,
+// the copy in the edit's space, and makes that copy a placeholder. parked are its parked edits, which must have been delivered to the
+// current copy; those that contain the field are erased and settled too. An edit that finds nothing to erase has no effect.
 func Vacate(r Reader, left *State, parked []*Edit, e *Edit, received clock.Stamp) (*Outcome, map[ID]*State, error) {
 	v, m := newEvaluation(r, nil, nil, e, received), &e.Mutations[0]
 	files := m.Base.AsNamed()

@@ -41,9 +41,10 @@ type appendResult struct {
 	err error
 }
 
-// Append saves the drafts as one or more signed batches of this device and returns their ids in order. When it returns, the edits are
-// durable in the journal, visible in views and published to subscribers, who may learn of a bulk save's new records up to a second later.
-// Either all drafts are saved or none. Concurrent callers share one sync. The drafts must not be modified afterwards.
+// Append saves the drafts as one or more signed batches of this device, in the spaces that the Router chooses if one is set, and returns
+// their ids in order. When it returns, the edits are durable in the journal, visible in views and published to subscribers, who may learn
+// of a bulk save's new records up to a second later. Either all drafts are saved or none. Concurrent callers share one sync. The drafts
+// must not be modified afterwards.
 func (s *Store) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	if len(drafts) == 0 {
 		return nil, nil
@@ -197,8 +198,9 @@ func (s *Store) writeJournal(saves []save, written func()) error {
 	return s.journal.append(saves, written)
 }
 
-// sealDrafts turns the drafts of a request into edits, chained and signed in batches per space, and stores them in the request. staged
-// holds this device's newest unwritten edit in each space, and is updated only on success.
+// sealDrafts turns the drafts of a request into edits, chained and signed in batches per space, and stores them in the request. It fails
+// for a retired space or an oversized save, and starts a new incarnation where blocksTransferIn asks for one. staged holds this device's
+// newest unwritten edit in each space, and is updated only on success.
 func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) error {
 	updated := maps.Clone(staged)
 	remaining := map[record.Space]int{}
@@ -357,8 +359,9 @@ func (s *Store) newestCommitTime() (newest clock.Stamp) {
 	return newest
 }
 
-// trimJournal removes the segments whose edits are all committed, after making those commits durable. If a rotation was requested, it
-// first closes the current segment. Failures are only logged.
+// trimJournal removes the oldest segments whose edits are all committed or handed over, after syncing the database. If a rotation was
+// requested, it first closes the current segment. After Open or Leave it also erases the edits of restricted spaces that this device has
+// left; see scrubJournal. Failures are only logged.
 func (s *Store) trimJournal() {
 	done := func(at spaceIncarnation, sequence uint64) bool {
 		s.mu.RLock()

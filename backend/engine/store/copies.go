@@ -45,8 +45,8 @@ func (s *Store) CommittedFor(space record.Space, id record.ID) (*record.State, e
 	return current, nil
 }
 
-// currentCopy returns the current one of a record's copies in the spaces, given any one of them. A copy that knows nothing of a restriction
-// is taken to be current, so that other records cost one look-up; its space is about to learn better.
+// currentCopy returns the current one of a record's copies in the spaces, given any one of them. A copy that shows no sign of a restriction
+// wins over all others, as in findCommitted, which stops at such a copy; its space has yet to receive the restriction.
 func (r *reader) currentCopy(spaces []record.Space, found *record.State) (*record.State, error) {
 	current := found
 	for _, space := range spaces {
@@ -104,7 +104,7 @@ func (s *Store) EachParkedIn(space record.Space, yield func(*record.Edit, *recor
 	return r.db.readFault(err, "store.Parked")
 }
 
-// HasCommitsElsewhere reports whether an incarnation has committed edits in another space than the given one.
+// HasCommitsElsewhere reports whether an incarnation has committed edits in another space of the same site as the given one.
 func (s *Store) HasCommitsElsewhere(space record.Space, incarnation record.Incarnation) bool {
 	return slices.ContainsFunc(s.Spaces(), func(other record.Space) bool {
 		return other != space && other.Site() == space.Site() && s.CommittedSequence(other, incarnation) > 0
@@ -148,8 +148,9 @@ func (s *Store) appendRouted(ctx context.Context, drafts []record.Draft) ([]reco
 	return own, nil
 }
 
-// blocksTransferIn reports whether the drafts include a step of a transfer in the space, which could be stuck for ever behind an earlier
-// edit of the incarnation that waits for a record to arrive there.
+// blocksTransferIn reports whether the drafts need a new incarnation in a restricted space: they include a step of a restriction or a
+// delivery, and a tentative edit of the incarnation waits for a record to arrive there. Edits are committed in order, so the step could
+// be stuck behind that edit for ever.
 func (s *Store) blocksTransferIn(drafts []record.Draft, space record.Space, incarnation record.Incarnation) bool {
 	if !space.IsRestricted() || !slices.ContainsFunc(drafts, func(d record.Draft) bool { return d.Space == space && d.NamesItsSpace() }) {
 		return false

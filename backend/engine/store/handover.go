@@ -13,7 +13,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// EditsToHandOver returns this device's tentative edits in the spaces that MarkHandedOver has not been told of, by space and time.
+// EditsToHandOver returns this device's tentative edits in the given spaces, by space and time, except those already passed to
+// MarkHandedOver. Leave refuses to delete a space while there are any.
 func (s *Store) EditsToHandOver(spaces ...record.Space) []*record.Edit {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -69,7 +70,8 @@ const (
 	uploadMarkRetention = 30 * 24 * time.Hour
 )
 
-// keepForUpload marks a blob that is here and that no node is known to hold. The mark contains the time.
+// keepForUpload writes a marker file, with the current time, that stops Leave from deleting a blob before a node has fetched it. It does
+// nothing if the blob is not here or another device is known to hold it.
 func (b *Blobs) keepForUpload(h record.Hash) error {
 	if _, known := b.Holder(h); known || !b.Has(h) {
 		return nil
@@ -84,7 +86,7 @@ func (b *Blobs) isKeptForUpload(h record.Hash) bool {
 	return err == nil
 }
 
-// endUpload removes a blob's mark, and the blob too unless a stored edit refers to it.
+// endUpload removes the marker that keepForUpload wrote, and deletes the blob too unless a stored edit refers to it.
 func (b *Blobs) endUpload(h record.Hash) error {
 	refs, err := b.Referenced()
 	if err == nil && !slices.ContainsFunc(refs, func(ref BlobRef) bool { return ref.Hash == h }) {
@@ -99,8 +101,8 @@ func (b *Blobs) endUpload(h record.Hash) error {
 	return nil
 }
 
-// endOverdueUploads ends the uploads that were marked more than uploadMarkRetention ago. It waits while any edit is tentative, because
-// the nodes may not have heard of the files yet.
+// endOverdueUploads calls endUpload, which may delete the blob, for each blob that keepForUpload marked more than uploadMarkRetention ago.
+// It does nothing while any edit is tentative, because the nodes may not have heard of the files yet.
 func (b *Blobs) endOverdueUploads(ctx context.Context) error {
 	marks, err := filepath.Glob(filepath.Join(b.folder, holdersFolder, "*"+uploadMarkSuffix))
 	if err != nil || len(marks) == 0 || b.store.PendingCount() > 0 {

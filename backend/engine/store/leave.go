@@ -45,10 +45,10 @@ func (s *Store) checkNotRetired(space record.Space) error {
 	)
 }
 
-// Leave deletes everything stored for the spaces: records, history, log, other devices' tentative edits, and blobs that no other space
-// references. The remaining rows are copied to a new database so that no trace stays on disk. After a crash the spaces are either
-// intact or gone, except that blobs are deleted first; calling Leave again finishes the job. If this device has uncommitted edits in
-// the spaces that were not handed over (see MarkHandedOver), Leave does nothing and returns a conflict.
+// Leave deletes everything stored for the spaces: records, history, log, tentative edits, and blobs that no other space references, except
+// those that MarkHandedOver keeps for upload. The remaining rows are copied to a new database so that no trace stays on disk. After a crash
+// the spaces are either intact or gone, except that blobs are deleted first; calling Leave again finishes the job. If this device has
+// uncommitted edits in the spaces that were not handed over, Leave does nothing and returns a conflict.
 func (s *Store) Leave(ctx context.Context, spaces ...record.Space) error {
 	if err := s.deleteSpaces(ctx, spaces); err != nil {
 		return err

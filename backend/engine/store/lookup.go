@@ -175,7 +175,8 @@ func (s *Store) Conflicted(ctx context.Context) ([]record.ID, error) {
 	return ids, nil
 }
 
-// History returns a record's changes, committed ones in commit order, then tentative ones.
+// History returns a record's changes, committed ones in commit order, then tentative ones. The committed ones come from its current copy,
+// and there are none if that is a placeholder.
 func (s *Store) History(ctx context.Context, id record.ID) ([]record.Change, error) {
 	s.mu.RLock()
 	spaces, tentative := s.spacesLocked(id), s.pending.records[id]

@@ -85,7 +85,8 @@ func (s *Store) buildMissingIndex() {
 	s.blobs.setIndex(refs)
 }
 
-// Referenced returns every blob that a stored edit references, present or not, once for each space.
+// Referenced returns every blob that a stored edit references, present or not. A blob appears once for each space whose committed edits
+// reference it, and again for each tentative edit that does.
 func (b *Blobs) Referenced() ([]BlobRef, error) { return b.store.referencedBlobs() }
 
 // referencedBlobs returns the blobs that edits reference, those of committed edits first.

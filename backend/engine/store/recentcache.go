@@ -25,7 +25,8 @@ func (r *recentCache) drop(id record.ID) {
 	delete(r.older, id)
 }
 
-// addAll caches newly committed states. When the newer half is full, it replaces the older half, whose entries are evicted.
+// addAll caches newly committed states, except those of records that may have copies in other spaces. When the newer half is full, it
+// replaces the older half, whose entries are evicted.
 func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	for id, w := range committed {
 		if w.state == nil || w.state.MayHaveCopies() { // another copy may be the current one

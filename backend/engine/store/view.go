@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Committed returns a record's committed state, or nil, nil if it has none.
+// Committed returns a record's committed state, or nil, nil if it has none. Of several copies of a restricted record it returns the current
+// one, which is a placeholder if this device lacks the team's space.
 func (s *Store) Committed(id record.ID) (*record.State, error) {
 	s.mu.RLock()
 	if state := s.recent.find(id); state != nil && !s.closed {
@@ -28,7 +29,7 @@ func (s *Store) Committed(id record.ID) (*record.State, error) {
 	return s.findCommitted(r, spaces, id)
 }
 
-// CommittedIn is Committed for a record whose space is known.
+// CommittedIn returns a record's committed state in one space, even if that is not its current copy, or nil, nil if the space has none.
 func (s *Store) CommittedIn(space record.Space, id record.ID) (*record.State, error) {
 	s.mu.RLock()
 	_, known := s.frontiers[space]

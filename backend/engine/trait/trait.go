@@ -205,7 +205,8 @@ func Compose(kind record.Kind, traits ...record.Trait) record.Kind {
 	return kind
 }
 
-// Extend is like Compose, but puts the traits' fields after the kind's own, for kinds whose own fields matter most to people.
+// Extend is like Compose, but puts the traits' fields after the kind's own, for kinds whose own fields matter most to people. Unlike in
+// Compose, an own field does not replace a trait's field of the same name.
 func Extend(kind record.Kind, traits ...record.Trait) record.Kind {
 	extended := Compose(record.Kind{}, traits...)
 	kind.Traits = append(slices.Clip(kind.Traits), traits...)

@@ -86,7 +86,8 @@ func (f *Filter) State(state *record.State) *record.State {
 	return state
 }
 
-// Edit returns an edit without its mutations of hidden records, or nil if none is left. It does not modify edit.
+// Edit returns an edit without its mutations of hidden records, or nil if none is left. If any are removed, the result is a copy with only
+// the header and the remaining mutations, without blobs or sealed bytes.
 func (f *Filter) Edit(edit *record.Edit) *record.Edit {
 	if edit == nil || len(edit.Mutations) == 0 && f.HidesSpace(edit.Space) {
 		return nil

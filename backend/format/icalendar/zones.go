@@ -67,7 +67,8 @@ func (f *file) definedZone(id string) *time.Location {
 	return nil
 }
 
-// transitions lists when a STANDARD or DAYLIGHT block takes effect.
+// transitions returns the offset changes of a VTIMEZONE's STANDARD or DAYLIGHT block, with its rules expanded up to zoneRulesEnd, or nil if
+// the block cannot be read.
 func (f *file) transitions(observance *ics.ComponentBase) []transition {
 	before, hasBefore := utcOffset(valueOf(observance, ics.ComponentProperty(ics.PropertyTzoffsetfrom)))
 	after, hasAfter := utcOffset(valueOf(observance, ics.ComponentProperty(ics.PropertyTzoffsetto)))

@@ -280,7 +280,7 @@ func (d *Document) Fields(fields []Field) {
 	d.advance(blockGap)
 }
 
-// Write finishes the document and writes it.
+// Write finishes the document and writes it as a PDF. If some characters had no font, it first appends a note that names their scripts.
 func (d *Document) Write(to io.Writer) error {
 	d.noteMissingScripts()
 	return d.pdf.Output(to)

@@ -66,7 +66,7 @@ type Condition struct {
 
 // Facts are the properties of a change that conditions test.
 type Facts struct {
-	Values    map[string][]string // the change's values by field
+	Values    map[string][]string // by field, for those that FactsOf collects
 	LeadHours int                 // the lead time in hours from creation to start; negative if unknown
 }
 
@@ -189,8 +189,9 @@ func DefaultRiskModel() RiskModel {
 // factServiceClass is the name by which conditions refer to the continuity class of any affected service.
 const factServiceClass = "service_class"
 
-// FactsOf collects the facts of a change. value returns a field of the change, elements the members of one of its sets, and fieldOf a
-// field of another record. created is when the change was created; if it is zero, the lead time is unknown.
+// FactsOf collects what risk conditions can test: a change's type, procedure, outage flag and lead time, and the continuity classes of its
+// services. value returns a field of the change, elements the members of one of its sets, and fieldOf a field of another record. created is
+// when the change was created; if it is zero, the lead time is unknown.
 func FactsOf(
 	value func(field string) record.Value, elements func(field string) []record.Value,
 	fieldOf func(id record.ID, field string) record.Value, created time.Time,

@@ -41,8 +41,8 @@ func CustomersOf(customers, persons []*record.State) map[string]string {
 	return Assign(memberships, affiliations)
 }
 
-// Assign maps person ids to customer ids. A person belongs to the first customer that lists them, or else their department, or else
-// their mail domain. Each customer's id maps to itself.
+// Assign maps person ids to customer ids. A person belongs to the first customer that lists them, or else their department, or else their
+// mail domain, and maps to "" if none does. Each customer's id maps to itself.
 func Assign(customers []Membership, persons []Affiliation) map[string]string {
 	customerOf, groups := map[string]string{}, map[string]string{}
 	for _, customer := range slices.Backward(customers) {
