@@ -74,7 +74,7 @@ func (h *Harness) ExpectApproval(id record.ID, status string, deciders int) {
 }
 
 // NewRequest creates a service and Ben's request for it without a form, submits the request for approval and returns its id. price is its
-// description.
+// description. It leaves Ana's device as the current one.
 func (h *Harness) NewRequest(price string) record.ID {
 	h.T.Helper()
 	service, err := h.Create(

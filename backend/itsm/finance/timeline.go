@@ -118,7 +118,7 @@ func (v Version) Refs(field string) (ids []record.ID) {
 	return ids
 }
 
-// Archived reports whether the record was archived.
+// Archived reports whether the record was archived while this version applied.
 func (v Version) Archived() bool { return v.Values[record.FieldArchived].AsFlag() }
 
 // IsOneOff reports whether the price is for the whole term.
@@ -152,7 +152,8 @@ func (t Timeline) On(day sla.Date) (Version, bool) {
 	return Version{}, false
 }
 
-// InMonth returns the version that a month is charged by, which is that of its last day.
+// InMonth returns the version by which the month that contains day is charged, which is the one on its last day. It returns false if none
+// applies then, or the record was archived by then.
 func (t Timeline) InMonth(day sla.Date) (Version, bool) { return t.On(LastOfMonth(day)) }
 
 // LastOfMonth returns the last day of a day's month.

@@ -59,8 +59,8 @@ func Tiers() []string {
 	return []string{"core", "supporting", "linked", "data", "register", "reference"}
 }
 
-// MergeFramework adds a framework to a list. If the list already has its key, its entries replace those with the same number, and the
-// others are appended.
+// MergeFramework adds a framework to a list and returns the list. If the list already has its key, that element is updated in place: the
+// overlay's label and its entries with the same number replace the existing ones, and its other entries are appended.
 func MergeFramework(frameworks []Framework, overlay Framework) []Framework {
 	at := slices.IndexFunc(frameworks, func(f Framework) bool { return f.Key == overlay.Key })
 	if at < 0 {

@@ -1,8 +1,8 @@
 // Package people holds the rules about people that go beyond their identity, in particular how the accounts of a directory such as LDAP
 // are matched to them.
 //
-// It is the root of the people area. Sub-package rota models on-call rotas, and notification decides who is notified of what.
-// Operations are in service, routes in httpapi, and module registers the area.
+// It is the root of the people area. Sub-package rota models on-call rotas, paging computes who is paged for an incident, and notification
+// decides who is notified of what. Operations are in service, routes in httpapi, and module registers the area.
 package people
 
 import (

@@ -23,7 +23,7 @@ type Reminder struct {
 	Step   string
 }
 
-// ParseReminder decodes an item of trait.FieldReminders.
+// ParseReminder decodes an item of trait.FieldReminders. ok is false if the value lacks an SLA metric or a step, and so is no such item.
 func ParseReminder(value record.Value) (r Reminder, ok bool) {
 	named := value.AsNamed()
 	r = Reminder{Metric: named[itemMetric].AsText(), Party: named[itemTeam].AsText(), Step: named[itemStep].AsText()}

@@ -38,8 +38,8 @@ func (r *Round) withoutImplementersProxies(votes []Vote) []Vote {
 	return slices.DeleteFunc(votes, func(v Vote) bool { return v.Yes && v.By == r.Implementer && v.Seat != r.Implementer })
 }
 
-// requireIndependentApproval corrects an approved result that rests on the implementer alone. It waits for one of the other approvers, or
-// is refused if they have all rejected.
+// requireIndependentApproval changes, in place, an approved result that rests on the implementer's approval alone. The result then waits
+// for another approver, also if there is none yet, or is refused if all the others have rejected.
 func (r *Round) requireIndependentApproval(result *Result) {
 	if r.Implementer == (record.ID{}) || r.HasApprovalBesides(r.Implementer, result.Counted) {
 		return

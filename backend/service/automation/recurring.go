@@ -183,7 +183,7 @@ func (s *Schedule) Last(now time.Time) time.Time {
 // lookaheadDays is how far ahead Next looks. It covers yearly recurrences.
 const lookaheadDays = 800
 
-// Next returns up to count upcoming occurrences.
+// Next returns up to count occurrences after now, in order. It looks only lookaheadDays ahead.
 func (s *Schedule) Next(now time.Time, count int) []time.Time {
 	next := s.Between(now, now.AddDate(0, 0, lookaheadDays))
 	return next[:min(len(next), count)]

@@ -28,7 +28,8 @@ func (s *Submission) Currency() string { return s.form.Currency }
 // FormatPrice formats a price as the submission's Text does.
 func (s *Submission) FormatPrice(price Price) string { return s.form.FormatPrice(price) }
 
-// ApproversSoFar returns the approval policy for the answers given so far, while the form is still being filled in.
+// ApproversSoFar returns the form's approval policy with only the groups whose conditions and cost threshold the answers given so far meet,
+// or nil if the form has no policy. Unlike Approvers, it accepts incomplete answers.
 func (s *Submission) ApproversSoFar() *approval.Policy {
 	if s.form.Approval == nil {
 		return nil

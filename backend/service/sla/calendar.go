@@ -139,7 +139,7 @@ func exceptionName(e Exception) string {
 	return unnamedOpenDay
 }
 
-// sortWindows sorts the windows of one day and rejects invalid or overlapping ones.
+// sortWindows returns a sorted copy of the opening periods of one day. It fails with fault.Invalid if one is invalid or two overlap.
 func sortWindows(windows []Window) ([]Window, error) {
 	sorted := slices.Clone(windows)
 	slices.SortFunc(sorted, func(a, b Window) int { return a.Open - b.Open })

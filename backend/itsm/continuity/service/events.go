@@ -85,8 +85,8 @@ func AddTimelineEntry(
 	return err
 }
 
-// cascadeEventStatus returns the edits that move the other records of an event to the same new state, if they had the same state
-// before. A cancellation is not passed on.
+// cascadeEventStatus returns the edits that move the other records of an event to the same new state, if they had the same state before.
+// Closing also copies the outcome text to those that have none. A cancellation is not passed on.
 func cascadeEventStatus(
 	d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation,
 ) (drafts []record.Draft, err error) {

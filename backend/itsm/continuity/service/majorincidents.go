@@ -118,7 +118,8 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return tickets, nil
 }
 
-// requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident that keeps its restriction.
+// requesterReplies returns the unsaved edits that add text as a reply to each active ticket of a major incident. It skips tickets that the
+// actor may not read and, if the major incident is restricted, those that are not restricted to the same team.
 func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
 	tickets, err := MajorTickets(d, state)
 	if err != nil {

@@ -31,7 +31,7 @@ type DueRecord struct {
 // daysAhead is how many days before its date a review is shown.
 const daysAhead = 14
 
-// registerDue adds the route to list the user's reviews that are overdue or due within two weeks.
+// registerDue adds the route that lists the user's due governance work, such as reviews, control tests and policies to read.
 func (s routes) registerDue(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/due", "list-due", "List your governance tasks that are overdue or due within two weeks",

@@ -77,7 +77,8 @@ func queryFirstPage(
 	return first, page.Total, nil
 }
 
-// evaluateIndicator evaluates an indicator once per request. If the evaluation fails, the result is red and gives the reason.
+// evaluateIndicator runs the automated control test (indicator) with a key, and caches the result for the request. If the evaluation fails,
+// the result is red and gives the reason. An unknown key is unrated.
 func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, localizer api.Localizer) ControlResult {
 	if result, known := evaluationCacheOf(r).indicators[key]; known {
 		return result

@@ -105,7 +105,7 @@ func newInspector(
 
 // inspectRecord returns a record's compliance verdict for one of the indicators that need no shared data, such as whether a change was
 // approved, access was reviewed within a year, or a breach was reported in time. Targets, controls and policies can also lack data, and an
-// untested control with automated evidence is not applicable. An unknown indicator fails.
+// untested control with automated evidence is not applicable. An unknown indicator yields governance.Fails.
 func inspectRecord(
 	ctx context.Context, r *api.ReadContext, indicator string, state *record.State, localizer api.Localizer,
 ) governance.Verdict {

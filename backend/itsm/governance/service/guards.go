@@ -146,8 +146,8 @@ func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldV
 	return nil, transitionObjection(d, state, to)
 }
 
-// riskObjection returns why a risk cannot enter a state: after the checks of transitionObjection, acceptance needs a treatment alternative
-// and a review date that has not passed, and treatment needs a chosen alternative. It never requires fields.
+// riskObjection returns why a risk cannot enter the state to, or the zero Text. Acceptance needs a treatment option and a review date that
+// has not passed, and treatment needs a chosen option. The date is checked only once the lists are loaded. It never requires fields.
 func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	if why := transitionObjection(d, state, to); !why.IsZero() || d.Tables() == nil {
 		return nil, why

@@ -54,8 +54,8 @@ func SessionTimeouts(access *record.State) (idle, absolute time.Duration) {
 	return time.Duration(minutes) * time.Minute, time.Duration(hours) * time.Hour
 }
 
-// BrowserOrigin returns the origin of an address as browsers write it, or nil unless it uses HTTPS or is on loopback. An address without a
-// scheme uses HTTPS.
+// BrowserOrigin returns the origin of an address as browsers write it. An address without a scheme uses HTTPS. It returns nil if the
+// address has a path or a user name, or neither uses HTTPS nor is on loopback.
 func BrowserOrigin(written string) *url.URL {
 	if written = strings.ToLower(strings.TrimSpace(written)); !strings.Contains(written, "://") {
 		written = "https://" + written

@@ -48,7 +48,7 @@ var (
 const WebhookGone = "The address says that it is gone (410). Change the webhook to have it called again."
 
 // StoredMessage turns the error or response text stored for a connection's job or delivery back into a translatable message. It recognises
-// this package's messages and those passed in others. Any other text, such as a server's response, is returned verbatim.
+// this package's messages that jobs store, and those passed in others. Any other text, such as a server's response, is returned verbatim.
 func StoredMessage(stored string, others ...i18n.Text) i18n.Text {
 	if stored == WebhookGone {
 		return i18n.T("integration.webhookGone", "The endpoint responded with 410 Gone. Edit the webhook to resume deliveries.")

@@ -136,9 +136,9 @@ func sendingDevices(r *api.ReadContext, ids ...string) (devices []record.ID, err
 	return devices, nil
 }
 
-// saveChannel creates the notification channel with the id or replaces its settings, after checking them, and returns it. If the request
-// has a secret, that voids earlier acknowledgement links. Both are saved in one edit, because new settings can make the old
-// secret unusable.
+// saveChannel creates the notification channel with the id or replaces its settings, after checking them, and returns it. A secret in the
+// request replaces the stored one and voids earlier acknowledgement links. Settings and secret are saved in one edit, because new settings
+// can make the old secret unusable.
 func saveChannel(ctx context.Context, r *api.ReadContext, in *saveChannelInput) (ChannelView, error) {
 	id, err := api.ParseID(in.ID)
 	state := r.Cache.Get(id)

@@ -34,8 +34,8 @@ type testMessageInput struct {
 	Body TestMessageRequest
 }
 
-// sendTestMessage sends a test message from this device if it can decrypt the channel's secret, and otherwise leaves it to the leader. It
-// takes the permission to manage integrations.
+// sendTestMessage sends a test message from this device if it can decrypt the channel's secret, and otherwise saves a delivery for the
+// leader to send. A modem can be tested only on its own device. The user needs the permission to manage integrations.
 func sendTestMessage(ctx context.Context, r *api.ReadContext, in *testMessageInput) (TestMessageResult, error) {
 	const op = "api.sendTestMessage"
 	state, err := r.Find(ctx, channel.Kind, in.ID)

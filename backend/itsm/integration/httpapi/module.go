@@ -1,4 +1,5 @@
-// Package httpapi serves mailboxes, directories, webhooks and their secrets.
+// Package httpapi serves mailboxes, directories, webhooks, notification channels and their secrets, as well as alert logs and sign-in
+// methods.
 package httpapi
 
 import (

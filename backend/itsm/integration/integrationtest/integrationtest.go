@@ -36,7 +36,8 @@ func NewMailSite(t testing.TB) *MailSite {
 	return s
 }
 
-// Connect creates a connection of the given kind with the certificate and the password of the test servers, and returns its id.
+// Connect creates a connection of the given kind with the certificate and the password of the test servers, waits until it is committed,
+// and returns its id. It adds a title and the certificate to fields.
 func Connect(t testing.TB, p *apptest.App, kind string, fields apptest.Fields) string {
 	t.Helper()
 	fields["title"] = "Northlake IT"

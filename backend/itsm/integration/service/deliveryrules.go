@@ -25,7 +25,8 @@ func IsSilent(edit *record.Edit) bool {
 	return slices.Contains(silentActions, edit.Action) || edit.IsVacating() || desk.OnlyLogsAlerts(edit)
 }
 
-// EditsSince returns the edits of a record that were made after a time and are not silent. It returns none if the history cannot be read.
+// EditsSince returns the edits of a record that were made after a time, except those with one of silentActions, such as imports. It returns
+// none if the history cannot be read.
 func EditsSince(d *desk.Desk, id record.ID, since time.Time) (edits []record.EditID) {
 	rows, _ := d.History(id)
 	for _, row := range rows {

@@ -1,4 +1,5 @@
-// Package service turns incoming mail into tickets, replies and notes, and lists the connections that nodes serve.
+// Package service turns incoming mail into tickets, replies and notes, and finds the pages, updates and emails that are still to be sent.
+// It also guards the settings of connections, API tokens and sign-in to browser access.
 package service
 
 import (

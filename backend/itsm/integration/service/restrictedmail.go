@@ -13,8 +13,9 @@ func (r *mailRouter) restrictionFor(related *record.State) record.ID {
 	return cmp.Or(r.Mailbox.Ref(connection.FieldRestrictTo), cmp.Or(related, &record.State{}).RestrictedTo())
 }
 
-// withinRestriction keeps a mail to a restricting mailbox off a ticket that other people read, unless it answers a mail that went through
-// this mailbox. It then opens a related ticket instead.
+// withinRestriction returns the thread that the mail may continue, which is normally t. If this mailbox restricts its tickets to a team and
+// t's ticket is not restricted to that team, the result names the ticket only as related, so that the mail opens a new one. An answer to a
+// mail that went through this mailbox stays in t.
 func (r *mailRouter) withinRestriction(t thread) thread {
 	team, previous := r.Mailbox.Ref(connection.FieldRestrictTo), cmp.Or(t.answered, t.earlier)
 	if team == (record.ID{}) || t.about == nil || t.about.RestrictedTo() == team || previous != nil && r.cameByThisQueue(previous) {

@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// signInRules reserve browser access for administrators, and leave it to guardSignIn who may edit a sign-in method.
+// signInRules returns the permission rules of two kinds. Editing the settings of browser access needs the permission to grant roles.
+// Editing a sign-in method needs no permission, except to erase it, because guardSignIn decides who may do so.
 func signInRules() map[string]desk.KindRules {
 	return map[string]desk.KindRules{
 		connection.KindBrowserAccess: {Permission: func(*record.Mutation) string { return policy.RoleGrant }},

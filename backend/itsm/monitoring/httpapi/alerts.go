@@ -89,7 +89,7 @@ func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (
 }
 
 // addAlerts appends to view the alerts of the incidents that have the given status, most severe first, until it holds maxAlertsShown. It
-// returns the number of all such alerts.
+// raises view.Unlisted to the highest count of omitted alerts among those, and returns the number of all alerts with that status.
 func addAlerts(r *api.ReadContext, view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
 		ids := r.Tables.For(alert.Kind).Matching(map[string][]string{

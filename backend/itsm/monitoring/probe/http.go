@@ -18,8 +18,8 @@ const (
 	maxRedirects = 10
 )
 
-// probeHTTP fetches the target, checks the response and notes when its TLS certificate expires. It follows redirects only within the
-// named host, so that a target cannot send the node elsewhere.
+// probeHTTP fetches the target, checks the response and notes when its TLS certificate expires. It follows redirects only within the named
+// host, so that a target cannot send the node elsewhere; a redirect to another host is itself checked as the response.
 func (p Prober) probeHTTP(ctx context.Context, c check.Check) check.Result {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.Target, nil)
 	if err != nil || request.URL.Scheme != "http" && request.URL.Scheme != "https" || request.URL.Hostname() == "" {

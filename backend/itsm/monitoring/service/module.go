@@ -1,4 +1,4 @@
-// Package service records the alerts that monitoring tools report and correlates them into incidents.
+// Package service runs the built-in checks, records the alerts that they and monitoring tools report, and correlates those into incidents.
 package service
 
 import (

@@ -1,4 +1,4 @@
-// Package httpapi serves on-call rotas and personal notifications.
+// Package httpapi serves on-call rotas, pages, personal notifications and a person's effective access.
 package httpapi
 
 import (

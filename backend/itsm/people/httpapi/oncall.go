@@ -134,7 +134,7 @@ func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrder
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, edit))
 }
 
-// describeRotationOrder names the members in a value of rota.FieldOrder.
+// describeRotationOrder returns the names of the members in a value of rota.FieldOrder. It reports false for any other field.
 func describeRotationOrder(v *api.Services, field string, value record.Value) (i18n.Text, bool) {
 	if field != rota.FieldOrder {
 		return i18n.Text{}, false

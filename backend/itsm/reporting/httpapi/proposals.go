@@ -69,7 +69,7 @@ func NewProposer(r *api.ReadContext, localizer api.Localizer, scope string) *Pro
 	return &Proposer{ReadContext: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }
 
-// Add adds an improvement proposal, unless the one with this key was already accepted this year. fields, the values of the record to
+// Add adds a suggested record to p.All, unless the one with this key was already accepted this year. fields, the values of the record to
 // create, is modified: it gains the title and the reason as description, and loses its empty values.
 func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.AsOf.Year(), key))

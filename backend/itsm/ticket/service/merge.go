@@ -69,9 +69,9 @@ func requireMergeTarget(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// refuseMerge returns the reason why a ticket cannot be merged into another one, or nil. It refuses a merge cycle, a target that is not a
-// ticket or is archived, moved or at another site, and the merge of an open ticket into a resolved or closed one. A missing target is
-// accepted, because it may not be synced yet.
+// refuseMerge returns the reason why a ticket cannot be merged into another one, or nil. It refuses a merge cycle, the merge of an open
+// ticket into a resolved or closed one, and a target that is not a ticket, is archived, moved or at another site, or has a different
+// restriction. A missing target is accepted, because it may not be synced yet.
 func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]

@@ -313,8 +313,9 @@ func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, erro
 	return d.Locale().Text(i18n.Join("\n\n- ", heading, i18n.Join("\n- ", lines...))), nil
 }
 
-// describeValue returns a field value of the ticket old as text: a referenced record's title, or "(empty)" for another empty value. local
-// is true if it refers to a record that belongs to one site, not to the whole organisation.
+// describeValue returns a field value of the ticket old as text. A reference yields the record's title, or its number if the title would
+// escape its restriction, and any other empty value yields "(empty)". local is true if the value refers to a record that belongs to one
+// site, not to the whole organisation.
 func describeValue(
 	d *desk.Desk, r record.Reader, old *record.State, definition record.Definition, value record.Value,
 ) (text string, local bool, err error) {
