@@ -39,6 +39,8 @@ func main() {
 	}
 }
 
+// parseFlags parses the command line. Positional arguments go to the desktop program; without any, it gets a data directory and a ready
+// file in the temporary directory.
 func parseFlags() options {
 	var p options
 	flag.StringVar(&p.program, "program", "", "the desktop program")

@@ -67,6 +67,7 @@ export const api = {
     post('/tasks/{id}/move', { path: { id }, body: before === undefined ? {} : { before } }),
   create: (kind: Kind, body: BodyOf<'/records/{id}'>) => post('/records/{id}', { path: { id: kind }, body }),
   edit: (id: string, body: BodyOf<'/records/{id}/changes'>) => post('/records/{id}/changes', { path: { id }, body }),
+  /** Lists the user's open tickets and tasks in the order of today's route. */
   jobs: (zone: string, signal?: Signal) => get('/jobs', { query: { zone }, signal }),
   visits: (id: string, signal?: Signal) => get('/records/{id}/visits', { path: { id }, signal }),
   stocktake: (id: string, signal?: Signal) => get('/records/{id}/stocktake', { path: { id }, signal }),
@@ -94,6 +95,7 @@ export const api = {
     get('/contracts/{id}/terms', { path: { id }, query: { zone }, signal }),
   contractReminders: (zone: string, signal?: Signal) => get('/contracts/reminders', { query: { zone }, signal }),
   renewContract: (id: string, zone: string) => post('/contracts/{id}/renew', { path: { id }, query: { zone } }),
+  /** Hides a contract's reminder until its next stage. */
   acknowledgeReminder: (id: string, zone: string) => post('/contracts/{id}/noted', { path: { id }, query: { zone } }),
   licencePosition: (id: string, zone: string, signal?: Signal) =>
     get('/licences/{id}/position', { path: { id }, query: { zone }, signal }),
@@ -140,7 +142,9 @@ export const api = {
     get('/changes/{id}/clashes', { path: { id }, ...(planned && { query: planned }), signal }),
   changeSchedule: (query: QueryOf<'/changes/schedule'>, signal?: Signal) => get('/changes/schedule', { query, signal }),
   changeCalendarUrl: () => urlOf('/changes/calendar.ics'),
+  /** Parses an iCalendar file into the time ranges of a period. */
   periodTimes: (body: BodyOf<'/config/period-times'>) => post('/config/period-times', { body }),
+  /** Lists the incidents that a change may have caused. */
   changeOutcome: (id: string, signal?: Signal) => get('/changes/{id}/aftermath', { path: { id }, signal }),
   recentChanges: (id: string, signal?: Signal) => get('/tickets/{id}/recent-changes', { path: { id }, signal }),
   dueReviews: (signal?: Signal) => get('/changes/reviews', { signal }),
@@ -160,6 +164,7 @@ export const api = {
   knownErrors: (query: QueryOf<'/problems/known-errors'>, signal?: Signal) =>
     get('/problems/known-errors', { query, signal }),
   createProblem: (incidents: string[]) => post('/problems/behind', { body: { incidents } }),
+  /** Previews a problem's workaround and its recipients. */
   workaround: (id: string, signal?: Signal) => get('/problems/{id}/workaround', { path: { id }, signal }),
   sendWorkaround: (id: string, body: BodyOf<'/problems/{id}/workaround'>) =>
     post('/problems/{id}/workaround', { path: { id }, body }),
@@ -172,6 +177,7 @@ export const api = {
   ticket: (id: string, signal?: Signal) => get('/tickets/{id}', { path: { id }, signal }),
   assignToMe: (id: string, expectedAssignee: string | null) =>
     post('/tickets/{id}/take', { path: { id }, body: { expectedAssignee } }),
+  /** Lists the sites to which this device may move tickets. */
   places: (signal?: Signal) => get('/places', { signal }),
   moveTicket: (id: string, site: string) => post('/tickets/{id}/move', { path: { id }, body: { site } }),
   reply: (id: string, body: BodyOf<'/tickets/{id}/reply'>) => post('/tickets/{id}/reply', { path: { id }, body }),
@@ -202,6 +208,7 @@ export const api = {
 
   conflicts: (query: QueryOf<'/conflicts'>, signal?: Signal) => get('/conflicts', { query, signal }),
   sync: (signal?: Signal) => get('/sync', { signal }),
+  /** Pauses sync until `resume` is called. */
   pause: () => post('/sync/pause'),
   resume: () => post('/sync/resume'),
   tentativeEdits: (query: QueryOf<'/sync/waiting'>, signal?: Signal) => get('/sync/waiting', { query, signal }),
@@ -246,11 +253,14 @@ export const api = {
   config: (signal?: Signal) => get('/config', { signal }),
   configFile: (path: string, commit: string | undefined, signal?: Signal) =>
     get('/config/file', { query: { path, commit }, signal }),
+  /** Returns the schema of a configuration file. */
   configOutline: (path: string, signal?: Signal) => get('/config/shape', { query: { path }, signal }),
   saveConfigFile: (path: string, body: BodyOf<'/config/file', 'put'>) => put('/config/file', { query: { path }, body }),
   /** Parses a configuration file for a form, or writes the form's value back into its text. Nothing is saved. */
   configForm: (body: BodyOf<'/config/form'>, signal?: Signal) => post('/config/form', { body, signal }),
+  /** Parses an iCalendar file into holidays. */
   holidays: (text: string) => post('/config/holidays', { body: { text } }),
+  /** Previews how the configuration draft would affect open tickets. */
   configEffects: (body: BodyOf<'/config/effects'>, signal?: Signal) => post('/config/effects', { body, signal }),
   dryRunAutomation: (body: BodyOf<'/config/rehearsal'>) => post('/config/rehearsal', { body }),
   starterUpdates: (signal?: Signal) => get('/config/starter', { signal }),
@@ -258,8 +268,11 @@ export const api = {
   configLog: (signal?: Signal) => get('/config/log', { query: { limit: 100 }, signal }),
   configDiff: (from: string, until: string, signal?: Signal) =>
     get('/config/diff', { query: { from, to: until }, signal }),
+  /** Publishes the configuration draft. */
   publish: (message: string) => post('/config/publish', { body: { message } }),
+  /** Reverts a published configuration version in the draft. */
   revert: (commit: string) => post('/config/revert', { body: { commit } }),
+  /** Discards the configuration draft. */
   discard: () => post('/config/discard'),
   runbooks: (signal?: Signal) => get('/runbooks', { signal }),
 
@@ -274,5 +287,6 @@ export const api = {
   importJob: (id: string, signal?: Signal) => get('/imports/{id}', { path: { id }, signal }),
   exportUrl: (query: QueryOf<'/records/export'>) => urlOf('/records/export', { query }),
   exportAll: (files: boolean) => postForText('/exports', { query: { files } }),
+  /** Verifies the data on this device. */
   doctor: () => post('/doctor'),
 };

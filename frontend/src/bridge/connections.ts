@@ -3,15 +3,18 @@ import { type BodyOf, post, put } from './http';
 
 export const connectionQueries = {
   all: () => liveQuery('/connections', {}),
+  /** The emails and webhook calls of a connection, or the emails about a record. */
   traffic: (id: string) => liveQuery('/records/{id}/traffic', { path: { id } }),
   alertLog: (id: string) => liveQuery('/records/{id}/alert-log', { path: { id } }),
   notifications: () => liveQuery('/notifications', {}, ({ wishes }) => wishes.quietFrom !== ''),
+  /** The unassigned incidents whose paging was stopped, and who stopped it. */
   pageAnswers: () => liveQuery('/pages/answers', {}),
   signInMethods: (id: string) => liveQuery('/people/{id}/sign-in-methods', { path: { id } }),
   onCall: () => liveQuery('/on-call', {}, () => true),
 };
 
 export const connectionApi = {
+  /** Sets a connection's secret, or generates one if `secret` is empty. */
   setSecret: (id: string, secret = '') => post('/connections/{id}/secret', { path: { id }, body: { secret } }),
   createSetupLink: (id: string) => post('/people/{id}/setup-link', { path: { id } }),
   setRotaOrder: (id: string, members: readonly string[]) =>

@@ -8,6 +8,7 @@ import { siteZone } from '@/lib/zone';
 export type Occasion = BodyOf<'/plans/{id}/start'>['occasion'];
 
 export const continuityQueries = {
+  /** The continuity events and major incidents in progress, with the user's part in them. */
   active: () => liveQuery('/continuity/now', {}, ({ events }) => events.length > 0),
   readiness: () => liveQuery('/continuity/readiness', {}),
   analysis: (id: string) => liveQuery('/continuity/analyses/{id}', { path: { id } }),
@@ -25,6 +26,7 @@ export const continuityQueries = {
   status: (language: Language, days: number) =>
     liveQuery('/continuity/status', { query: { language, zone: siteZone(), days } }, () => true),
   pack: () => liveQuery('/continuity/pack', {}),
+  /** Who issues the numbers of paper tickets. */
   numberKeeper: () =>
     queryOptions({
       queryKey: [...keys.syncAll, 'number-keeper'],
@@ -34,6 +36,7 @@ export const continuityQueries = {
 
 export const continuityApi = {
   fromRunbook: (body: BodyOf<'/plans/from-runbook'>) => post('/plans/from-runbook', { body }),
+  /** Activates or exercises a plan, or returns its continuity event that is already in progress. */
   start: (id: string, body: BodyOf<'/plans/{id}/start'>) => post('/plans/{id}/start', { path: { id }, body }),
   recordStep: (id: string, body: BodyOf<'/continuity/events/{id}/ticks'>) =>
     post('/continuity/events/{id}/ticks', { path: { id }, body }),
@@ -57,5 +60,6 @@ export const continuityFiles = {
     urlOf('/continuity/pack/page', { query: { ...localeOf(language), site, role } }),
   packPdf: (language: Language, { site, role }: PackSettings) =>
     urlOf('/continuity/pack/paper', { query: { ...localeOf(language), site, role } }),
+  /** A new sheet of numbers for paper tickets. */
   numbers: (language: Language) => urlOf('/continuity/numbers/labels', { query: localeOf(language) }),
 };

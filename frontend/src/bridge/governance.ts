@@ -20,7 +20,9 @@ export const governanceQueries = {
 export const governanceApi = {
   answer: (id: string, body: BodyOf<'/access-reviews/{id}/answers'>) =>
     post('/access-reviews/{id}/answers', { path: { id }, body }),
+  /** Publishes a policy's draft as a new version. */
   publish: (id: string) => post('/policies/{id}/versions', { path: { id } }),
+  /** Records that the user has read a version of a policy. */
   confirm: (id: string, version: string) => post('/policies/{id}/readings', { path: { id }, body: { version } }),
   // These two scan all records, so they run on request instead of after every edit.
   findPersonalData: (person: string, also: string[], language: Language) =>
@@ -28,9 +30,11 @@ export const governanceApi = {
   dryRunRetentionRule: (id: string) => get('/retention-rules/{id}/run', { path: { id } }),
   runRetentionRule: (id: string, records: string[], language: Language) =>
     post('/retention-rules/{id}/run', { path: { id }, body: { records }, query: { language } }),
+  /** Erases data permanently, stopping at the first target that is refused. */
   erase: (places: ErasureTarget[], why: string) => post('/removals', { body: { places, why } }),
 };
 
+/** The addresses of downloads. */
 export const governanceFiles = {
   pack: (id: string, language: Language) => urlOf('/audits/{id}/pack', { path: { id }, query: { language } }),
   person: (person: string, also: string[], language: Language) =>

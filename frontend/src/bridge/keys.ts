@@ -97,6 +97,7 @@ export const keys = {
   runbooks: ['config', 'runbooks'] as const,
   importJob: (id: string) => ['import', id] as const,
   recentActivity: ['recent'] as const,
+  /** This device's drafts and recently opened records. */
   kept: ['kept'] as const,
   preview: (text: string) => ['preview', text] as const,
 };

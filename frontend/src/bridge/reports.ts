@@ -38,6 +38,7 @@ export const reportQueries = {
   }),
   dashboards: () => liveQuery('/dashboards', {}),
   targets: (language: Language) => liveQuery('/targets', { query: { language } }),
+  /** A record's metric, compared with its target. */
   gauge: (id: string, language: Language) => liveQuery('/records/{id}/gauge', { path: { id }, query: { language } }),
   proposals: (route: '/improvements/proposals' | '/risks/proposals', language: Language) =>
     liveQuery(route, { query: { language } }),
@@ -46,14 +47,17 @@ export const reportQueries = {
     liveQuery('/records/{id}/billing-history', { path: { id }, query: { language } }),
   portfolio: (language: Language) => liveQuery('/portfolio', { query: { language } }),
   survey: (id: string) => liveQuery('/tickets/{id}/survey', { path: { id } }),
+  /** The governance tasks that are overdue or due within two weeks. */
   due: () => liveQuery('/due', {}),
 };
 
 export const reportApi = {
   saveDashboard: (body: BodyOf<'/dashboards/{key}', 'put'>) =>
     put('/dashboards/{key}', { path: { key: body.key }, body }),
+  /** Saves the current value of an improvement's metric as its baseline or result. */
   measure: (id: string, as: BodyOf<'/improvements/{id}/measure'>['as'], language: Language) =>
     post('/improvements/{id}/measure', { path: { id }, body: { as }, query: { language } }),
+  /** Answers a ticket's satisfaction survey. */
   rate: (id: string, body: BodyOf<'/tickets/{id}/survey'>) => post('/tickets/{id}/survey', { path: { id }, body }),
 };
 

@@ -119,8 +119,8 @@ export function maskNotifications(text: string): void {
 }
 
 /**
- * Shows a system notification, in a browser only if it is permitted. A browser replaces an earlier one with the same
- * key.
+ * Shows a system notification, whose content is replaced if `maskNotifications` has set a mask. A browser shows it only if permitted, and
+ * replaces an earlier one with the same key.
  */
 export function notify(key: string, subject: string, details: string): void {
   const [title, body] = notificationMask === undefined ? [subject, details] : ['Holdfast', notificationMask];

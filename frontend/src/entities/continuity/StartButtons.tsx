@@ -21,8 +21,8 @@ interface ActivatePlanButtonsProps {
 }
 
 /**
- * Buttons to activate or exercise a plan, which create a continuity event and open it. They need the permission, and
- * with `major` (a major incident) no exercise is offered. There is no confirmation, because a mistaken event can be
+ * Buttons for permitted users that activate or exercise a plan and open its continuity event, reusing one that is in progress. With `major`
+ * (a major incident), the event is linked to it and no exercise is offered. There is no confirmation, because a mistaken event can be
  * cancelled. With `keyboard`, the keys ! and x do the same.
  */
 export function ActivatePlanButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {

@@ -17,7 +17,10 @@ interface ChoosePinFormProps {
   onCancel: (() => void) | undefined;
 }
 
-/** Asks for a new PIN twice, after a sign-in code or the current PIN. Saving it signs the person in. */
+/**
+ * Asks for a new PIN twice, after a sign-in code or the current PIN if `proof` requires one. Saving it signs the person in and, if the
+ * owner thereby turns sign-in on, moves their personal values out of browser storage.
+ */
 export function ChoosePinForm({ status, person, proof, onChosen, onCancel }: ChoosePinFormProps) {
   const t = useText();
   const [given, setGiven] = useState('');

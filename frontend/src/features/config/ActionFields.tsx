@@ -79,7 +79,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
   );
 }
 
-/** A multi-line input that commits its text on blur. */
+/** A multi-line input that commits changed text on blur, trimmed and, unless empty, with a final newline. */
 export function CommitTextarea({
   label,
   value,

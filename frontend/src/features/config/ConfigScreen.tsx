@@ -32,7 +32,7 @@ export interface Jump {
   count: number;
 }
 
-/** The configuration screen: the files and runbooks of the configuration repository, the draft and the version history. */
+/** The configuration screen: the files, roles and runbooks of the configuration repository, the draft and the version history. */
 export function ConfigScreen({ file, tab, navigate }: ConfigScreenProps) {
   const query = useQuery(queries.config());
   const t = useText();

@@ -128,7 +128,10 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   );
 }
 
-/** Edits the time ranges of a period that does not recur. Ranges imported from an iCalendar file replace those with the same start. */
+/**
+ * Edits the time ranges of a period that does not recur; any edit removes the period's `calendar` key. Ranges imported from an iCalendar
+ * file replace those with the same start.
+ */
 function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
   const t = useText();
   const today = dayOf(useNow());

@@ -29,7 +29,10 @@ export function Roles({ open }: { open: (path: string, line: number) => void }) 
   );
 }
 
-/** Shows the access rules and the matrix, and names the inherited rights that the last edit has changed too. */
+/**
+ * Edits the access rules, roles and rights matrix, saving each edit to the configuration draft. It names the inherited rights that the last
+ * edit has changed too.
+ */
 function Editor({ matrix }: { matrix: RoleMatrix }) {
   const t = useText();
   const client = useQueryClient();

@@ -165,7 +165,7 @@ function ImportFileForm() {
 }
 
 /**
- * A button that exports all records to a JSON Lines file. All attachments are left out, with a notice, if their total
+ * A button that exports all records to a JSON Lines file. Attachments are left out in a browser session and, with a notice, if their total
  * size exceeds `maxAttachmentBytes`.
  */
 function ExportSection() {

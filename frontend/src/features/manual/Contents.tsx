@@ -11,7 +11,7 @@ import classes from './manual.module.css';
 
 const guides = ['start', 'user', 'admin', 'reference'] as const;
 
-/** The manual's table of contents, grouped by part, with a search box and a button that starts the tour. */
+/** The manual's table of contents, grouped by guide, with a search box and a button that starts the tour. */
 export function Contents() {
   const t = useText();
   const language = useLanguage();

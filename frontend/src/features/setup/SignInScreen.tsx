@@ -19,7 +19,10 @@ interface SignInScreenProps {
   onSignedIn: (status: LocalSignIn) => Promise<void>;
 }
 
-/** The screen of a locked computer. It lists the computer's people, and lets one of them enter their PIN or choose one. */
+/**
+ * The screen of a locked computer, on which one of its people enters their PIN or chooses one. If sign-in is enabled, it also deletes
+ * personal values left in browser storage.
+ */
 export function SignInScreen({ status, onSignedIn }: SignInScreenProps) {
   const t = useText();
   const [chosen, setChosen] = useState(status.suggested);

@@ -38,7 +38,10 @@ export function DevicePeopleDialog({ device, ownDeviceId, close }: DevicePeopleP
   );
 }
 
-/** The dialog's content. Without the permission to invite devices, users can act only for themselves. */
+/**
+ * Lists who may sign in on a device, with controls to remove people and create sign-in codes. Without the permission to invite devices,
+ * users can act only for themselves.
+ */
 function People({ device, isHere }: { device: Device; isHere: boolean }) {
   const t = useText();
   const language = useLanguage();

@@ -313,7 +313,7 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
   );
 }
 
-/** Reports whether a ticket's status results from an approval or rejection that no node has committed yet. */
+/** Reports whether a ticket's status results from a direct decision, or from an approval by vote, that no node has committed yet. */
 function isProvisionallyDecided({ approval, directDecisionProvisional }: TicketView): boolean {
   return directDecisionProvisional === true || (approval?.provisional === true && approval.outcome === 'approved');
 }
