@@ -330,7 +330,8 @@ func (im *importer) importCommits(ctx context.Context, m *session.Commits) error
 	return err
 }
 
-// importOffer passes a snapshot offer to the session if this device needs the snapshot and may accept it.
+// importOffer passes a snapshot offer to the session if this device needs the snapshot and may accept it. It fails with fault.Unavailable
+// if the session does not start the import, as when another snapshot is being imported.
 func (im *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) error {
 	frontier := im.cfg.Store.Frontier(im.space)
 	if im.skipCommits || im.cfg.Snapshots == nil || frontier.Commit >= m.Frontier.Commit && !im.cfg.isAbandoned(frontier) {

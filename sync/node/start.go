@@ -45,7 +45,8 @@ const (
 	embeddedAddress = raft.ServerAddress("embedded")
 )
 
-// start opens the log and starts Raft. If the log must be replaced, it salvages it, sets it aside and starts a new one.
+// start opens the log and starts Raft. If the log must be replaced, it sets it aside and starts a new one, after salvaging what it can from
+// a damaged log.
 func (n *Node) start(ctx context.Context) error {
 	if err := os.MkdirAll(n.cfg.Dir, folderMode); err != nil {
 		return folderError(err, n.cfg.Dir)

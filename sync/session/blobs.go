@@ -70,7 +70,8 @@ func (t blobTransfer) requestBlobs() {
 	}
 }
 
-// handleBlobWant queues a requested blob for sending, or replies that it is missing.
+// handleBlobWant queues a requested blob for sending, or replies that it is missing. A blob that is withheld from the peer counts as
+// missing.
 func (t blobTransfer) handleBlobWant(m *BlobWant) error {
 	if len(t.uploads) >= 2*concurrentBlobsMax {
 		return violation("session.BlobWant", "too many files are wanted at once")

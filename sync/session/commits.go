@@ -211,7 +211,8 @@ func (s *Session) asViolation(err error) error {
 	return err
 }
 
-// handleWantCommits rewinds the commit stream to where the peer asks, and includes the edits this time.
+// handleWantCommits rewinds the commit stream to where the peer asks, and includes the edits this time. It also forgets which tentative
+// edits the peer holds, so that they can be sent again.
 func (s *Session) handleWantCommits(m *WantCommits) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {

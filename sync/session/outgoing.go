@@ -12,8 +12,9 @@ import (
 // pruneAbove is how many extra incarnations a session remembers in a space before it drops the fully committed ones.
 const pruneAbove = 256
 
-// collectOutgoing returns everything that may be sent now: progress, ephemeral and control messages, then as much data as the send
-// window allows. It also renews requests for dropped data and missing files, and updates the status. An error ends the session.
+// collectOutgoing returns everything that may be sent now: progress, ephemeral and control messages, then as much data as the send window
+// allows. It also renews requests for dropped data and missing files, and updates the status. An error ends the session, and so does
+// Config.IsOutdated returning true.
 func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	if s.stage != stageLive {
 		return nil, nil
@@ -143,8 +144,8 @@ func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 	return m
 }
 
-// handleProgress frees the acknowledged part of the send window and records the peer's alert and new positions. It fails for an
-// impossible acknowledgement or a frontier that cannot be reconciled.
+// handleProgress frees the acknowledged part of the send window, records the peer's alert and new positions, and passes a trusted peer's
+// update to Config.OnPeerUpdate. It fails for an impossible acknowledgement or a frontier that cannot be reconciled.
 func (s *Session) handleProgress(m *Progress) error {
 	acknowledged := s.sentCount - uint64(len(s.inFlight))
 	if m.Received < acknowledged || m.Received > s.sentCount {

@@ -212,7 +212,7 @@ func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
 func (s *Session) Abort(err error) ([]Message, error) { return s.fail(err) }
 
 // Poll returns the messages that tell the peer what is new in the local replica, and counts them as sent. Call it whenever the replica has
-// changed.
+// changed. It ends the session on an error or if Config.IsOutdated returns true.
 func (s *Session) Poll(ctx context.Context) ([]Message, error) {
 	return s.collectOutgoing(ctx)
 }

@@ -14,9 +14,9 @@ import (
 // maxCopyAttempts limits how often a folder is copied again because the database's background work changed it meanwhile.
 const maxCopyAttempts = 50
 
-// copyFolder makes a point-in-time copy of a folder and keeps its files sparse. The database writes tables in the background after it
-// opens, and a copy that overlaps such a write is not a state that a crash could leave. So the folder is copied until two consecutive
-// copies are identical.
+// copyFolder makes a point-in-time copy of a folder, replacing whatever is at to, and keeps its files sparse. The database writes tables in
+// the background after it opens, and a copy that overlaps such a write is not a state that a crash could leave. So the folder is copied
+// until two consecutive copies are identical.
 func copyFolder(from, to string) error {
 	var before [sha256.Size]byte
 	for range maxCopyAttempts {

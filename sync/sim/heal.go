@@ -66,7 +66,8 @@ func (w *world) heal() error {
 	return errors.Join(w.convergenceError(), w.teams().checkSettled(leader))
 }
 
-// syncRound delivers all messages in flight, lets the leader decide its pending edits, and applies the result on all nodes.
+// syncRound lets each device do its background work and poll its sessions. It then delivers all messages in flight, lets the leader decide
+// its pending edits, and applies the result on all nodes.
 func (w *world) syncRound(leader *device) error {
 	for _, d := range w.devices {
 		if err := errors.Join(w.saveFormerNumbers(d), w.teams().leaveIfOutsider(d), w.network().poll(d)); err != nil {

@@ -43,7 +43,7 @@ const (
 // movesEvent names a rare event that lasts for the whole run.
 const movesEvent = "moves"
 
-// enableTicketMoves adds two sites, and users who move tickets between all three.
+// enableTicketMoves adds two sites, and users who move tickets between all three. It does nothing without a ticket mover.
 func (w *world) enableTicketMoves() error {
 	w.moving = w.mover != nil
 	if !w.moving {

@@ -100,8 +100,8 @@ func (r raft) leadOnAllNodes() error {
 	return nil
 }
 
-// proposeEntries lets a node propose a few entries for each of its spaces, each on top of the previous ones. All of them may be
-// rejected.
+// proposeEntries lets a node deliver its committed envelopes and then propose a few entries for each of its spaces, each on top of the
+// previous ones. All of them may be rejected.
 func (r raft) proposeEntries(n *device) error {
 	if err := r.teams().deliverEnvelopes(n); err != nil {
 		return err

@@ -156,9 +156,9 @@ func (s *Syncer) lacksNewSpaces(t *peerSession) bool {
 	return t.peer.Role == enrol.Node && len(s.sharedSpaces(t.peer, t.spaces)) > len(t.spaces)
 }
 
-// registerSession makes t the session with its peer. It returns false if another session is kept, sync is paused, or the peer is not
-// allowed. If both devices dialled at once, both keep the session dialled by the lower device ID. If one device dialled twice, the
-// newer session wins, since that device has given up the other.
+// registerSession makes t the session with its peer, cancels the one it replaces, and records the peer as verified. It returns false if
+// another session is kept, sync is paused, or the peer is not allowed. If both devices dialled at once, both keep the session dialled by
+// the lower device ID. If one device dialled twice, the newer session wins, since that device has given up the other.
 func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -202,7 +202,8 @@ func (s *Syncer) unregisterSession(t *peerSession) {
 // contactSaveInterval is how often a desktop stores the time of its last contact with a node, so that it can date an outage after a crash.
 const contactSaveInterval = 5 * time.Minute
 
-// recordSessionStatus copies a session's progress to its peer.
+// recordSessionStatus copies a session's progress to its peer's entry in s.peers and updates the time of the last exchange. The caller
+// holds mu.
 func (s *Syncer) recordSessionStatus(t *peerSession) {
 	p := s.peers[t.peer.Device]
 	if p == nil {
@@ -220,7 +221,8 @@ func (s *Syncer) recordSessionStatus(t *peerSession) {
 	p.received, p.covered, p.transferred = status.Received, status.Covered, status.Received+status.Delivered
 }
 
-// savePeerProgress stores the frontiers that a session's peer reported, for building offline bundles for it later.
+// savePeerProgress stores the frontiers that a session's peer reported, for building offline bundles for it later. It deletes those of
+// restricted spaces that the session does not carry, and only logs a failure.
 func (s *Syncer) savePeerProgress(t *peerSession) {
 	var frontiers []record.Frontier
 	for _, space := range t.session.Status().Spaces {

@@ -123,8 +123,8 @@ func (s *Syncer) Spaces(device record.DeviceID) []session.SpaceStatus {
 	return nil
 }
 
-// currentStatus recomputes the status. On the way it updates the peers' progress, the alerts, the stall detection and the time since
-// when the device is offline. The caller holds mu.
+// currentStatus recomputes the status. On the way it updates the peers' progress, the alerts, the stall and outage detection and the time
+// since when the device is offline, and tells peers about a lost leader. The caller holds mu.
 func (s *Syncer) currentStatus() Status {
 	for _, t := range s.sessions {
 		s.recordSessionStatus(t)

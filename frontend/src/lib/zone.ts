@@ -7,6 +7,7 @@ export const browserZone = (): string => Intl.DateTimeFormat().resolvedOptions()
 /** The time zone in which the UI displays and parses all times. It is the browser's until the server has reported the site's. */
 export const displayZone = createStore(browserZone());
 
+/** Returns the site's time zone, or the browser's until the server has reported one that the browser knows. */
 export const siteZone = (): string => displayZone.get();
 
 /** Sets the display time zone to the site's. It uses the browser's zone if none is given or the browser does not know the site's. */

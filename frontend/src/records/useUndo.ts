@@ -13,7 +13,10 @@ import { useRecordPath } from './kinds';
 
 const shownMax = 60;
 
-/** Shows a success toast with an Undo button. */
+/**
+ * Shows a success toast with an Undo button that calls `undo`. The toast is dismissed when the entry that is now newest on the undo stack
+ * is undone.
+ */
 export function toastWithUndo(t: Catalogue, message: string, undo: () => void): void {
   const undoes = undoStack.get().at(-1);
   toast({ tone: 'good', message, action: { label: t.common.undo, run: undo }, undoes });

@@ -107,6 +107,7 @@ async function send(key: string): Promise<boolean> {
   return true;
 }
 
+/** Returns the request body that saves a draft, or deletes it if it has no value. */
 const bodyOf = (key: string, draft: LocalDraft) => ({
   key,
   at: new Date(draft.at).toISOString(),

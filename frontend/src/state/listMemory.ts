@@ -64,6 +64,7 @@ export function fixedNeighbours(ids: readonly string[]): Neighbours {
   return { ids, first: 0, total: ids.length, request: null };
 }
 
+/** Reports whether a URL path is the page of an existing ticket. */
 const isTicket = (path: string): boolean => /^\/tickets\/(?!new$)/.test(path);
 
 /**

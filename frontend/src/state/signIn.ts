@@ -37,7 +37,10 @@ export function hidePage(): void {
 const savingMsMax = 5000;
 const savingPollMs = 25;
 
-/** Saves what is being typed, locks the computer and reloads the page. With `isSwitching`, the sign-in screen suggests nobody. */
+/**
+ * Saves what is being typed, waits up to five seconds for uploads, locks the computer and reloads the page. With `isSwitching`, the sign-in
+ * screen suggests nobody.
+ */
 export async function lockComputer(client: QueryClient, isSwitching: boolean): Promise<void> {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur(); // some inputs save when they lose the focus
   hidePage();

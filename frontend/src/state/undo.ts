@@ -46,7 +46,7 @@ export function trackEdit<T>(edit: Promise<T>): Promise<T> {
   return ended;
 }
 
-/** Calls `run` once no edit is in flight, synchronously if none is. */
+/** Calls `run` once the edits that are now in flight have settled, synchronously if there are none. */
 export function afterEdits(run: () => void): void {
   if (editsInFlight.size === 0) run();
   else void Promise.allSettled(editsInFlight).then(run);
@@ -170,7 +170,7 @@ export interface UndoResult {
 
 /**
  * Undoes an entry by saving ordinary edits against each record's current state. A record is skipped, and listed in the result, if undoing
- * would overwrite a later edit.
+ * would overwrite a later edit. `onSaved` is called with each saved record.
  */
 export async function applyUndo(
   client: QueryClient,

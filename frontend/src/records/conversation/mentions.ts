@@ -58,7 +58,10 @@ export function mentionMutations(text: string, mentions: readonly Mention[]): Mu
   return [...mentionedIds].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
 }
 
-/** Marks the current user's mention on a record as read. */
+/**
+ * Marks the current user's mention on a record as read as soon as the record is shown, by saving an edit that removes the user from its
+ * `mentioned` field.
+ */
 export function useMarkMentionRead(record: Pick<RecordView, 'id' | 'fields'>): void {
   const me = useMyself()?.id;
   const field = record.fields.find(({ name }) => name === 'mentioned');

@@ -3,7 +3,7 @@ import { asList } from '@/state/mutations';
 import { PersonName } from '@/ui/badges';
 import { useTitles } from './RefInput';
 
-/** Shows the titles of the records that a field refers to. With `person`, a name gets an avatar with its initials. */
+/** Shows the titles of the records that a field refers to. With `person`, a single name gets an avatar with its initials. */
 export function RefValue({ field, person }: { field: FieldView; /** the target is a person */ person: boolean }) {
   const ids = asList(field.value);
   const titles = useTitles(ids);

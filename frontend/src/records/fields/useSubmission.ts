@@ -12,7 +12,10 @@ export function findIncompleteInput(within: ParentNode): HTMLElement | null {
   return input ?? null;
 }
 
-/** Returns the first form field on the page that has unmatched picker text or incomplete content. */
+/**
+ * Returns the first form field on the page that has unmatched picker text or incomplete content. For the latter, it also has the browser
+ * show the validation message.
+ */
 export function findUnresolvedField(): HTMLElement | null {
   const forms = [...document.querySelectorAll('form')];
   return (

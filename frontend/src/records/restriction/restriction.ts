@@ -5,7 +5,10 @@ import { liveQuery } from '@/bridge/liveQuery';
 /** The field that names the team to which a record is restricted. It has controls of its own, in forms and on pages. */
 export const restrictionField = 'restricted_to';
 
-/** Reports whether a page leaves a field out of its properties. A conflict about the restriction is resolved there like any other. */
+/**
+ * Reports whether a field is the team restriction and has no sync conflict. A page shows such a field with its own controls instead of
+ * among the properties, where conflicts are resolved.
+ */
 export const isShownAsRestriction = (field: FieldView): boolean =>
   field.name === restrictionField && field.conflicts.length === 0;
 
