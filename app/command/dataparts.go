@@ -5,25 +5,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 
+	"holdfast/app/datafolder"
 	"holdfast/backend/core/diskfile"
 )
-
-// dataParts are the entries that Holdfast creates in a data folder. Only these are deleted, because people point --data at folders that
-// also hold their own files. The last two are deleted last: the store holds the lock, and the device folder identifies a data folder
-// whose removal was interrupted.
-var dataParts = []string{
-	"backup-trial", "bundles", "configuration.git", "configuration.kept", "control.sock", "drafts", "emergency-pack.json", "ended.txt",
-	"ending", "figures",
-	"import-mappings.json", "incoming", "lists", "logs", "raft", "rejoin.json", "release", "restore-unfinished", "search", "settings.json",
-	"upgrade", "wiped.json", "store", "device",
-}
-
-// setAsidePattern matches the timestamped folders that a recovery, a rejoin or a rollback has set aside.
-var setAsidePattern = regexp.MustCompile(`^(raft\.before|raft\.alone|before|rolled-back)-\d{8}T\d{6}`)
 
 // isDataFolder reports whether a folder contains a device key, which Holdfast creates at its first start.
 func isDataFolder(folder string) bool {
@@ -41,13 +28,12 @@ func classifyEntries(folder string) (own, others []string, err error) {
 		return nil, nil, err
 	}
 	slices.SortStableFunc(entries, func(a, b fs.DirEntry) int {
-		return slices.Index(dataParts, a.Name()) - slices.Index(dataParts, b.Name())
+		return datafolder.CompareDeletionOrder(a.Name(), b.Name())
 	})
 	others = []string{}
 	for _, entry := range entries {
 		path := filepath.Join(folder, entry.Name())
-		known := slices.Contains(dataParts, entry.Name()) || setAsidePattern.MatchString(entry.Name())
-		if known && entry.Type() != fs.ModeSymlink {
+		if datafolder.IsPart(entry.Name()) && entry.Type() != fs.ModeSymlink {
 			own = append(own, path)
 		} else {
 			others = append(others, path)

@@ -8,11 +8,14 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
+// emergencyPackFile holds the settings of the emergency pack.
+const emergencyPackFile = "emergency-pack.json"
+
 // newPackWriter returns the writer of this device's emergency pack. It lets the lists catch up with the store before it renders the
 // pack.
 func (s *site) newPackWriter() *emergencypack.Writer {
 	return &emergencypack.Writer{
-		File: filepath.Join(s.program.config.Data, "emergency-pack.json"), Now: s.program.config.Wall,
+		File: filepath.Join(s.program.config.Data, emergencyPackFile), Now: s.program.config.Wall,
 		Render: func(ctx context.Context, saved emergencypack.State) (emergencypack.Files, error) {
 			s.feed.CatchUp(ctx)
 			if ctx.Err() != nil {

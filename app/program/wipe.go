@@ -5,20 +5,16 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"holdfast/app/api"
-	"holdfast/app/cluster"
 	"holdfast/app/datafolder"
-	"holdfast/app/projection"
-	"holdfast/app/recovery"
-	"holdfast/app/upgrade"
+	"holdfast/app/emergencypack"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/config"
 )
 
 // wipeMark is what remains in a folder whose data was erased.
@@ -30,30 +26,6 @@ type wipeMark struct {
 
 // wipeMarkFile is written before a folder's data is erased, and records afterwards that it was.
 const wipeMarkFile = "wiped.json"
-
-// siteParts are the parts of the data folder that belong to a site; the settings belong to the user. The device folder goes last,
-// because it holds the keys to the others.
-var siteParts = []string{
-	"search",
-	projection.SnapshotFolder,
-	metricCacheFile,
-	draftsFolder,
-	"incoming",
-	"bundles",
-	cluster.BackupTrialFolder,
-	"raft",
-	"store",
-	"configuration.git",
-	"configuration" + config.BackupSuffix,
-	crashOutputName,
-	lastCrashName,
-	recovery.RejoinFile,
-	upgrade.Folder,
-	"device",
-}
-
-// asidePrefixes start the names of what a recovery, a rejoin or an upgrade has set aside. Those folders hold records too.
-var asidePrefixes = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.SetAsidePrefix}
 
 // wipe closes the site and erases its data. After a crash, the next start finishes the job before it opens anything.
 func (p *Program) wipe() {
@@ -108,7 +80,7 @@ func (p *Program) loadWipeMark() (mark wipeMark, found bool) {
 // encryption key and creates a new device key.
 func (p *Program) removeSite() error {
 	const op = "program.removeSite"
-	parts, err := p.listSetAside()
+	parts, err := p.listSiteParts()
 	if err != nil {
 		return fault.Wrap(
 			err,
@@ -121,7 +93,7 @@ func (p *Program) removeSite() error {
 			),
 		)
 	}
-	for _, part := range append(parts, siteParts...) {
+	for _, part := range parts {
 		if err := os.RemoveAll(p.folder.Path(part)); err != nil {
 			return fault.Wrap(
 				err, fault.ReadOnly, op,
@@ -146,16 +118,30 @@ func (p *Program) removeSite() error {
 	return p.folder.LoadDevice()
 }
 
-// listSetAside returns the names of the subfolders of the data folder in which a recovery, a rejoin or an upgrade has kept replaced data.
-func (p *Program) listSetAside() ([]string, error) {
+// listSiteParts returns the paths in the data folder that hold the site's data, relative to it and in deletion order.
+func (p *Program) listSiteParts() ([]string, error) {
 	entries, err := os.ReadDir(p.config.Data)
 	var names []string
 	for _, entry := range entries {
-		if slices.ContainsFunc(asidePrefixes, func(prefix string) bool { return strings.HasPrefix(entry.Name(), prefix) }) {
+		if datafolder.IsSitePart(entry.Name()) {
 			names = append(names, entry.Name())
 		}
 	}
-	return names, err
+	slices.SortStableFunc(names, datafolder.CompareDeletionOrder)
+	return append(p.emergencyPackFiles(), names...), err // the pack goes before the settings that say where it is
+}
+
+// emergencyPackFiles returns the paths of the emergency pack relative to the data folder, or nil if its folder is elsewhere or unknown.
+func (p *Program) emergencyPackFiles() []string {
+	state, err := (&emergencypack.Writer{File: p.folder.Path(emergencyPackFile)}).State()
+	if err != nil {
+		return nil
+	}
+	folder, err := filepath.Rel(p.folder.Dir, state.Folder)
+	if info, statErr := os.Stat(state.Folder); err != nil || statErr != nil || !info.IsDir() || !filepath.IsLocal(folder) {
+		return nil
+	}
+	return []string{filepath.Join(folder, emergencypack.HTMLName), filepath.Join(folder, emergencypack.PDFName)}
 }
 
 // Wiped tells the user when and by whom this folder's data was erased. It is empty if it never was, or if a site was set up since.
