@@ -326,7 +326,6 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections api
 			view.Plan = im.planOf(&summary)
 			view.Mapping, view.Columns, view.Table = source.mapping, source.columns, source.view
 			view.Total = view.Done
-			view.State = "planned"
 		})
 		return err
 	})
@@ -378,7 +377,6 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 		summary, err := exchange.Run(ctx, known, im.config.Store, space, im.config.Actor.Person, im.progress(j))
 		im.update(j, func(view *api.Import) {
 			view.Result = im.planOf(&summary)
-			view.State = "done"
 			j.imported = summary.Records
 		})
 		return err
@@ -414,9 +412,14 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 	return nil
 }
 
-// applyOutcome marks the import as cancelled if err is context.Canceled, and as failed for any other error. nil changes nothing.
+// applyOutcome ends a dry run or an import: as planned or done if err is nil, as cancelled if it is context.Canceled, and otherwise as
+// failed. The work itself must not set the state, because clients stop polling at the first final state that they see.
 func applyOutcome(view *api.Import, err error) {
 	switch {
+	case err == nil && view.State == "planning":
+		view.State = "planned"
+	case err == nil && view.State == "running":
+		view.State = "done"
 	case err == nil:
 	case errors.Is(err, context.Canceled):
 		view.State = "cancelled"
