@@ -41,9 +41,12 @@ func (l *Loader) loadDashboard(file string) {
 
 // slaFingerprint returns a checksum of the files that determine the phases and SLA deadlines of tickets.
 func slaFingerprint(tree Tree) string {
+	folders := []string{
+		path.Dir(filesCalendar), path.Dir(filesSLA), path.Dir(filesSLAOptions), folderWorkflows, path.Dir(filesLaterWorkflow),
+	}
 	sum := sha256.New()
 	for _, file := range sortedKeys(tree) {
-		if slices.Contains([]string{"calendars", "sla", "levels", folderWorkflows}, path.Dir(file)) {
+		if slices.Contains(folders, path.Dir(file)) {
 			fmt.Fprintf(sum, "%q %q", file, tree[file])
 		}
 	}
