@@ -83,3 +83,23 @@ func TestAStoreThatClosesEndsARestore(t *testing.T) {
 		t.Error("what was there is gone")
 	}
 }
+
+func TestASnapshotTakenDuringAnImportCanBeRestored(t *testing.T) {
+	for name, commitsBefore := range map[string]int{"first sync": 0, "catch-up": 3} {
+		t.Run(name, func(t *testing.T) {
+			node, device, restored := newStoreOf(t, newSigner("N")), newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
+			if commitsBefore > 0 {
+				commitRecords(t, node, commitsBefore)
+				copyCommits(t, node, device)
+			}
+			commitRecords(t, node, 5)
+			snapshot, in := beginRecordsFirstTransfer(t, node, device)
+			importUntil(t, snapshot, in, func() bool { return false })
+			restoreFrom(t, device, restored)
+			if got := restored.Frontier(lyon); got != device.Frontier(lyon) || got.Commit != uint64(commitsBefore) {
+				t.Errorf("the restored store is at %v, want %v", got, device.Frontier(lyon))
+			}
+			wantNoFindings(t, restored)
+		})
+	}
+}

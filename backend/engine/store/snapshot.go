@@ -78,8 +78,9 @@ func (s *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	)
 }
 
-// writeFamily streams all rows of one key family, except the committed rows of spaces that have an unfinished import.
-func (s *Snapshot) writeFamily(out *frameWriter, family byte) error {
+// partlyImportedSpaces returns the spaces whose first import is unfinished. A space that has commits is not among them, because an import
+// stages its rows and leaves the committed state complete.
+func (s *Snapshot) partlyImportedSpaces() (map[record.Space]bool, error) {
 	importing := map[record.Space]bool{}
 	err := scanKeys(s.reader.txn, []byte{famImport}, func(key []byte) error {
 		if space, _, ok := splitSpace(key); ok {
@@ -88,11 +89,26 @@ func (s *Snapshot) writeFamily(out *frameWriter, family byte) error {
 		return nil
 	})
 	if err != nil {
+		return nil, err
+	}
+	frontiers, err := s.Frontiers()
+	for _, f := range frontiers {
+		if f.Commit > 0 {
+			delete(importing, f.Space)
+		}
+	}
+	return importing, err
+}
+
+// writeFamily streams all rows of one key family, except the committed rows of spaces that are only partly imported.
+func (s *Snapshot) writeFamily(out *frameWriter, family byte) error {
+	importing, err := s.partlyImportedSpaces()
+	if err != nil {
 		return err
 	}
 	return scan(s.reader.txn, []byte{family}, func(key, value []byte) error {
 		if space, _, ok := splitSpace(key); ok && importing[space] && bytes.IndexByte([]byte(spaceFamilies), family) >= 0 {
-			return nil // skip spaces that are only partly imported
+			return nil
 		}
 		out.addRow(Row{bytes.Clone(key), append([]byte{}, value...)})
 		return out.err
