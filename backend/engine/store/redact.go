@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"maps"
@@ -19,11 +20,20 @@ type redactionRow struct {
 	Blobs []record.Hash `cbor:"2,keyasint,omitempty"`
 	// Vacated says that Blobs have only left the space; see record.Redaction.IsVacating. Earlier releases treat them as erased.
 	Vacated bool `cbor:"3,keyasint,omitempty"`
+
+	commit uint64 // of the redaction itself; stored in the key
+}
+
+// redactionID identifies a redaction. last tells apart those that different generations committed under the same number.
+type redactionID struct {
+	space        record.Space
+	commit, last uint64
 }
 
 // redactions is the in-memory summary of all redaction rows.
 type redactions struct {
-	count int // of rows
+	stored  []redactionID // in the spaces that have commits
+	dropped int           // see droppedRedactionsName
 	// the last erased commit; peers that are behind it need a snapshot, because it can no longer be applied
 	last  map[record.Space]uint64
 	blobs map[record.Hash]bool
@@ -38,18 +48,54 @@ const redactedCommitsMax = 2000
 func (s *Store) loadRedactions(txn *readTxn) error {
 	all := redactions{last: map[record.Space]uint64{}, blobs: map[record.Hash]bool{}}
 	err := scan(txn, []byte{famRedacted}, func(key, value []byte) error {
-		space, _, ok := splitSpace(key)
+		space, number, ok := splitSpace(key)
 		var row redactionRow
-		if err := record.Decode(value, &row); err != nil || !ok {
+		if err := record.Decode(value, &row); err != nil || !ok || len(number) != 8 {
 			return err
 		}
+		row.commit = binary.BigEndian.Uint64(number)
 		row.Vacated = row.Vacated || len(row.Blobs) > 0 && isVacatingCommit(txn, key)
 		all.add(space, &row)
 		return nil
 	})
+	// An unfinished first import may still be discarded, so its redactions count only once it has finished.
+	all.stored = slices.DeleteFunc(all.stored, func(id redactionID) bool { return s.frontiers[id.space].Commit == 0 })
+	dropped, droppedErr := get(txn, metaKey(droppedRedactionsName))
+	if len(dropped) == 8 {
+		all.dropped = int(binary.BigEndian.Uint64(dropped))
+	}
 	s.redactions = all
 	s.blobs.setRedacted(all.blobs)
-	return err
+	return cmp.Or(err, droppedErr)
+}
+
+// droppedRedactionsName is the metadata key that holds the number of redactions whose rows are gone, because their space was left or
+// replaced.
+const droppedRedactionsName = "store/redactions-dropped"
+
+// saveDroppedRedactions counts the redactions that the new database fresh lacks as dropped, so that Redactions does not decrease. The
+// caller holds writing.
+func (s *Store) saveDroppedRedactions(fresh *database) error {
+	s.mu.RLock()
+	stored, dropped := s.redactions.stored, s.redactions.dropped
+	s.mu.RUnlock()
+	err := fresh.view("store.saveDroppedRedactions", func(txn *readTxn) error {
+		for _, id := range stored {
+			raw, err := get(txn, numberKey(famRedacted, id.space, id.commit))
+			if err != nil {
+				return err
+			}
+			var row redactionRow
+			if raw == nil || record.Decode(raw, &row) != nil || row.Last != id.last {
+				dropped++
+			}
+		}
+		return nil
+	})
+	if err != nil || dropped == 0 {
+		return err
+	}
+	return fresh.transact([]Row{{metaKey(droppedRedactionsName), binary.BigEndian.AppendUint64(nil, uint64(dropped))}})
 }
 
 // reloadRedactions reloads the redactions after a space was imported and schedules a purge. The caller holds writing.
@@ -63,7 +109,7 @@ func (s *Store) reloadRedactions() error {
 
 // add counts one redaction and records its last erased commit and its erased blobs.
 func (r *redactions) add(space record.Space, row *redactionRow) {
-	r.count++
+	r.stored = append(r.stored, redactionID{space, row.commit, row.Last})
 	r.last[space] = max(r.last[space], row.Last)
 	if row.Vacated {
 		r.vacated = append(r.vacated, row.Blobs...)
@@ -74,11 +120,15 @@ func (r *redactions) add(space record.Space, row *redactionRow) {
 	}
 }
 
-// Redactions returns the number of redactions in the stored spaces, so that caches of records know when to discard their content.
+// count returns the number of redactions received so far; see Store.Redactions.
+func (r *redactions) count() int { return len(r.stored) + r.dropped }
+
+// Redactions returns the number of redactions that this store has received, so that caches of records know when to discard their content.
+// It does not decrease when a space is left or replaced, so an unchanged number means that nothing was erased in between.
 func (s *Store) Redactions() int {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	return s.redactions.count
+	return s.redactions.count()
 }
 
 // PlanRedaction fills r.Commits with the commits that contain the data to erase and, if the log is complete, the chain hashes before
@@ -159,7 +209,7 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 func (a *applier) redact(o *record.Outcome) error {
 	r, space := o.Redacts, a.entry.Space
 	affectedEdits := map[record.EditID]bool{r.Edit: true}
-	row := redactionRow{Blobs: r.Blobs, Vacated: r.IsVacating()}
+	row := redactionRow{Blobs: r.Blobs, Vacated: r.IsVacating(), commit: o.Commit}
 	for i := range r.Commits {
 		row.Last = max(row.Last, r.Commits[i].Number)
 		if err := a.replaceWithStub(&r.Commits[i], r.Record, affectedEdits); err != nil {
@@ -279,9 +329,10 @@ func (s *Store) applyOneByOne(ctx context.Context, entries []record.Entry, at Ra
 // purgedName is the metadata key that holds the number of redactions already purged from the disk.
 const purgedName = "store/purged"
 
-// schedulePurge wakes purgeLoop if there are any redactions.
+// schedulePurge wakes purgeLoop if there are any redactions. It also does so to reset a purged count that an earlier release kept after
+// leaving a space, which would otherwise pass for the purge of a later redaction.
 func (s *Store) schedulePurge() {
-	if s.Redactions() > 0 {
+	if done, _ := s.purgedCount(); done > 0 || s.Redactions() > 0 {
 		signal(s.purgeSignal)
 	}
 }
@@ -338,7 +389,7 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 		return err
 	}
 	s.mu.RLock()
-	count := s.redactions.count
+	count := s.redactions.count()
 	blobs := make([]record.Hash, 0, len(s.redactions.blobs))
 	for blob := range s.redactions.blobs {
 		blobs = append(blobs, blob)

@@ -272,3 +272,59 @@ func TestARedactionInOneRunWithItsTarget(t *testing.T) {
 	}
 	wantNoFindings(t, b)
 }
+
+// erasePassword commits a ticket whose title has the password, and then the erasure of that title, on s and the others.
+func erasePassword(t *testing.T, s *Store, others ...*Store) {
+	t.Helper()
+	id := newID()
+	_, err := s.Append(t.Context(), draftOf(id, true, pastedPassword), record.Draft{
+		Space: lyon, Action: record.ActionRedact,
+		Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: record.Text("A password was pasted.")}},
+	})
+	must(t, err)
+	evaluateAndApply(t, s, others...)
+}
+
+func TestAnErasureIsPurgedAfterAnEarlierOneLeftWithItsSpace(t *testing.T) {
+	cfg := configIn(t.TempDir(), newSigner("A"))
+	s := openStore(t, cfg)
+	erasePassword(t, s)
+	must(t, s.Purge(t.Context()))
+	must(t, s.Leave(t.Context(), lyon))
+	must(t, s.Close())
+
+	s = openStore(t, cfg)
+	erasePassword(t, newStoreOf(t, newSigner("B")), s)
+	if s.Redactions() != 2 {
+		t.Errorf("the store counts %d redactions, want 2", s.Redactions())
+	}
+	waitForPurge(t, s)
+	if found := filesWithPassword(t, s); len(found) > 0 {
+		t.Errorf("the password is still in %v", found)
+	}
+}
+
+func TestARestoreCountsOnlyTheRedactionsThatAreNew(t *testing.T) {
+	s, other := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
+	erasePassword(t, s)
+	commitRecords(t, other, 1)
+	erasePassword(t, other)
+	for range 2 {
+		restoreFrom(t, other, s)
+		if s.Redactions() != 2 {
+			t.Fatalf("the store counts %d redactions, want its own and the restored one", s.Redactions())
+		}
+	}
+}
+
+func TestAPurgedCountWithoutRedactionsIsReset(t *testing.T) {
+	cfg := configIn(t.TempDir(), newSigner("A"))
+	s := openStore(t, cfg)
+	must(t, s.SetMeta(t.Context(), purgedName, []byte{7: 1}))
+	must(t, s.Close())
+	s = openStore(t, cfg)
+	waittest.True(t, "the purged count is reset", func() bool {
+		done, err := s.purgedCount()
+		return err == nil && done == 0
+	})
+}

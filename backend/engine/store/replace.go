@@ -65,6 +65,9 @@ func (s *Store) installDatabase(fresh *database, complete func(fresh *database) 
 		err = complete(fresh)
 	}
 	if err == nil {
+		err = s.saveDroppedRedactions(fresh)
+	}
+	if err == nil {
 		err = s.rebaseOnto(fresh)
 	}
 	if err == nil {

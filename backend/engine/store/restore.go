@@ -241,7 +241,7 @@ func (s *Store) swapDatabase(fresh *database) error {
 	s.startNewIncarnations() // the committed state may contain later edits of this device than this copy wrote
 	signal(s.reissueSignal)
 	signal(s.trimSignal)
-	if s.redactions.count > 0 {
+	if s.redactions.count() > 0 {
 		signal(s.purgeSignal)
 	}
 	return nil
