@@ -49,8 +49,8 @@ type Recurring struct {
 
 // Schedule computes the occurrences of a recurrence on a business calendar.
 type Schedule struct {
-	days     *rrule.RRule // in UTC, standing for dates without a zone
-	seconds  int          // the local time of day
+	rules    []*rrule.RRule // each contributes its days; in UTC, standing for dates without a zone
+	seconds  int            // the local time of day
 	calendar *sla.Calendar
 	shift    Shift
 }
@@ -92,13 +92,27 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 			return Schedule{}, err
 		}
 	}
-	days, err := rrule.NewRRule(options)
-	if err != nil {
-		return Schedule{}, fault.Wrap(
-			err, fault.Invalid, op, i18n.T("automation.scheduleFailed", "The schedule cannot be calculated for these days."),
-		)
+	schedule := Schedule{seconds: r.Seconds, calendar: calendar, shift: r.Closed}
+	for _, part := range splitDays(options) {
+		rule, err := rrule.NewRRule(part)
+		if err != nil {
+			return Schedule{}, fault.Wrap(
+				err, fault.Invalid, op, i18n.T("automation.scheduleFailed", "The schedule cannot be calculated for these days."),
+			)
+		}
+		schedule.rules = append(schedule.rules, rule)
 	}
-	return Schedule{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
+	return schedule, nil
+}
+
+// splitDays puts day numbers and weekdays into separate rules, because a rule that has both yields only the days that match both.
+func splitDays(o rrule.ROption) []rrule.ROption {
+	if len(o.Bymonthday) == 0 || len(o.Byweekday) == 0 {
+		return []rrule.ROption{o}
+	}
+	byNumber, byWeekday := o, o
+	byNumber.Byweekday, byWeekday.Bymonthday = nil, nil
+	return []rrule.ROption{byNumber, byWeekday}
 }
 
 // utcMidnight returns the start of a date in UTC, which is how the recurrence rule represents dates without a zone.
@@ -163,12 +177,21 @@ func invalidDayMessage(every, day string) i18n.Text {
 // maxShiftDays is how far an occurrence on a closed day can move before it is dropped.
 const maxShiftDays = 60
 
+// daysAround returns the scheduled days that can be shifted into the period from first to last. They are unordered and may repeat.
+func (s *Schedule) daysAround(first, last sla.Date) []time.Time {
+	var days []time.Time
+	for _, rule := range s.rules {
+		days = append(days, rule.Between(utcMidnight(first.Add(-maxShiftDays)), utcMidnight(last.Add(maxShiftDays)), true)...)
+	}
+	return days
+}
+
 // Last returns the latest occurrence up to now, or zero if there was none in the last 60 days. Occurrences on closed days are shifted,
 // and several on one day count as one.
 func (s *Schedule) Last(now time.Time) time.Time {
 	today := sla.DateOf(now.In(s.calendar.Zone()))
 	var last time.Time
-	for _, day := range s.days.Between(utcMidnight(today.Add(-maxShiftDays)), utcMidnight(today.Add(maxShiftDays)), true) {
+	for _, day := range s.daysAround(today, today) {
 		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue
@@ -193,7 +216,7 @@ func (s *Schedule) Next(now time.Time, count int) []time.Time {
 func (s *Schedule) Between(from, to time.Time) []time.Time {
 	first, last := sla.DateOf(from.In(s.calendar.Zone())), sla.DateOf(to.In(s.calendar.Zone()))
 	var next []time.Time
-	for _, day := range s.days.Between(utcMidnight(first.Add(-maxShiftDays)), utcMidnight(last.Add(maxShiftDays)), true) {
+	for _, day := range s.daysAround(first, last) {
 		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue

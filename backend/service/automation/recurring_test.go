@@ -1,6 +1,7 @@
 package automation_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -79,5 +80,22 @@ func TestDaysThatDoNotFitThePeriodAreRefused(t *testing.T) {
 		if _, err := automation.NewSchedule(automation.Recurrence{Every: every, Days: []string{day}}, berlin(t)); err == nil {
 			t.Errorf("%s is taken as a day of a %s", day, every)
 		}
+	}
+}
+
+func TestAMonthlyScheduleOccursOnEachOfItsDays(t *testing.T) {
+	days := []string{"15", "last", "last friday"}
+	schedule, err := automation.NewSchedule(automation.Recurrence{Every: "month", Days: days, Closed: automation.ShiftSkip}, berlin(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	now := time.Date(2026, time.June, 27, 12, 0, 0, 0, time.UTC)
+	got := []string{schedule.Last(now).Format("01-02")}
+	for _, at := range schedule.Next(now, 4) {
+		got = append(got, at.Format("01-02"))
+	}
+	// 31 July is both the last day and the last Friday, and 15 August is a Saturday.
+	if want := []string{"06-26", "06-30", "07-15", "07-31", "08-28"}; !slices.Equal(got, want) {
+		t.Errorf("it occurs on %v, want %v", got, want)
 	}
 }
