@@ -23,6 +23,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/format/tabular"
@@ -73,6 +74,11 @@ func (e *environment) listCommand() *cobra.Command {
 // listRecords fetches the matching records of a kind and prints them as a table, CSV or JSON. Notes on the time zone and on omitted
 // records go to standard error.
 func (e *environment) listRecords(ctx context.Context, conn *client, name string, flags listFlags) error {
+	if e.asCSV {
+		if err := checkListExport(ctx, conn); err != nil {
+			return err
+		}
+	}
 	kind, err := findKind(ctx, conn, name)
 	if err != nil {
 		return err
@@ -121,6 +127,22 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 		))
 	}
 	return nil
+}
+
+// checkListExport fails with fault.Forbidden if the site enforces export permissions and the user may not export lists. The operator of a
+// node that belongs to no person needs no permission, and a running Holdfast of an earlier release does not know this one.
+func checkListExport(ctx context.Context, conn *client) error {
+	var me api.Me
+	if err := conn.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
+		return err
+	}
+	if isAllowed, isKnown := me.May[policy.ListExport]; isAllowed || !isKnown || me.Person == nil {
+		return nil
+	}
+	return fault.New(fault.Forbidden, "command.list", i18n.T(
+		"command.listExportForbidden", "Exporting a list as CSV needs the permission {{.permission}}. Ask an administrator for it.",
+		"permission", policy.ListExport,
+	))
 }
 
 // fetchList fetches pages until it has all records or has reached the limit.
