@@ -86,14 +86,22 @@ func rowRestriction(table *query.Table, row *query.Row) record.ID {
 	return row.Space.Team()
 }
 
-// spaceLabel names a space for people. A restricted space is named by its site and team.
+// spaceLabel is SpaceLabel with the team's name as this device knows it.
 func spaceLabel(v *Services, space record.Space) i18n.Text {
+	if team := v.Ref(space.Team()); team != nil {
+		return SpaceLabel(space, team.Title)
+	}
+	return SpaceLabel(space, "")
+}
+
+// SpaceLabel names a space for people. A restricted space is named by its site and by team, which is empty if the name is unknown.
+func SpaceLabel(space record.Space, team string) i18n.Text {
 	if !space.IsRestricted() {
 		return i18n.Verbatim(string(space))
 	}
-	within, team := string(space.Unrestricted()), v.Ref(space.Team())
-	if team == nil || team.Title == "" {
+	within := string(space.Unrestricted())
+	if team == "" {
 		return i18n.T("api.restrictedSpaceUnnamed", "{{.site}}, restricted", "site", within)
 	}
-	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", within, "team", team.Title)
+	return i18n.T("api.restrictedSpace", "{{.site}}, restricted to {{.team}}", "site", within, "team", team)
 }

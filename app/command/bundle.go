@@ -159,7 +159,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 			return err
 		}
 	}
-	return e.print(exportResult{*j.Written, paths}, func(w printer) { printExportResult(w, j.Written, paths) })
+	return e.print(exportResult{*j.Written, paths}, func(w printer) { printExportResult(w, j.Written, paths, newSpaceLabels(ctx, conn)) })
 }
 
 // resolveDevice puts the id of the device that --for names into the request.

@@ -88,7 +88,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	if j, err = e.waitForBundleJob(ctx, conn, j.ID); err != nil {
 		return err
 	}
-	if err := e.print(j.Read, func(w printer) { printReadResult(w, j.Read, inspect) }); err != nil {
+	if err := e.print(j.Read, func(w printer) { printReadResult(w, j.Read, inspect, newSpaceLabels(ctx, conn)) }); err != nil {
 		return err
 	}
 	return readError(j.Read, inspect)
@@ -224,7 +224,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
 // printExportResult prints the files that were written, their size and content, and how many devices can read them.
-func printExportResult(w printer, written *api.BundleWriteResult, paths []string) {
+func printExportResult(w printer, written *api.BundleWriteResult, paths []string, labels spaceLabels) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
@@ -237,7 +237,7 @@ func printExportResult(w printer, written *api.BundleWriteResult, paths []string
 		"command.bundleWritten", len(paths), "Wrote {{.path}} ({{.count}} part, {{.size}} MB).",
 		"Wrote {{.path}} ({{.count}} parts, {{.size}} MB).", "path", where, "size", w.megabytes(size),
 	))
-	printSpaces(w, written.Spaces, written.Files)
+	printSpaces(w, written.Spaces, written.Files, labels)
 	if written.FilesAbsent > 0 {
 		w.println(i18n.N(
 			"command.attachmentsAbsent", written.FilesAbsent, "{{.count}} attachment is not on this device and was not included.",
@@ -251,7 +251,7 @@ func printExportResult(w printer, written *api.BundleWriteResult, paths []string
 }
 
 // printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
-func printSpaces(w printer, spaces []api.BundleSpace, files int) {
+func printSpaces(w printer, spaces []api.BundleSpace, files int, labels spaceLabels) {
 	for _, s := range spaces {
 		var committed i18n.Text
 		switch {
@@ -264,7 +264,7 @@ func printSpaces(w printer, spaces []api.BundleSpace, files int) {
 			)
 		}
 		printSpaceLine(
-			w, s.Space, pendingEditCount(s.Tentative), committed,
+			w, w.text(labels(s.Space)), pendingEditCount(s.Tentative), committed,
 			i18n.T("command.bundleGeneration", "generation {{.generation}}", "generation", s.Generation),
 		)
 		if s.Incomplete {
@@ -280,7 +280,7 @@ func printSpaces(w printer, spaces []api.BundleSpace, files int) {
 
 // printSpaceLine prints the name of a space and a list of facts about it.
 func printSpaceLine(w printer, space string, facts ...i18n.Text) {
-	fmt.Fprintf(w, "  %-12s %s\n", space, w.text(i18n.Join(", ", facts...)))
+	fmt.Fprintf(w, "  %-11s  %s\n", space, w.text(i18n.Join(", ", facts...)))
 }
 
 // describeOrigin says who made a bundle, as far as that is known, and when.
@@ -298,7 +298,7 @@ func describeOrigin(info *api.BundleInfo) i18n.Text {
 }
 
 // printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
-func printReadResult(w printer, read *api.BundleReadResult, inspect bool) {
+func printReadResult(w printer, read *api.BundleReadResult, inspect bool, labels spaceLabels) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected.", "file", file.Name)) // readError gives the reason
@@ -311,19 +311,19 @@ func printReadResult(w printer, read *api.BundleReadResult, inspect bool) {
 			"origin", describeOrigin(info),
 		))
 		if inspect {
-			printInspection(w, info)
+			printInspection(w, info, labels)
 			continue
 		}
-		printImported(w, info)
+		printImported(w, info, labels)
 	}
 }
 
 // printInspection prints a bundle's content or why it cannot be read, the sections encrypted for others, and the missing parts.
-func printInspection(w printer, info *api.BundleInfo) {
+func printInspection(w printer, info *api.BundleInfo, labels spaceLabels) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
 	} else {
-		printSpaces(w, info.Spaces, info.Files)
+		printSpaces(w, info.Spaces, info.Files, labels)
 	}
 	if info.Closed > 0 {
 		w.printIndented(i18n.N(
@@ -350,7 +350,7 @@ func printMissingParts(w printer, info *api.BundleInfo) {
 }
 
 // printImported prints what a bundle added, parked or skipped in each space, its new attachments and its missing parts.
-func printImported(w printer, info *api.BundleInfo) {
+func printImported(w printer, info *api.BundleInfo, labels spaceLabels) {
 	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedEdits(info) {
 		w.println(i18n.T("command.bundleKnown", "This device already has everything in the bundle. Nothing was changed."))
 	}
@@ -372,7 +372,7 @@ func printImported(w printer, info *api.BundleInfo) {
 		if skipped := t.Skipped + t.CommittedSkipped; skipped > 0 {
 			facts = append(facts, i18n.T("command.bundleSkipped", "{{.number}} skipped", "number", skipped))
 		}
-		printSpaceLine(w, t.Space, facts...)
+		printSpaceLine(w, w.text(labels(t.Space)), facts...)
 		for _, why := range t.Why {
 			printSpaceLine(w, "", why.Sentence)
 		}

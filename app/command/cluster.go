@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -318,7 +319,8 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 	))
 	unlisted := status.Waiting // a space is only listed after its first commit
 	for _, s := range status.Spaces {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%.16s\n", s.Space, s.Generation, s.Commit, s.Pending, s.Digest)
+		name := cmp.Or(w.text(s.Label), s.Space) // a running Holdfast of an earlier release sends no label
+		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%.16s\n", name, s.Generation, s.Commit, s.Pending, s.Digest)
 		unlisted -= s.Pending
 	}
 	if unlisted > 0 {

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 )
 
 // kindLabels names record types in output for people. An unknown type is shown by its key.
@@ -78,4 +79,20 @@ func checkResultLabel(passed bool) i18n.Text {
 		return i18n.T("command.checkPassed", "OK")
 	}
 	return i18n.T("command.checkFailed", "Failed")
+}
+
+// spaceLabels names a space in output for people.
+type spaceLabels func(space string) i18n.Text
+
+// newSpaceLabels returns labels that look up the team of a restricted space. If that fails, the label has no team, because the failure must
+// not hide the command's result.
+func newSpaceLabels(ctx context.Context, conn *client) spaceLabels {
+	return func(name string) i18n.Text {
+		var team api.RecordDetail
+		space := record.Space(name)
+		if space.IsRestricted() && conn.call(ctx, http.MethodGet, "/records/"+space.Team().String(), nil, &team) != nil {
+			return api.SpaceLabel(space, "")
+		}
+		return api.SpaceLabel(space, team.Title)
+	}
 }

@@ -1,9 +1,11 @@
 package command_test
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"holdfast/app/apptest"
 	"holdfast/app/command"
 )
 
@@ -32,4 +34,19 @@ func TestRecordCommandsRestrictByTeamName(t *testing.T) {
 	if strings.Contains(shown, "00001") {
 		t.Errorf("the link was not removed:\n%s", shown)
 	}
+}
+
+func TestOutputForPeopleNamesTheTeamOfARestrictedSpace(t *testing.T) {
+	p := apptest.New(t)
+	team := p.CreateTeam(t, "Security", p)
+	p.CreateIncident(t, apptest.Fields{"restricted_to": team})
+	p.Stop(t)
+	file := filepath.Join(t.TempDir(), "all.bundle")
+	for _, args := range [][]string{
+		{"status"}, {"bundle", "export", "--commits", "all", file}, {"bundle", "inspect", file}, {"bundle", "import", file},
+	} {
+		output := expectOutput(t, command.ExitDone, "restricted to Security", append(args, "--data", p.DataFolder())...)
+		apptest.AssertOmits(t, output, "team/")
+	}
+	expectOutput(t, command.ExitDone, `"team/`, "status", "--json", "--data", p.DataFolder())
 }
