@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // Scenario 32: two offline devices put the same ticket on hold and resume it, across the end of summer time. Whichever syncs first, all
@@ -77,5 +78,29 @@ func TestSLAPausedOnTwoOfflineDevicesBreachesAtOneInstant(t *testing.T) {
 				t.Errorf("noted are %v", got)
 			}
 		})
+	}
+}
+
+func TestAStatusChangeStopsTheSLABeforeItIsCommitted(t *testing.T) {
+	leader := apptest.New(t, apptest.Joinable(), apptest.FrozenAt(apptest.OfficeStart), apptest.WithSite(apptest.Office))
+	laptop := leader.AddDesktop(t, "Ben")
+	service := leader.CreateLiveService(t, "Network")
+	resolved, held, cancelled := leader.ReportIncident(t), leader.ReportIncident(t), leader.ReportIncident(t)
+	leader.WaitCommitted(t)
+	laptop.CatchUpWith(t, leader)
+	laptop.GoOffline(t)
+	leader.Clock.Advance(time.Minute)
+	laptop.Resolve(t, resolved.String(), service)
+	laptop.Mutate(t, held, apptest.StatusMutation("new", "on_hold", record.Pair{Field: trait.FieldHoldReason, Value: record.Text("Parts")}))
+	laptop.Mutate(
+		t, cancelled, apptest.StatusMutation("new", "cancelled", record.Pair{Field: trait.FieldCancelReason, Value: record.Text("Test")}),
+	)
+	for id, want := range map[record.ID]string{resolved: "met", held: "paused", cancelled: "cancelled"} {
+		if got := resolutionClock(t, laptop, id); got.State != want {
+			t.Errorf("the SLA is %s, and should be %s", got.State, want)
+		}
+		if due := ticketservice.NextDue(laptop.Desk(), laptop.Record(t, id.String())); due != 0 {
+			t.Errorf("lists show an SLA that is %s as due at %v", want, due.Time())
+		}
 	}
 }

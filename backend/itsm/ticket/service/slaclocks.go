@@ -64,16 +64,27 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 		}
 		before = phase
 	}
-	if state.Fields[trait.FieldStatus].Pending && d.PhaseOf(state) == string(workflow.Open) { // the leader has not logged the phase yet
-		resumed := state.Origin(trait.FieldStatus)
-		for _, what := range phaseChangeEvents(before, workflow.Open) {
-			events = append(events, sla.Event{At: resumed.When().Time(), Tie: resumed.Edit.String(), Type: what})
-		}
-	}
+	events = append(events, tentativePhaseEvents(d, state, before)...)
 	if isCancelled(d, state) {
 		markCancelled(events)
 	}
 	return append(events, replyEvents(state)...)
+}
+
+// tentativePhaseEvents returns the SLA events of a status change that is not committed yet. Only the leader logs phases, so logged is still
+// the phase before it. The status with which a ticket is created is never logged.
+func tentativePhaseEvents(d *desk.Desk, state *record.State, logged workflow.Phase) (events []sla.Event) {
+	if !state.Fields[trait.FieldStatus].Pending {
+		return nil
+	}
+	origin, phase := state.Origin(trait.FieldStatus), workflow.Phase(d.PhaseOf(state))
+	if phase == "" || origin.Edit == state.Created.Edit {
+		return nil
+	}
+	for _, what := range phaseChangeEvents(logged, phase) {
+		events = append(events, sla.Event{At: origin.When().Time(), Tie: origin.Edit.String(), Type: what})
+	}
+	return events
 }
 
 // isCancelled reports whether a record's current status counts as a cancellation.
