@@ -16,13 +16,14 @@ import (
 
 // Macro is a predefined set of edits that a user applies with one key press.
 type Macro struct {
-	Key     string      `json:"key"`
-	Label   string      `json:"label"`
-	Digit   int         `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
-	Kinds   []string    `json:"kinds"`
-	Effects []i18n.Text `json:"says" doc:"a description of each edit"`
-	Reply   string      `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
-	Note    string      `json:"note,omitempty" doc:"the internal note"`
+	Key      string      `json:"key"`
+	Label    string      `json:"label"`
+	Digit    int         `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
+	Kinds    []string    `json:"kinds"`
+	Effects  []i18n.Text `json:"says" doc:"a description of each edit"`
+	Reply    string      `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
+	Note     string      `json:"note,omitempty" doc:"the internal note"`
+	Category string      `json:"category,omitempty" doc:"the category that it sets, which may restrict a ticket"`
 }
 
 // Macros lists the macros for some kinds.
@@ -50,6 +51,7 @@ func (s *Server) listMacros(ctx context.Context, in *macrosInput) (*Body[Macros]
 		all.Macros = append(all.Macros, Macro{
 			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds,
 			Effects: describeAction(v, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
+			Category: macro.Do.Fields["category"],
 		})
 	}
 	return Respond(all, nil)

@@ -83,3 +83,10 @@ func TestMacroSkipsOtherKindsWithAReason(t *testing.T) {
 		t.Errorf("its priority is %v: %v", state.Shown(trait.FieldPriority), err)
 	}
 }
+
+// The interface needs the category to warn that it restricts the ticket.
+func TestAMacroIsListedWithTheCategoryThatItSets(t *testing.T) {
+	p := apptest.New(t)
+	p.PublishFile(t, "macros/security.yaml", "label: Security incident\nkinds: [incident]\nthen:\n  fields: {category: security}\n")
+	apptest.AssertContains(t, p.Body(t, "/macros?kind=incident"), `"category":"security"`)
+}
