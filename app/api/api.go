@@ -108,6 +108,7 @@ func (s *Server) register(router huma.API) {
 	syncRoutes{s}.registerBundles(router)
 	deviceRoutes{s}.registerDevice(router)
 	deviceRoutes{s}.registerDrafts(router)
+	deviceRoutes{s}.registerTeamRemovals(router)
 	deviceRoutes{s}.registerLocalSignIn(router)
 	syncRoutes{s}.registerDevicePeople(router)
 }

@@ -53,16 +53,18 @@ type Drafts struct {
 	people    map[uuid.UUID]*Drafts
 }
 
-// The reserved keys under which the recently opened records, the unconfirmed secrets and the preferences are stored. No draft may use them.
+// The reserved keys under which the recently opened records, the unconfirmed secrets, the preferences and the notices of erased team
+// records are stored. No draft may use them.
 const (
 	recentRecordsKey      = ""
 	unconfirmedSecretsKey = "\x00unwritten"
 	preferencesKey        = "\x00preferences"
+	teamRemovalsKey       = "\x00team-removals"
 )
 
 // isReservedKey reports whether a key holds something that is stored like a draft but is none.
 func isReservedKey(key string) bool {
-	return key == recentRecordsKey || key == unconfirmedSecretsKey || key == preferencesKey
+	return key == recentRecordsKey || key == unconfirmedSecretsKey || key == preferencesKey || key == teamRemovalsKey
 }
 
 // New returns the drafts of a folder, without reading it yet.

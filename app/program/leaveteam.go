@@ -11,6 +11,7 @@ import (
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -21,7 +22,11 @@ func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space
 		return err
 	}
 	s.store.Retire(spaces...)
-	if edits := s.store.EditsToHandOver(spaces...); len(edits) > 0 {
+	edits := s.store.EditsToHandOver(spaces...)
+	if err := s.noteTeamRemovals(spaces, edits); err != nil { // the erasure must not depend on its notice
+		p.config.Log.Warn("the notice about erased restricted records could not be saved", "error", err)
+	}
+	if len(edits) > 0 {
 		if err := s.desk.Restrictions().HandOver(ctx, edits); err != nil {
 			return err
 		}
@@ -44,6 +49,46 @@ func (p *Program) leaveTeams(ctx context.Context, s *site, spaces []record.Space
 		))
 	}
 	reopened.services.EmergencyPack.Refresh(ctx)
+	return nil
+}
+
+// noteTeamRemovals leaves a notice for each of this device's people about each team whose spaces it is about to erase. edits are those that
+// it hands over. There is none if everybody is still a member, because a deactivation or a change of site is evident by itself.
+func (s *site) noteTeamRemovals(spaces []record.Space, edits []*record.Edit) error {
+	device, err := s.store.Committed(identity.DeviceRecord(s.program.folder.Device.ID()))
+	if err != nil || device == nil {
+		return err
+	}
+	people := identity.PeopleOf(device)
+	for _, space := range spaces {
+		team, err := s.store.Committed(space.Team())
+		if err != nil {
+			return err
+		}
+		outsiders := slices.DeleteFunc(slices.Clone(people), func(id record.ID) bool {
+			person, err := s.store.Committed(id)
+			return err != nil || person == nil || team == nil || identity.BelongsTo(person, team)
+		})
+		if len(outsiders) == 0 {
+			continue
+		}
+		for _, person := range people {
+			removal := drafts.TeamRemoval{Team: team.ID, Reason: drafts.SharedWithOutsider}
+			if len(people) == 1 {
+				removal.Reason = drafts.LeftTeam
+			} else if slices.Contains(outsiders, person) {
+				removal.Reason = drafts.NotAMember
+			}
+			removal.HandedOver = slices.ContainsFunc(edits, func(e *record.Edit) bool { return e.Space == space && e.Author == person })
+			personal := s.program.drafts
+			if person != s.actor().Person {
+				personal = personal.For(person)
+			}
+			if err := personal.AddTeamRemoval(removal, s.program.config.Wall()); err != nil {
+				return err
+			}
+		}
+	}
 	return nil
 }
 

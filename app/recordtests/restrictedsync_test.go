@@ -69,6 +69,15 @@ func (o *restrictedOffice) awaitErased(t *testing.T, a *apptest.App) {
 	foldertest.AwaitErased(t, a.DataFolder(), foldertest.Marker)
 }
 
+// awaitRemovalNotice waits until Ben is told that the team's records were erased.
+func (o *restrictedOffice) awaitRemovalNotice(t *testing.T, details string) {
+	t.Helper()
+	waittest.For(t, "the notice about the erasure", func() (string, bool) {
+		_, body := o.ben.Fetch(t, "/team-removals")
+		return string(body), strings.Contains(string(body), `"HR"`) && strings.Contains(string(body), details)
+	})
+}
+
 func TestARestrictedSpaceReachesOnlyTheDevicesOfMembers(t *testing.T) {
 	o := newRestrictedOffice(t)
 	o.cem.CatchUpWith(t, o.ana)
@@ -98,6 +107,10 @@ func TestLeavingATeamErasesItsRecordsAndKeepsUnsyncedWork(t *testing.T) {
 	})
 	o.awaitFilesOnNode(t, 2)
 	o.awaitErased(t, o.ben)
+	o.awaitRemovalNotice(t, `"reason":"left","handedOver":true`)
+	apptest.AssertOmits(t, o.ben.Body(t, "/drafts"), o.team)
+	apptest.Post[struct{}](t, o.ben, "/team-removals/dismiss", apptest.Fields{"team": o.team})
+	apptest.AssertOmits(t, o.ben.Body(t, "/team-removals"), o.team)
 
 	o.setMember(t, "add", o.ben)
 	o.ben.WaitForField(t, o.ticket, "title", foldertest.Marker)
@@ -125,6 +138,15 @@ func TestADeviceThatLosesItsEntitlementErasesRestrictedRecords(t *testing.T) {
 		"an outsider shares the computer": func(t *testing.T, o *restrictedOffice) {
 			o.ana.CommitMutations(t, identity.DeviceRecord(o.ben.Services().Device), record.Mutation{
 				Op: record.OpAdd, Field: identity.FieldPeople, Value: record.Ref(o.cem.Actor().Person),
+			})
+			waittest.For(t, "a notice for each user of the computer", func() ([]drafts.TeamRemoval, bool) {
+				member, _ := o.ben.Drafts().TeamRemovals()
+				outsider, _ := o.ben.Drafts().For(o.cem.Actor().Person).TeamRemovals()
+				team := o.space.Team()
+				got := slices.Concat(member, outsider)
+				return got, slices.Equal(
+					got, []drafts.TeamRemoval{{Team: team, Reason: drafts.SharedWithOutsider}, {Team: team, Reason: drafts.NotAMember}},
+				)
 			})
 		},
 	} {

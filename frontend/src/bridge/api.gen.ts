@@ -4445,6 +4445,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/team-removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the teams whose restricted records were erased from this device */
+        get: operations["team-removals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/team-removals/dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Dismiss the notice about a team's erased records */
+        post: operations["dismiss-team-removal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/teams": {
         parameters: {
             query?: never;
@@ -5117,6 +5151,7 @@ export interface components {
             /** @description the first records; filter the list to get the rest */
             records: components["schemas"]["Row"][];
         };
+        "BodyStruct {}Body": Record<string, never>;
         BookInputBody: {
             /**
              * Format: int64
@@ -6236,6 +6271,10 @@ export interface components {
              */
             neededBytes: number;
             sentence: string;
+        };
+        DismissTeamRemovalInputBody: {
+            /** @description the team's id */
+            team: string;
         };
         DoctorReport: {
             checks: components["schemas"]["Check"][];
@@ -7463,6 +7502,8 @@ export interface components {
             switch?: boolean;
         };
         Macro: {
+            /** @description the category that it sets, which may restrict a ticket */
+            category?: string;
             /**
              * Format: int64
              * @description the shortcut key while the macro list is open
@@ -9835,6 +9876,19 @@ export interface components {
             members: components["schemas"]["Ref"][];
             team: components["schemas"]["Ref"];
         };
+        TeamRemoval: {
+            /** @description you had unsynced edits, which were handed over to the team */
+            handedOver: boolean;
+            /**
+             * @description you left the team; or, on a shared computer, you or others are not in it
+             * @enum {string}
+             */
+            reason: "left" | "outsider" | "shared";
+            team: components["schemas"]["Ref"];
+        };
+        TeamRemovals: {
+            removals: components["schemas"]["TeamRemoval"][];
+        };
         TermsView: {
             /** @description the chain of renewals, oldest first, including this contract */
             chain: components["schemas"]["RecordSummary"][];
@@ -10221,6 +10275,7 @@ export type BillingInput = components['schemas']['BillingInput'];
 export type BillingVersion = components['schemas']['BillingVersion'];
 export type Board = components['schemas']['Board'];
 export type BoardColumn = components['schemas']['BoardColumn'];
+export type BodyStruct {}Body = components['schemas']['BodyStruct {}Body'];
 export type BookInputBody = components['schemas']['BookInputBody'];
 export type BookValueLine = components['schemas']['BookValueLine'];
 export type BookValueReport = components['schemas']['BookValueReport'];
@@ -10326,6 +10381,7 @@ export type DirectStep = components['schemas']['DirectStep'];
 export type DirectoryRun = components['schemas']['DirectoryRun'];
 export type DiscardEditsInputBody = components['schemas']['DiscardEditsInputBody'];
 export type DiskStatus = components['schemas']['DiskStatus'];
+export type DismissTeamRemovalInputBody = components['schemas']['DismissTeamRemovalInputBody'];
 export type DoctorReport = components['schemas']['DoctorReport'];
 export type Draft = components['schemas']['Draft'];
 export type DraftInputBody = components['schemas']['DraftInputBody'];
@@ -10645,6 +10701,8 @@ export type TaskList = components['schemas']['TaskList'];
 export type TaskView = components['schemas']['TaskView'];
 export type TeamLoad = components['schemas']['TeamLoad'];
 export type TeamReaders = components['schemas']['TeamReaders'];
+export type TeamRemoval = components['schemas']['TeamRemoval'];
+export type TeamRemovals = components['schemas']['TeamRemovals'];
 export type TermsView = components['schemas']['TermsView'];
 export type TestMessageRequest = components['schemas']['TestMessageRequest'];
 export type TestMessageResult = components['schemas']['TestMessageResult'];
@@ -20032,6 +20090,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["None"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "team-removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamRemovals"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "dismiss-team-removal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DismissTeamRemovalInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BodyStruct {}Body"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -1,0 +1,74 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/engine/record"
+)
+
+// TeamRemoval is the notice that a team's restricted records were erased from this computer.
+type TeamRemoval struct {
+	Team       Ref    `json:"team"`
+	Reason     string `json:"reason" enum:"left,outsider,shared" doc:"you left the team; or, on a shared computer, you or others are not in it"`
+	HandedOver bool   `json:"handedOver" doc:"you had unsynced edits, which were handed over to the team"`
+}
+
+// TeamRemovals lists the notices that the user has not dismissed.
+type TeamRemovals struct {
+	Removals []TeamRemoval `json:"removals"`
+}
+
+type dismissTeamRemovalInput struct {
+	Body struct {
+		Team string `json:"team" doc:"the team's id"`
+	}
+}
+
+// registerTeamRemovals adds the routes that list and dismiss the notices of erased restricted records.
+func (s deviceRoutes) registerTeamRemovals(router huma.API) {
+	Handle(
+		router, http.MethodGet, "/team-removals", "team-removals", "List the teams whose restricted records were erased from this device",
+		s.listTeamRemovals,
+	)
+	Handle(
+		router, http.MethodPost, "/team-removals/dismiss", "dismiss-team-removal", "Dismiss the notice about a team's erased records",
+		s.dismissTeamRemoval,
+	)
+}
+
+// listTeamRemovals responds with the user's notices. It leaves out the teams whose records the device holds, as it does until the erasure
+// is complete, and again after rejoining.
+func (s deviceRoutes) listTeamRemovals(ctx context.Context, _ *None) (*Body[TeamRemovals], error) {
+	v, err := s.Services(ctx, "api.teamRemovals")
+	if err != nil {
+		return nil, err
+	}
+	personal, _ := s.personalStore(ctx)
+	stored, err := personal.TeamRemovals()
+	all := TeamRemovals{Removals: []TeamRemoval{}}
+	for _, removal := range stored {
+		isHeld := slices.ContainsFunc(v.Store.Frontiers(), func(f record.Frontier) bool { return f.Space.Team() == removal.Team })
+		if team := v.Ref(removal.Team); team != nil && !isHeld {
+			all.Removals = append(all.Removals, TeamRemoval{Team: *team, Reason: removal.Reason, HandedOver: removal.HandedOver})
+		}
+	}
+	return Respond(all, err)
+}
+
+// dismissTeamRemoval deletes the user's notice about a team.
+func (s deviceRoutes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*Body[struct{}], error) {
+	v, err := s.Services(ctx, "api.dismissTeamRemoval")
+	if err != nil {
+		return nil, err
+	}
+	team, err := ParseID(in.Body.Team)
+	if err != nil {
+		return nil, err
+	}
+	personal, _ := s.personalStore(ctx)
+	return Respond(struct{}{}, personal.DismissTeamRemoval(team, v.Now()))
+}
