@@ -87,7 +87,8 @@ func (c *Condition) matches(facts Facts) bool {
 // RiskModel defines how the risk of a change is assessed.
 type RiskModel struct {
 	Questions  []Question
-	Conditions []Condition // only the first match applies
+	Conditions []Condition         // only the first match applies
+	Fields     []record.Definition // those that conditions can test; see ConditionFields
 }
 
 // Assessment is a risk level together with how it was reached.
@@ -149,6 +150,7 @@ func ParseAnswers(value record.Value) map[string]int {
 // DefaultRiskModel returns the risk model that applies if none is configured.
 func DefaultRiskModel() RiskModel {
 	return RiskModel{
+		Fields: ConditionFields(Kinds()),
 		Questions: []Question{
 			{
 				"criticality", "How critical are the affected services?", 4,
@@ -186,26 +188,41 @@ func DefaultRiskModel() RiskModel {
 	}
 }
 
-// factServiceClass is the name by which conditions refer to the continuity class of any affected service.
-const factServiceClass = "service_class"
+// FactServiceClass is the name by which conditions refer to the continuity class of any affected service.
+const FactServiceClass = "service_class"
 
-// FactsOf collects what risk conditions can test: a change's type, procedure, outage flag and lead time, and the continuity classes of its
+// ConditionFields returns the fields of a change that risk conditions can test: its choices and flags. The risk is left out because it is
+// the result, and the status because a risk that changes with it would cancel the approval.
+func ConditionFields(kinds record.Catalogue) []record.Definition {
+	kind, _ := kinds.Kind(Change)
+	return slices.DeleteFunc(slices.Clone(kind.Fields), func(field record.Definition) bool {
+		return field.Type != record.TypeChoice && field.Type != record.TypeFlag || field.Rule == record.RuleState || field.Name == FieldRisk
+	})
+}
+
+// FactsOf collects what risk conditions can test: a change's values in m.Fields, its lead time, and the continuity classes of its
 // services. value returns a field of the change, elements the members of one of its sets, and fieldOf a field of another record. created is
 // when the change was created; if it is zero, the lead time is unknown.
-func FactsOf(
+func (m *RiskModel) FactsOf(
 	value func(field string) record.Value, elements func(field string) []record.Value,
 	fieldOf func(id record.ID, field string) record.Value, created time.Time,
 ) Facts {
 	facts := Facts{Values: map[string][]string{}, LeadHours: -1}
-	for _, field := range []string{FieldType, FieldProcedure} {
-		facts.Values[field] = []string{value(field).AsText()}
-	}
-	if outage := value(FieldOutage); len(outage) > 0 {
-		facts.Values[FieldOutage] = []string{map[bool]string{true: "yes", false: "no"}[outage.AsFlag()]}
+	for i := range m.Fields {
+		switch field, name := &m.Fields[i], m.Fields[i].Name; {
+		case field.Rule == record.RuleSet:
+			for _, element := range elements(name) {
+				facts.Values[name] = append(facts.Values[name], element.AsText())
+			}
+		case field.Type == record.TypeChoice:
+			facts.Values[name] = []string{value(name).AsText()}
+		case len(value(name)) > 0:
+			facts.Values[name] = []string{map[bool]string{true: "yes", false: "no"}[value(name).AsFlag()]}
+		}
 	}
 	for _, service := range elements(FieldServices) {
 		if class := fieldOf(service.AsRef(), catalog.FieldContinuityClass).AsText(); class != "" {
-			facts.Values[factServiceClass] = append(facts.Values[factServiceClass], class)
+			facts.Values[FactServiceClass] = append(facts.Values[FactServiceClass], class)
 		}
 	}
 	if start := value(trait.FieldStart); len(start) > 0 && !created.IsZero() {

@@ -4,9 +4,13 @@ package changeconfig
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/change"
 )
 
@@ -141,5 +145,59 @@ func loadRules(l *config.Loader) *change.Rules {
 	if content.Conditions != nil {
 		rules.RiskModel.Conditions = content.Conditions
 	}
+	rules.RiskModel.Fields = change.ConditionFields(l.Configuration().Kinds())
+	kind, _ := l.Configuration().Kinds().Kind(change.Change)
+	known := conditionValues(l.Configuration(), rules.RiskModel.Fields)
+	for i := range content.Conditions {
+		condition := &content.Conditions[i]
+		condition.If = resolveCondition(d, fmt.Sprintf("conditions[%d].if", i), condition.If, kind, known)
+	}
 	return rules
+}
+
+// conditionValues returns the values that each name in a risk condition can have. A name without values accepts any.
+func conditionValues(c *config.Configuration, fields []record.Definition) map[string][]string {
+	keysOf := func(kind, field string) (keys []string) {
+		for _, choice := range c.Choices(kind, field) {
+			keys = append(keys, choice.Key)
+		}
+		return keys
+	}
+	values := map[string][]string{change.FactServiceClass: keysOf(catalog.Service, catalog.FieldContinuityClass)}
+	for _, field := range fields {
+		if field.Type == record.TypeFlag {
+			values[field.Name] = []string{"yes", "no"}
+		} else {
+			values[field.Name] = keysOf(change.Change, field.Name)
+		}
+	}
+	return values
+}
+
+// resolveCondition returns a condition's values by field name, given that a custom field is written as its key. It reports the fields and
+// values that can never match as notices, because a published configuration that has them must still load.
+func resolveCondition(
+	d *config.Document, path string, written map[string][]string, kind *record.Kind, known map[string][]string,
+) map[string][]string {
+	resolved := map[string][]string{}
+	for _, key := range slices.Sorted(maps.Keys(written)) {
+		name := key
+		if key != change.FactServiceClass {
+			name = kind.ResolveFieldName(key)
+		}
+		resolved[name] = written[key]
+		allowed, testable := known[name]
+		if !testable {
+			d.AddNoticeAt(d.Locate(path+"."+key), i18n.T(
+				"changeconfig.conditionField", "A risk condition cannot test the field “{{.field}}”, so this condition never applies.",
+				"field", key,
+			), slices.Sorted(maps.Keys(known)))
+		}
+		for i, value := range written[key] {
+			if len(allowed) > 0 && value != "" && !slices.Contains(allowed, value) {
+				d.AddNoticeAt(d.Locate(fmt.Sprintf("%s.%s[%d]", path, key, i)), config.UnknownChoice(value), allowed)
+			}
+		}
+	}
+	return resolved
 }

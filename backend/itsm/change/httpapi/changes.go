@@ -244,7 +244,7 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	model := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
 	answers := change.ParseAnswers(state.Shown(change.FieldRiskAnswers))
 	values := v.Desk.DerivationInputOf(state)
-	facts := change.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
+	facts := model.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
 	found := model.Assess(answers, facts)
 	view := RiskView{
 		Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum,

@@ -23,7 +23,7 @@ func withChangeRules(t *testing.T) *desktest.Harness {
 		said desk.DerivationInput,
 	) map[string]record.Value {
 		rules := change.Rules{RiskModel: scale}
-		return rules.DeriveRisk(said.Value, change.FactsOf(said.Value, said.Elements, said.Lookup, said.Created))
+		return rules.DeriveRisk(said.Value, scale.FactsOf(said.Value, said.Elements, said.Lookup, said.Created))
 	}}
 	h.Rules.Approvals = map[string]*approval.Policy{
 		change.Change: {Groups: []approval.GroupRule{{Label: "Board", People: []string{"Ana"}, Quorum: approval.All}}},

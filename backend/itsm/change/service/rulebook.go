@@ -15,6 +15,7 @@ func ExtendRulebook(c *config.Configuration, rules *desk.Rulebook) {
 		rules.Derived = map[string]func(desk.DerivationInput) map[string]record.Value{}
 	}
 	rules.Derived[change.Change] = func(fields desk.DerivationInput) map[string]record.Value {
-		return changeconfig.Rules(c).DeriveRisk(fields.Value, change.FactsOf(fields.Value, fields.Elements, fields.Lookup, fields.Created))
+		configured := changeconfig.Rules(c)
+		return configured.DeriveRisk(fields.Value, configured.RiskModel.FactsOf(fields.Value, fields.Elements, fields.Lookup, fields.Created))
 	}
 }
