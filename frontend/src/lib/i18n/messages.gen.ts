@@ -3252,6 +3252,7 @@ export interface Messages {
       no: string;
     };
     open: string;
+    notRequired: string;
     inPlace: (values: { name: string }) => string;
     escalated: string;
     onBehalfOf: (values: { name: string }) => string;

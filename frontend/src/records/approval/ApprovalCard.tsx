@@ -24,6 +24,7 @@ const outcomeStyles = {
 export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalView }) {
   const t = useText();
   const isOutage = useIsOutage();
+  const isAwaited = approval.open && approval.outcome === 'waiting';
   const [tone, icon] = outcomeStyles[approval.outcome];
   return (
     <section className={classes.card} aria-label={t.requests.title}>
@@ -34,7 +35,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           icon={icon}
           label={t.requests[approval.provisional === true ? 'provisionalOutcome' : 'outcome'][approval.outcome]}
         />
-        {approval.open && approval.outcome === 'waiting' && approval.until !== undefined && (
+        {isAwaited && approval.until !== undefined && (
           <span className="muted" title={t.requests.untilHint}>
             {t.requests.until} <RelativeTime at={approval.until} />
           </span>
@@ -73,7 +74,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           </div>
           <ul className={classes.people}>
             {group.people.map((voter) => (
-              <VoterRow key={voter.person.id} voter={voter}>
+              <VoterRow key={voter.person.id} voter={voter} isAwaited={isAwaited}>
                 {group.outcome === 'waiting' && approval.reassignable?.includes(voter.person.id) === true && (
                   <Reassign id={id} approver={voter.person} />
                 )}
@@ -93,14 +94,15 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
   );
 }
 
-/** Shows one approver's vote with its time and reason, and the deputy who cast it, if any. */
-function VoterRow({ voter, children }: { voter: Voter; children: ReactNode }) {
+/** Shows one approver's vote with its time and reason, and the deputy who cast it, if any. `isAwaited` says that votes are still needed. */
+function VoterRow({ voter, isAwaited, children }: { voter: Voter; isAwaited: boolean; children: ReactNode }) {
   const t = useText();
+  const withoutVote = isAwaited ? t.requests.open : t.requests.notRequired;
   return (
     <li>
       <span>{voter.person.title}</span>{' '}
       <span className="muted">
-        {voter.vote === undefined ? t.requests.open : t.requests.vote[voter.vote]}
+        {voter.vote === undefined ? withoutVote : t.requests.vote[voter.vote]}
         {voter.by !== undefined && ` ${t.requests.inPlace({ name: voter.by.title })}`}
       </span>{' '}
       {voter.at !== undefined && (

@@ -1,0 +1,18 @@
+import { screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import type { ApprovalView } from '@/bridge/api.gen';
+import { mia, mockApi, renderWithProviders } from '@test/world';
+import { ApprovalCard } from './ApprovalCard';
+
+it.each([
+  { outcome: 'waiting', open: true, text: 'has not responded yet' },
+  { outcome: 'approved', open: true, text: 'is no longer required' },
+  { outcome: 'refused', open: false, text: 'is no longer required' },
+  { outcome: 'waiting', open: false, text: 'is no longer required' },
+] as const)('says that an approver without a vote $text ($outcome, open: $open)', async ({ outcome, open, text }) => {
+  mockApi({});
+  const groups = [{ label: 'CAB', needed: 1, yes: 0, outcome, people: [{ person: mia }] }];
+  const approval: ApprovalView = { round: 'round', outcome, open, may: false, late: 0, groups };
+  await renderWithProviders(<ApprovalCard id="r1" approval={approval} />);
+  expect(await screen.findByRole('listitem')).toHaveTextContent(`Mia Schneider ${text}`);
+});
