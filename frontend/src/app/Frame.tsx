@@ -28,6 +28,7 @@ import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
+import { TeamRemovalNotices } from './TeamRemovalNotices';
 import { Tour } from './Tour';
 import { useDeepLinks } from './useDeepLinks';
 import { TimeZoneLabel } from './TimeZoneLabel';
@@ -72,6 +73,7 @@ export function Frame() {
         <EmergencyBanner />
         <ConnectionBanner />
         <Notices />
+        <TeamRemovalNotices />
         <Tour />
         <div className={classes.screen}>
           <Outlet />

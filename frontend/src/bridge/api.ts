@@ -46,6 +46,7 @@ export const api = {
    */
   saveDraft: (body: BodyOf<'/drafts', 'put'>) => put('/drafts', { body, keepalive: !inWindow() }),
   recentlyOpened: (signal?: Signal) => get('/opened', { signal }),
+  dismissTeamRemoval: (team: string) => post('/team-removals/dismiss', { body: { team } }),
   markOpened: (id: string) => post('/opened', { body: { id } }),
 
   record: (id: string, signal?: Signal) => get('/records/{id}', { path: { id }, signal }),

@@ -3348,6 +3348,10 @@ export interface Messages {
     noMembersYet: (values: { team: string }) => string;
     noReaders: string;
     lastReader: (values: { name: string }) => string;
+    removedLeft: (values: { team: string }) => string;
+    removedOutsider: (values: { team: string }) => string;
+    removedShared: (values: { team: string }) => string;
+    editsHandedOver: string;
     wholeType: (values: { team: string }) => string;
     createdFor: (values: { number: string; team: string }) => string;
     teamNotShown: string;
