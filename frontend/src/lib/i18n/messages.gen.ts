@@ -3345,6 +3345,7 @@ export interface Messages {
     liftedIt: string;
     byCategory: (values: { team: string }) => string;
     confirmCategory: string;
+    confirmMacro: string;
     noMembersYet: (values: { team: string }) => string;
     noReaders: string;
     lastReader: (values: { name: string }) => string;

@@ -12,7 +12,8 @@ import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
 import type { ListLabels } from './listDefinition';
-import { optionsQuery, restrictionField } from '@/records/restriction/restriction';
+import { CategoryWarning } from '@/records/restriction/CategoryWarning';
+import { optionsQuery, restrictionField, useCategoryTeam } from '@/records/restriction/restriction';
 import { RestrictionEffects, RestrictionWarning } from '@/records/restriction/TeamReaders';
 
 interface BulkEditProps {
@@ -71,9 +72,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const isRestriction = name === restrictionField;
   const isUnavailable =
     useQuery({ ...optionsQuery(), enabled: isRestriction }).data?.available === false && isRestriction;
-  const category = name === 'category' ? rawText(value) : '';
-  const categoryTeam = useQuery({ ...optionsQuery({ kind: kind.name, category }), enabled: category !== '' }).data
-    ?.default;
+  const categoryTeam = useCategoryTeam(kind.name, rawText(name === 'category' ? value : filledValues['category']));
   const complete = isStatus || extraFields.every((one) => one.name in filledValues);
   const changes = field === undefined || !complete || isUnavailable ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
@@ -132,12 +131,6 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
       )}
       {isUnavailable && <RestrictionWarning>{t.restriction.unavailable}</RestrictionWarning>}
       {isRestriction && !isUnavailable && <RestrictionEffects team={rawText(value)} />}
-      {category !== '' && categoryTeam !== undefined && (
-        <>
-          <RestrictionWarning>{t.restriction.byCategory({ team: categoryTeam.title })}</RestrictionWarning>
-          <RestrictionEffects team={categoryTeam.id} byDefault />
-        </>
-      )}
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}
@@ -150,6 +143,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
           {...(isStatus ? { description: t.records.bulkOnlyEmpty } : {})}
         />
       ))}
+      <CategoryWarning team={categoryTeam} />
       {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
       <Group gap={8}>
         <Button type="submit" disabled={changes.length === 0 || plan.data?.changed === 0} loading={plan.isFetching}>

@@ -6,6 +6,8 @@ import type { Macro } from '@/bridge/api.gen';
 import type { BulkTarget } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { MacroList } from '@/records/macros/MacroList';
+import { CategoryWarning } from '@/records/restriction/CategoryWarning';
+import { useCategoryTeam } from '@/records/restriction/restriction';
 import { BulkPreview } from './BulkEdit';
 import type { ListLabels } from './listDefinition';
 
@@ -30,6 +32,8 @@ export function BulkMacro({ macros, target, labels, submit }: BulkMacroProps) {
     enabled: chosen !== '',
     gcTime: 0,
   });
+  const selected = macros.find(({ key }) => key === chosen);
+  const categoryTeam = useCategoryTeam(selected?.kinds[0] ?? '', selected?.category ?? '');
   const canApply = plan.data !== undefined && plan.data.changed > 0;
   useEffect(() => {
     if (canApply) applyButton.current?.focus();
@@ -45,6 +49,7 @@ export function BulkMacro({ macros, target, labels, submit }: BulkMacroProps) {
         }}
       />
       {plan.data !== undefined && <BulkPreview plan={plan.data} labels={labels} />}
+      <CategoryWarning team={categoryTeam} />
       <Group gap={8}>
         <Button
           ref={applyButton}

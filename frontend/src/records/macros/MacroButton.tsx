@@ -2,7 +2,7 @@ import { ActionIcon, Tooltip } from '@mantine/core';
 import { IconBolt } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Macro } from '@/bridge/api.gen';
+import type { Macro, RecordView, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { errorMessage } from '@/lib/i18n';
 import { bulkEdit } from '@/state/bulk';
@@ -11,18 +11,24 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { CategoryConfirmation } from '../restriction/CategoryWarning';
+import { optionsQuery, restrictingCategory } from '../restriction/restriction';
 import { MacroList } from './MacroList';
 
-/** A button (shortcut m) that opens a record's macros and runs the chosen one. Hidden for archived records and kinds without macros. */
-export function MacroButton({ record }: { record: { id: string; kind: string; archived: boolean } }) {
+/**
+ * A button (shortcut m) that opens a record's macros and runs the chosen one, after a confirmation if its category restricts the ticket.
+ * Hidden for archived records and kinds without macros.
+ */
+export function MacroButton({ record }: { record: RecordView }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
   const macros = useQuery(queries.macros([record.kind])).data ?? [];
   const [open, setOpen] = useState(false);
   const [busy, setBusy] = useState(false);
+  const [pending, setPending] = useState<{ macro: Macro; team: Ref } | null>(null);
   const offered = macros.length > 0 && !record.archived;
-  const run = async (macro: Macro) => {
+  const apply = async (macro: Macro, restrictedTo?: Ref) => {
     const label = t.term(macro.label);
     setBusy(true);
     try {
@@ -34,12 +40,31 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
           message: t.macros.refused({ macro: label, reason: errorMessage(t, refused.code, refused.sentence) }),
         });
       else if (done.changed === 0) toast({ tone: 'idle', message: t.macros.noEffect({ macro: label }) });
+      // Undo is not offered, because restoring the category would not lift the restriction.
+      else if (restrictedTo !== undefined)
+        toast({ tone: 'good', message: t.restriction.done({ team: restrictedTo.title }) });
       else toastWithUndo(t, t.macros.applied({ macro: label }), undo);
     } catch (error) {
       toastError(error);
     }
     setBusy(false);
     setOpen(false);
+  };
+  const run = async (macro: Macro) => {
+    const category = restrictingCategory(record, macro.category ?? '');
+    setBusy(true);
+    try {
+      const team =
+        category === '' ? undefined : (await client.fetchQuery(optionsQuery({ kind: record.kind, category }))).default;
+      if (team === undefined) await apply(macro);
+      else {
+        setOpen(false);
+        setPending({ macro, team });
+      }
+    } catch (error) {
+      toastError(error);
+    }
+    setBusy(false);
   };
   const show = () => {
     setOpen(true);
@@ -77,6 +102,19 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
         </p>
         <MacroList macros={macros} busy={busy} choose={(macro) => void run(macro)} />
       </Dialog>
+      {pending !== null && (
+        <CategoryConfirmation
+          team={pending.team}
+          action={t.restriction.confirmMacro}
+          confirm={() => {
+            setPending(null);
+            void apply(pending.macro, pending.team);
+          }}
+          close={() => {
+            setPending(null);
+          }}
+        />
+      )}
     </>
   );
 }

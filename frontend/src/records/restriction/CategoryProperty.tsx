@@ -1,4 +1,3 @@
-import { Button, Group } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { FieldView, RecordView, Ref } from '@/bridge/api.gen';
@@ -6,11 +5,9 @@ import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
 import { toast, toastError } from '@/state/toasts';
-import { Dialog } from '@/ui/Dialog';
 import { Property } from '../fields/Property';
+import { CategoryConfirmation } from './CategoryWarning';
 import { optionsQuery } from './restriction';
-import classes from './restriction.module.css';
-import { RestrictionEffects } from './TeamReaders';
 
 interface CategoryPropertyProps {
   record: RecordView;
@@ -50,18 +47,12 @@ export function CategoryProperty({ record, field, edits }: CategoryPropertyProps
     <>
       <Property recordId={record.id} kind={record.kind} field={field} edits={{ ...edits, setField }} />
       {pending !== null && (
-        <Dialog opened onClose={close} title={t.restriction.restrict}>
-          <div className={classes.stack}>
-            <p>{t.restriction.byCategory({ team: pending.team.title })}</p>
-            <RestrictionEffects team={pending.team.id} byDefault />
-            <Group gap={8}>
-              <Button onClick={() => void confirm()}>{t.restriction.confirmCategory}</Button>
-              <Button variant="default" onClick={close}>
-                {t.common.cancel}
-              </Button>
-            </Group>
-          </div>
-        </Dialog>
+        <CategoryConfirmation
+          team={pending.team}
+          action={t.restriction.confirmCategory}
+          confirm={() => void confirm()}
+          close={close}
+        />
       )}
     </>
   );

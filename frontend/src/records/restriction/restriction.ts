@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import type { FieldView } from '@/bridge/api.gen';
+import type { FieldView, RecordView, Ref } from '@/bridge/api.gen';
 import { liveQuery } from '@/bridge/liveQuery';
+import { rawText } from '@/state/mutations';
 
 /** The field that names the team to which a record is restricted. It has controls of its own, in forms and on pages. */
 export const restrictionField = 'restricted_to';
@@ -31,4 +32,16 @@ export const readersQuery = (team: string) => liveQuery('/teams/{id}/readers', {
 /** Returns who can read the records of a team; undefined while loading, and if `team` is empty. */
 export function useReaders(team: string) {
   return useQuery({ ...readersQuery(team), enabled: team !== '' }).data;
+}
+
+/** Returns the team to which setting a category restricts a record of a kind; undefined while loading, and if there is none. */
+export function useCategoryTeam(kind: string, category: string): Ref | undefined {
+  const { data } = useQuery({ ...optionsQuery({ kind, category }), enabled: category !== '' });
+  return category === '' ? undefined : data?.default;
+}
+
+/** Returns `category` if setting it could restrict the record, and otherwise ''. Only a new category restricts, and only once. */
+export function restrictingCategory(record: RecordView, category: string): string {
+  const current = rawText(record.fields.find(({ name }) => name === 'category')?.value);
+  return record.restrictedTo !== undefined || category === current ? '' : category;
 }

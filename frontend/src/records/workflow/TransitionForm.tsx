@@ -12,6 +12,8 @@ import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '../fields/FieldInput';
 import { resolveFieldSpec } from '../fields/spec';
 import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
+import { CategoryWarning } from '../restriction/CategoryWarning';
+import { restrictingCategory, useCategoryTeam } from '../restriction/restriction';
 import { LinkedIncidentsNotice } from './LinkedIncidentsNotice';
 
 /** Reports whether a stored draft is an object that can hold a form's values by field name. They are not checked. */
@@ -43,8 +45,8 @@ interface TransitionFormProps {
 }
 
 /**
- * Asks for a transition's required and optional fields, then performs it. It warns about open tasks and explains any effect on linked
- * incidents. The draft survives closing the dialog.
+ * Asks for a transition's required and optional fields, then performs it. It warns about open tasks and a category that restricts the
+ * ticket, and explains any effect on linked incidents. The draft survives closing the dialog.
  */
 export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
   const t = useText();
@@ -61,6 +63,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
     initialValues(record, [...next.required, ...(next.offered ?? [])]),
     isValues,
   );
+  const categoryTeam = useCategoryTeam(record.kind, restrictingCategory(record, rawText(values['category'])));
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   // A second click can arrive before React renders the first, or while the form is closing.
@@ -77,7 +80,10 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
     submitted.current = true;
     setBusy(true);
     const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
-    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }]);
+    // Undo would not lift a restriction.
+    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }], {
+      final: categoryTeam !== undefined,
+    });
     setBusy(false);
     if (!stored) {
       submitted.current = false;
@@ -121,6 +127,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
             {t.ticket.holdReasonHidden} {t.ticket.holdEnds}
           </p>
         )}
+        <CategoryWarning team={categoryTeam} />
         {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
         <Group gap={8}>
           <Button type="submit" loading={busy}>
