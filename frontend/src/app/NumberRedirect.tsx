@@ -5,7 +5,8 @@ import { liveQuery } from '@/bridge/liveQuery';
 import { useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
 import { useRecordPath } from '@/records/kinds';
-import { Empty, Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
+import { Empty } from '@/ui/states';
 
 /** The target of holdfast://NUMBER links. It redirects to the record with that number. */
 export function NumberRedirect({ params }: ScreenProps) {
@@ -14,7 +15,7 @@ export function NumberRedirect({ params }: ScreenProps) {
   const number = params['number'] ?? '';
   const query = useQuery(liveQuery('/numbers/{name}', { path: { name: number } }));
   return (
-    <Loaded query={query} screen>
+    <LoadedRecord query={query}>
       {({ record }) =>
         record === undefined ? (
           <Empty screen icon={IconSearch} title={t.help.notHere({ number })} hint={t.help.notHereHint} />
@@ -22,6 +23,6 @@ export function NumberRedirect({ params }: ScreenProps) {
           <Navigate to={pathOf(record)} replace />
         )
       }
-    </Loaded>
+    </LoadedRecord>
   );
 }

@@ -1,11 +1,10 @@
 import { Button, Kbd, Skeleton } from '@mantine/core';
-import { IconAlertTriangle, IconLock, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
-import { type ReactNode, use, useEffect } from 'react';
+import { IconAlertTriangle, IconPlugConnectedX, type Icon } from '@tabler/icons-react';
+import type { ReactNode } from 'react';
 import { inBrowserSession } from '@/lib/browserSession';
 import { errorMessage } from '@/lib/i18n';
 import { describeError } from '@/state/toasts';
 import { useText } from '@/state/language';
-import { WindowTitleContext } from './page';
 import classes from './states.module.css';
 
 interface EmptyProps {
@@ -75,28 +74,6 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
   );
 }
 
-/** The page of a record that is restricted to a team that the user is not in. `sentence` is the program's, and has the record's number. */
-function RestrictedScreen({ sentence }: { sentence: string }) {
-  const t = useText();
-  const setWindowTitle = use(WindowTitleContext);
-  const title = t.restriction.placeholder;
-  useEffect(() => {
-    setWindowTitle(`${title} · Holdfast`); // it may still show the title of a record that has just been restricted
-  }, [setWindowTitle, title]);
-  const back = () => {
-    history.back();
-  };
-  return (
-    <Empty
-      screen
-      icon={IconLock}
-      title={title}
-      hint={`${sentence} ${t.restriction.teamNotShown}`}
-      action={{ label: t.common.back, run: back }}
-    />
-  );
-}
-
 /** Skeleton lines shown while data loads, which is only noticeable on a slow disk. */
 export function LoadingLines({ count = 6 }: { count?: number }) {
   const t = useText();
@@ -109,7 +86,7 @@ export function LoadingLines({ count = 6 }: { count?: number }) {
   );
 }
 
-interface Loadable<T> {
+export interface Loadable<T> {
   data: T | undefined;
   error: unknown;
   refetch: () => unknown;
@@ -132,8 +109,7 @@ export function Loaded<T>({
   screen?: boolean;
 }) {
   const { code, message } = describeError(query.error);
-  if (code === 'restricted')
-    return screen ? <RestrictedScreen sentence={message} /> : <Empty compact title={message} />;
+  if (code === 'restricted') return <Empty screen={screen} compact={!screen} title={message} />;
   if (query.data !== undefined) return <>{children(query.data)}</>;
   if (query.error !== null && query.error !== undefined)
     return <ErrorState error={query.error} retry={() => void query.refetch()} screen={screen} />;

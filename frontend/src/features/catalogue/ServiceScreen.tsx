@@ -14,7 +14,7 @@ import { useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
-import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
 import { OpenTickets } from './OpenTickets';
 import { RequestFormLinks } from './RequestItems';
 import classes from './catalogue.module.css';
@@ -40,11 +40,7 @@ const properties = [
 /** Loads a catalogue service and shows its page. */
 export function ServiceScreen({ id }: { id: string }) {
   const query = useQuery(queries.service(id));
-  return (
-    <Loaded query={query} screen>
-      {(service) => <ServicePage key={id} service={service} />}
-    </Loaded>
-  );
+  return <LoadedRecord query={query}>{(service) => <ServicePage key={id} service={service} />}</LoadedRecord>;
 }
 
 /**

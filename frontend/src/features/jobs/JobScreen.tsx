@@ -16,7 +16,7 @@ import { Html } from '@/records/Html';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
 import { savePdf } from '@/records/pdf/savePdf';
-import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
 import { isVisitInProgress, nextStep } from '@/records/visits/steps';
 import { useVisitStep } from '@/records/visits/useVisit';
 import { FinishJob } from './FinishJob';
@@ -33,11 +33,7 @@ import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 /** Shows a job for a technician on site: the contact, location and devices, and the times, parts, photos and signatures. */
 export function JobScreen({ id }: { id: string }) {
   const query = useQuery(queries.visits(id));
-  return (
-    <Loaded query={query} screen>
-      {(visits) => <JobPage key={id} visits={visits} />}
-    </Loaded>
-  );
+  return <LoadedRecord query={query}>{(visits) => <JobPage key={id} visits={visits} />}</LoadedRecord>;
 }
 
 /**

@@ -14,7 +14,7 @@ import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
 import { StateButtons } from '@/records/workflow/StateButtons';
-import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
 import { Feedback } from './Feedback';
 import { ReviewDue } from './ReviewDue';
 import { nextReviewDate } from './reviews';
@@ -22,11 +22,7 @@ import { nextReviewDate } from './reviews';
 /** Loads a knowledge article and shows its page. */
 export function ArticleScreen({ id }: { id: string }) {
   const query = useQuery(queries.article(id));
-  return (
-    <Loaded query={query} screen>
-      {(article) => <ArticlePage key={id} article={article} />}
-    </Loaded>
-  );
+  return <LoadedRecord query={query}>{(article) => <ArticlePage key={id} article={article} />}</LoadedRecord>;
 }
 
 const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'in_portal', 'helpful', 'not_helpful'];

@@ -20,7 +20,7 @@ import { Page } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { FewReadersNotice } from '@/records/restriction/FewReadersNotice';
-import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { PersonAccess } from './PersonAccess';
@@ -43,11 +43,7 @@ const systemFields = ['email_bounced', 'directory_id', 'sign_in_id', 'holds_rest
 /** Loads a person, team or site and shows its page. */
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   const query = useQuery(queries.basicRecord(id));
-  return (
-    <Loaded query={query} screen>
-      {(record) => <PersonPage key={id} kind={kind} record={record} />}
-    </Loaded>
-  );
+  return <LoadedRecord query={query}>{(record) => <PersonPage key={id} kind={kind} record={record} />}</LoadedRecord>;
 }
 
 /**

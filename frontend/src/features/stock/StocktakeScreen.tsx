@@ -12,7 +12,8 @@ import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
-import { Empty, Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
+import { Empty } from '@/ui/states';
 import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { Camera } from './Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
@@ -26,11 +27,7 @@ import { fixMutations, type Discrepancy, listDiscrepancies, retireAsLost, type O
 /** Loads a stock-take and shows the page on which the user scans a location's asset labels and resolves differences from the records. */
 export function StocktakeScreen({ id }: { id: string }) {
   const query = useQuery(queries.stocktake(id));
-  return (
-    <Loaded query={query} screen>
-      {(take) => <StocktakePage key={id} id={id} stocktake={take} />}
-    </Loaded>
-  );
+  return <LoadedRecord query={query}>{(take) => <StocktakePage key={id} id={id} stocktake={take} />}</LoadedRecord>;
 }
 
 const groups: readonly (Outcome | 'unknown')[] = ['elsewhere', 'retired', 'unknown', 'missing'];

@@ -33,7 +33,7 @@ import { PdfMenu } from '@/records/pdf/PdfMenu';
 import { RestrictButton } from '@/records/restriction/RestrictButton';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { Tasks } from '@/records/page/Tasks';
-import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '@/records/LoadedRecord';
 import { OnSite } from '@/records/visits/OnSite';
 import { Composer, type ComposerKind, type NewEntry } from '@/records/conversation/Composer';
 import { Conversation } from '@/records/conversation/Conversation';
@@ -69,9 +69,9 @@ export type TicketFocus = 'title' | 'status' | 'assign' | '';
 export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) {
   const query = useQuery(queries.ticket(id));
   return (
-    <Loaded query={query} screen>
+    <LoadedRecord query={query}>
       {(ticket) => <TicketPage key={id} ticket={hideConflictsIfTransferred(ticket)} focus={focus} />}
-    </Loaded>
+    </LoadedRecord>
   );
 }
 

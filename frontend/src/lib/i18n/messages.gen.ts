@@ -3325,6 +3325,7 @@ export interface Messages {
     lift: string;
     restrictedTo: (values: { team: string }) => string;
     placeholder: string;
+    unsentHint: string;
     hint: string;
     byDefault: string;
     members: (values: { names: string }) => string;

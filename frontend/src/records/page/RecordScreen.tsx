@@ -25,6 +25,7 @@ import { type ResolvedKind, useKind } from '../kinds';
 import { RecordLink } from '../links';
 import { RecordPage } from './RecordPage';
 import { Loaded } from '@/ui/states';
+import { LoadedRecord } from '../LoadedRecord';
 import { groupFields } from './groupFields';
 import classes from './record.module.css';
 import { OnSite } from '../visits/OnSite';
@@ -39,13 +40,13 @@ export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
   return (
     <Loaded query={kinds} screen>
       {() => (
-        <Loaded query={query} screen>
+        <LoadedRecord query={query}>
           {(record) =>
             kind.detail === undefined ? null : (
               <LoadedRecordScreen key={id} record={record} kind={kind} detail={kind.detail} />
             )
           }
-        </Loaded>
+        </LoadedRecord>
       )}
     </Loaded>
   );

@@ -1,0 +1,43 @@
+import { Button, CopyButton, Group, Stack, Textarea } from '@mantine/core';
+import { useState } from 'react';
+import { dropDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import type { UnsentText } from '@/state/unsentTexts';
+
+/** Shows drafts whose form the user can no longer open, so that they can be copied or discarded. */
+export function UnsentTexts({ texts }: { texts: readonly UnsentText[] }) {
+  const t = useText();
+  const [discarded, setDiscarded] = useState<readonly string[]>([]);
+  const shown = texts.filter(({ key }) => !discarded.includes(key));
+  if (shown.length === 0) return null;
+  const labels: Record<string, string> = { reply: t.ticket.reply, note: t.ticket.note };
+  return (
+    <Stack gap="md" maw={640} mx="auto" px="md" pb="xl">
+      <p className="muted">{t.restriction.unsentHint}</p>
+      {shown.map(({ key, purpose, text }) => (
+        <Stack key={key} gap="xs">
+          <Textarea label={labels[purpose] ?? t.signIn.unsaved.title} value={text} readOnly rows={5} />
+          <Group gap="xs">
+            <CopyButton value={text}>
+              {({ copied, copy }) => (
+                <Button variant="default" onClick={copy}>
+                  {copied ? t.common.copied : t.common.copy}
+                </Button>
+              )}
+            </CopyButton>
+            <Button
+              variant="subtle"
+              color="gray"
+              onClick={() => {
+                dropDraft(key);
+                setDiscarded([...discarded, key]);
+              }}
+            >
+              {t.common.discardDraft}
+            </Button>
+          </Group>
+        </Stack>
+      ))}
+    </Stack>
+  );
+}

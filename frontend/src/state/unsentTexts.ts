@@ -1,0 +1,30 @@
+import { placeholderIn } from '@/bridge/http';
+import { draftsOf } from './drafts';
+
+/** The text of a draft, for copying. */
+export interface UnsentText {
+  key: string;
+  /** what the draft is for, such as `reply`, `note` or the name of a field */
+  purpose: string;
+  text: string;
+}
+
+/** The parts of a draft that the user did not type. `before` is a field's earlier value. */
+const untyped = new Set(['id', 'item', 'before', 'seen', 'along', 'mentions', 'files', 'names']);
+const recordId = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+
+/** Returns the texts in a draft's value, whose shape depends on its form. */
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return value.trim() === '' || recordId.test(value) ? [] : [value];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, part]) => (untyped.has(name) ? [] : textsIn(part)));
+}
+
+/** Returns the user's drafts of the restricted record that an error is about, newest first. */
+export function unsentTextsFor(error: unknown): UnsentText[] {
+  const id = placeholderIn(error)?.id;
+  if (id === undefined) return [];
+  return draftsOf(`${id}/`)
+    .map(({ key, value }) => ({ key, purpose: key.slice(id.length + 1), text: textsIn(value).join('\n\n') }))
+    .filter(({ text }) => text !== '');
+}
