@@ -13,7 +13,8 @@ function NewTicket({ search, setSearch }: ScreenProps) {
       service={firstParam(search['service'])}
       requester={firstParam(search['caller'])}
       onKind={(next) => {
-        setSearch(next === 'request' ? { kind: next } : {});
+        const { kind: _kind, ...prefilled } = search;
+        setSearch(next === 'request' ? { ...prefilled, kind: next } : prefilled);
       }}
     />
   );

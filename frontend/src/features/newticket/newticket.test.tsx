@@ -2,6 +2,7 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { meta, errorResponse, mockApi, makeRecord, renderWithProviders } from '@test/world';
+import { newTicket } from './feature';
 import { NewTicketScreen } from './NewTicketScreen';
 
 const form = {
@@ -34,6 +35,19 @@ afterEach(() => {
 });
 
 describe('a new ticket', () => {
+  it.each([
+    ['Request', {}, { kind: 'request' }],
+    ['Incident', { kind: 'request' }, {}],
+  ])('keeps the prefilled values when switching to %s', async (label, from, to) => {
+    mockApi(responses());
+    const prefilled = { caller: 'p1', service: 's1', title: 'VPN' };
+    const setSearch = vi.fn();
+    const Screen = newTicket.screens?.[0]?.show ?? (() => null);
+    await renderWithProviders(<Screen params={{}} search={{ ...prefilled, ...from }} setSearch={setSearch} />);
+    await userEvent.click(await screen.findByRole('radio', { name: label }));
+    expect(setSearch).toHaveBeenCalledWith({ ...prefilled, ...to });
+  });
+
   it('focuses the title and reports missing required fields', async () => {
     const requests = mockApi(responses());
     await renderWithProviders(newTicketScreen());
