@@ -15,6 +15,9 @@ const attachmentPollMs = 1000;
 /** How many tentative edits are loaded at first. */
 const tentativeEditsLimit = 100;
 
+/** The most rows that the API returns in one page. */
+const pageRowsMax = 200;
+
 /** Returns the default parameters of list requests: ignore a saved view's obsolete filters, and interpret days in the site's time zone. */
 const listDefaults = () => ({ loose: true, zone: siteZone() });
 
@@ -55,6 +58,22 @@ export const queries = {
           signal,
         );
         return { ...page, rows: records, facets: counts };
+      },
+    }),
+  /** All the records that match, fetched page by page. It is meant for kinds with few records, such as teams and saved views. */
+  allRecords: (kinds: readonly string[], query: RecordFilter) =>
+    queryOptions({
+      queryKey: keys.recordsOf(kinds, 'all', query),
+      queryFn: async ({ signal }) => {
+        const rows: RecordPage['rows'][number][] = [];
+        for (;;) {
+          const { records, total } = await api.records(
+            { ...listDefaults(), ...query, kind: kinds, limit: pageRowsMax, offset: rows.length },
+            signal,
+          );
+          rows.push(...records);
+          if (records.length < pageRowsMax || rows.length >= total) return rows;
+        }
       },
     }),
   board: (kinds: readonly string[], query: Omit<QueryOf<'/board'>, 'kind'>) =>

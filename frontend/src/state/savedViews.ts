@@ -27,7 +27,6 @@ export interface SavedView {
 }
 
 const kindName = 'view';
-const viewsMax = 200;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
@@ -79,7 +78,7 @@ export function viewFields(view: Omit<SavedView, 'id' | 'teamName'>): Values {
 /** The user's own views and those shared with their teams or the site; undefined while loading. */
 export function useSavedViews(): readonly SavedView[] | undefined {
   const me = useMyself();
-  const rows = useQuery(queries.recordPage([kindName], { view: 'all', sort: 'title' }, 0, viewsMax)).data?.rows;
+  const rows = useQuery(queries.allRecords([kindName], { view: 'all', sort: 'title' })).data;
   const teams = useTeamsOf(me, rows?.some((row) => row.values['for'] === 'team') === true);
   return rows
     ?.filter((row) => row.values['for'] !== 'person' || row.createdBy?.id === me?.id)
@@ -92,9 +91,9 @@ function useTeamsOf(person: Ref | null, enabled: boolean): readonly string[] {
   const id = person?.id ?? '';
   const own = useQuery({ ...queries.basicRecord(id), enabled: enabled && id !== '' }).data?.fields;
   const teams = useQuery({
-    ...queries.recordPage(['team'], { view: 'all', fields: ['members'] }, 0, viewsMax),
+    ...queries.allRecords(['team'], { view: 'all', sort: 'title', fields: ['members'] }),
     enabled,
-  }).data?.rows;
+  }).data;
   const memberOf = (teams ?? []).filter(
     ({ values }) => Array.isArray(values['members']) && values['members'].includes(id),
   );

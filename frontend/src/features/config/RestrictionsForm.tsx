@@ -9,8 +9,6 @@ import { type Mapping, type UpdateValue, getMappings, getString } from './formVa
 import { RemoveButton } from './PresetFields';
 import classes from './sla.module.css';
 
-const maxTeams = 200;
-
 interface RestrictionsFormProps {
   value: Mapping;
   change: UpdateValue;
@@ -53,7 +51,7 @@ interface DefaultsProps extends RestrictionsFormProps {
 function Defaults({ list, subject, options, value, change }: DefaultsProps) {
   const texts = useText().defaultRestrictions;
   const { title, hint, add } = texts[list];
-  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
+  const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
   const names = teams.map((team) => team.title);
   const [added, setAdded] = useState<readonly string[]>([]);
   const saved = new Map(getMappings(value, list).map((entry) => [getString(entry, subject), getString(entry, 'team')]));

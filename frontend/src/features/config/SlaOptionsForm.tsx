@@ -22,7 +22,6 @@ import classes from './sla.module.css';
 import { useCalendarOptions } from './useCalendarOptions';
 
 const timers = ['first_response', 'next_update', 'resolution', 'approval', 'agreement'] as const;
-const maxTeams = 200;
 
 interface SlaOptionsFormProps {
   value: Mapping;
@@ -117,7 +116,7 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
 function Agreements({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const priorities = choicesOf(useMeta(), 'incident', 'priority');
-  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
+  const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
   const calendars = useCalendarOptions();
   const agreements = getMappings(value, 'agreements');
   const availableTeams = teams

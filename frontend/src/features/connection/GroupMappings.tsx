@@ -12,8 +12,6 @@ import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
 
-const maxTeams = 200;
-
 /** Reports whether a stored draft is a list of mappings, or null for none. */
 const isMappings = (value: unknown): value is readonly GroupMapping[] | null =>
   value === null ||
@@ -101,7 +99,7 @@ interface MappingLineProps {
 function MappingLine({ line, disabled, onChange }: MappingLineProps) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');
-  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
+  const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
   return (
     <Group gap="sm" mt="xs" align="flex-end" wrap="nowrap">
       <TextInput
