@@ -34,11 +34,21 @@ export function draftsOf(prefix: string): { key: string; at: number; value: unkn
     .sort((a, b) => b.at - a.at);
 }
 
+/**
+ * Returns what remains to be sent of an input's `current` text once `sent` has been saved: the text that was typed behind it meanwhile, or
+ * all of it if the sent text itself was edited or replaced.
+ */
+export function unsentText(current: string, sent: string): string {
+  return current.startsWith(sent) ? current.slice(sent.length).trimStart() : current;
+}
+
 interface DraftText {
   text: string;
   set: (text: string) => void;
   /** Deletes the draft, after it was submitted or discarded. */
   drop: () => void;
+  /** Removes the text that was submitted, and keeps what was typed while it was being saved. */
+  dropSent: (sent: string) => void;
   /** Whether the text was restored from an earlier visit. */
   restored: boolean;
 }
@@ -46,7 +56,13 @@ interface DraftText {
 /** Text that is kept as a draft. The key names the record and the field. */
 export function useDraftText(key: string, initial: string): DraftText {
   const [state, set, drop, restored] = useDraft<string>(key, initial, (v): v is string => typeof v === 'string');
-  return { text: state, set, drop, restored };
+  const dropSent = (sent: string) => {
+    const current = readDraft(key);
+    const rest = typeof current === 'string' ? unsentText(current, sent) : '';
+    if (rest === '') drop();
+    else set(rest);
+  };
+  return { text: state, set, drop, dropSent, restored };
 }
 
 /**
@@ -63,7 +79,7 @@ export function useDraft<T>(
   const empty = JSON.stringify(initial);
   const set = useCallback(
     (value: T) => {
-      setState((before) => ({ ...before, value }));
+      setState((before) => (before.key === key ? { ...before, value } : before));
       if (JSON.stringify(value) === empty) dropDraft(key);
       else writeDraft(key, value);
     },

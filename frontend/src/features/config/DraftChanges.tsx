@@ -79,10 +79,10 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
   const hasProblems = state.problems.length > 0;
   const refresh = () => void client.invalidateQueries({ queryKey: keys.configAll });
   const publish = useMutation({
-    mutationFn: () => api.publish(message.text.trim()),
-    onSuccess: (result) => {
+    mutationFn: (text: string) => api.publish(text.trim()),
+    onSuccess: (result, sent) => {
       setOutcome(result);
-      if (['published', 'merged', 'waiting'].includes(result.state)) message.drop();
+      if (['published', 'merged', 'waiting'].includes(result.state)) message.dropSent(sent);
     },
     onError: toastError,
     onSettled: refresh,
@@ -91,7 +91,7 @@ function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 's
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
-    if (!blank && !publish.isPending) publish.mutate();
+    if (!blank && !publish.isPending) publish.mutate(message.text);
   };
   return (
     <form onSubmit={submit} noValidate className={classes.publish}>

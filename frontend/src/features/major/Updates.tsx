@@ -25,18 +25,16 @@ export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number
   const heading = useDraftText(`${id}/update-heading`, '');
   const [audiences, setAudiences] = useState(['callers', 'public']);
   const publish = useMutation({
-    mutationFn: () =>
+    mutationFn: (sent: { text: string; others: string; heading: string }) =>
       continuityApi.publishUpdate(id, {
-        text: text.text,
-        others: others.text,
-        heading: heading.text,
+        ...sent,
         callers: audiences.includes('callers'),
         public: audiences.includes('public'),
       }),
-    onSuccess: () => {
-      text.set('');
-      others.set('');
-      heading.set('');
+    onSuccess: (_, sent) => {
+      text.dropSent(sent.text);
+      others.dropSent(sent.others);
+      heading.dropSent(sent.heading);
     },
   });
   return (
@@ -44,7 +42,7 @@ export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          publish.mutate();
+          publish.mutate({ text: text.text, others: others.text, heading: heading.text });
         }}
       >
         <Stack gap="xs">

@@ -67,14 +67,14 @@ function MinuteInput({ meeting, change }: { meeting: string; change: AgendaItem[
   const t = useText();
   const draft = useDraftText(`${meeting}/minute-${change.id}`, '');
   const adding = useMutation({
-    mutationFn: () => api.addMinute(meeting, { change: change.id, text: draft.text.trim() }),
-    onSuccess: () => {
-      draft.set('');
+    mutationFn: (text: string) => api.addMinute(meeting, { change: change.id, text: text.trim() }),
+    onSuccess: (_, sent) => {
+      draft.dropSent(sent);
     },
     onError: toastError,
   });
   const add = () => {
-    if (draft.text.trim() !== '' && !adding.isPending) adding.mutate();
+    if (draft.text.trim() !== '' && !adding.isPending) adding.mutate(draft.text);
   };
   return (
     <form

@@ -46,8 +46,8 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const [performer, setPerformer] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const recordProgress = useMutation({
     mutationFn: (tick: StepUpdateRequest) => continuityApi.recordStep(event, tick),
-    onSuccess: (view) => {
-      note.set('');
+    onSuccess: (view, sent) => {
+      note.dropSent(sent.text ?? '');
       setBackdatedTo(null);
       client.setQueryData(continuityQueries.event(event).queryKey, view);
     },

@@ -15,7 +15,7 @@ import { Presence } from './Presence';
 import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
 import { ComposerFiles } from './ComposerFiles';
-import { type Draft, emptyDraft, isDraft, withParagraph } from './composerDraft';
+import { type Draft, emptyDraft, isDraft, unsentDraft, withParagraph } from './composerDraft';
 import { useDraftFiles } from './useDraftFiles';
 
 export type ComposerKind = 'reply' | 'note';
@@ -63,7 +63,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
   const t = useText();
   const draftKey = `${id}/${kind}`;
   const client = useQueryClient();
-  const [draft, setDraft, dropDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
+  const [draft, setDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
   const [additions, setAdditions] = useState(0);
   const box = useCaretAtEnd();
@@ -84,7 +84,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
       );
       updateCachedRecord(client, updated);
       pushIrreversible(kind, updated);
-      dropDraft();
+      setDraft(unsentDraft(draftKey, draft));
     } catch (error) {
       toastError(error);
     }

@@ -1,6 +1,6 @@
 import type { MutationRequest } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { readDraft, writeDraft } from '@/state/drafts';
+import { readDraft, unsentText, writeDraft } from '@/state/drafts';
 import type { Mention } from './mentions';
 import type { DraftFile } from './useDraftFiles';
 
@@ -27,6 +27,21 @@ export const emptyDraft: Draft = { item: '', text: '' };
 /** Returns the draft with `text` as a new paragraph at its end. */
 export function withParagraph(draft: Draft, text: string): Draft {
   return { ...draft, item: draft.item || newId(), text: `${draft.text.trimEnd()}\n\n${text}`.trimStart() };
+}
+
+/**
+ * Returns what was added to the draft under `key` while `sent` was being saved. It gets a new ID, because the program would take an entry
+ * with the old one for a retry and ignore it.
+ */
+export function unsentDraft(key: string, sent: Draft): Draft {
+  const current = readDraft(key);
+  if (!isDraft(current)) return emptyDraft;
+  const text = unsentText(current.text, sent.text);
+  const files = (current.files ?? []).filter(({ item }) => sent.files?.some((file) => file.item === item) !== true);
+  if (text === '' && files.length === 0) return emptyDraft;
+  const { along, ...kept } = current;
+  const hasNewEdits = along !== undefined && JSON.stringify(along) !== JSON.stringify(sent.along);
+  return { ...kept, item: newId(), text, files, ...(hasNewEdits ? { along } : {}) };
 }
 
 /** Adds a paragraph to a record's unsent reply or note, keeping what was typed. A composer shows it once it is mounted again. */

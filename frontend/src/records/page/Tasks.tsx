@@ -9,7 +9,7 @@ import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
 import { formatDateOrTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
-import { useDraft } from '@/state/drafts';
+import { readDraft, unsentText, useDraft } from '@/state/drafts';
 import { saveEdit, useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -246,7 +246,8 @@ function NewTask({ record }: { record: RecordView }) {
   const t = useText();
   const client = useQueryClient();
   const box = useRef<HTMLInputElement>(null);
-  const [line, setLine] = useDraft(`${record.id}/task`, emptyTaskDraft, isTaskDraft);
+  const draftKey = `${record.id}/task`;
+  const [line, setLine] = useDraft(draftKey, emptyTaskDraft, isTaskDraft);
   const busy = useRef(false);
   useShortcuts([
     {
@@ -262,7 +263,9 @@ function NewTask({ record }: { record: RecordView }) {
     try {
       const site = record.site === undefined || record.site === '' ? {} : { site: record.site };
       await api.create(task, { id: line.id, ...site, fields: { title: line.title.trim(), task_for: record.id } });
-      setLine(emptyTaskDraft);
+      const current = readDraft(draftKey);
+      const title = isTaskDraft(current) ? unsentText(current.title, line.title) : '';
+      setLine(title === '' ? emptyTaskDraft : { id: newId(), title });
       // Not awaited, because Enter for the next task would be ignored until the list has loaded.
       void client.invalidateQueries({ queryKey: keys.listOf(task) });
     } catch (error) {
