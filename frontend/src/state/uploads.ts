@@ -3,8 +3,10 @@ import { api } from '@/bridge/api';
 import { ApiError } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { toBase64 } from '@/lib/base64';
+import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
 import { createStore } from '@/lib/store';
+import { describeError, toast } from './toasts';
 
 /** The largest chunk that the native window can send in one request. */
 const chunkBytes = 256 * 1024;
@@ -70,6 +72,38 @@ export function retryUpload(client: QueryClient, item: string): Promise<boolean>
   if (upload === undefined) return Promise.resolve(false);
   updateUpload(item, { error: null });
   return uploadAndAttach(client, { ...upload, error: null });
+}
+
+/** Returns the failed upload of a file, or undefined if the file was attached or its upload was cancelled. */
+export function failedUploadOf(file: File): PendingUpload | undefined {
+  return uploads.get().find((upload) => upload.file === file && upload.error !== null);
+}
+
+/**
+ * Reports a file's failed upload in a toast with a button that retries it, for screens that do not list uploads. `describe` replaces the
+ * default message, and `onAttached` is called when a retry succeeds.
+ */
+export function toastFailedUpload(
+  client: QueryClient,
+  t: Catalogue,
+  file: File,
+  options: { describe?: (reason: string) => string; onAttached?: () => void } = {},
+): void {
+  const upload = failedUploadOf(file);
+  if (upload === undefined) return;
+  const { code, message } = describeError(upload.error);
+  const reason = errorMessage(t, code, message);
+  const retry = async () => {
+    // The upload may have been retried from the record's list of attachments in the meantime.
+    if (failedUploadOf(file) === undefined) return;
+    if (await retryUpload(client, upload.item)) options.onAttached?.();
+    else toastFailedUpload(client, t, file, options);
+  };
+  toast({
+    tone: 'bad',
+    message: options.describe?.(reason) ?? t.attachments.failed({ name: upload.name, reason }),
+    action: { label: t.attachments.retry, run: () => void retry() },
+  });
 }
 
 /** Stops an upload that is not attached yet, removes it from the list, and asks the program to delete what it has received. */

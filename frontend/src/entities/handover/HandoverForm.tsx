@@ -6,7 +6,7 @@ import { newId } from '@/lib/ids';
 import { dayToStoredDate } from '@/lib/dateOnly';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { attachFile } from '@/state/uploads';
+import { attachFile, toastFailedUpload } from '@/state/uploads';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { RefInput } from '@/records/fields/RefInput';
 import { type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
@@ -49,16 +49,26 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
         ...(location.trim() === '' ? {} : { location: location.trim() }),
       });
       const signature = await pad.current?.picture();
-      if (signature !== undefined) {
-        const file = new File([signature], `${t.stock.signedAs({ name: signer.title })}.png`, { type: 'image/png' });
-        await attachFile(client, id, file, file.name, { signer: signer.title, signed: receipt.title });
-      }
+      const name = `${t.stock.signedAs({ name: signer.title })}.png`;
+      const file = signature && new File([signature], name, { type: 'image/png' });
+      const isComplete =
+        file === undefined ||
+        (await attachFile(client, id, file, name, { signer: signer.title, signed: receipt.title }));
       await client.invalidateQueries();
-      toast({
-        tone: 'good',
-        message: (out ? t.stock.checkedOut : t.stock.checkedIn)({ receipt: receipt.title }),
-        action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
-      });
+      const confirm = () => {
+        toast({
+          tone: 'good',
+          message: (out ? t.stock.checkedOut : t.stock.checkedIn)({ receipt: receipt.title }),
+          action: { label: t.stock.receiptPdf, run: () => void saveReceipt(receipt) },
+        });
+      };
+      // The handover is recorded either way, so the form closes and only the upload is retried.
+      if (isComplete) confirm();
+      else
+        toastFailedUpload(client, t, file, {
+          describe: (reason) => t.stock.signatureNotSaved({ receipt: receipt.title, reason }),
+          onAttached: confirm,
+        });
       close();
     } catch (error) {
       toastError(error);

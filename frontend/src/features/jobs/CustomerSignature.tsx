@@ -10,7 +10,7 @@ import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { attachFile, cancelUpload, uploads } from '@/state/uploads';
+import { attachFile, cancelUpload, failedUploadOf } from '@/state/uploads';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { renderTypedSignature, type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
@@ -57,7 +57,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
       close();
       return;
     }
-    const failed = uploads.get().find((upload) => upload.record === id && upload.signature !== undefined);
+    const failed = failedUploadOf(file);
     if (failed !== undefined) {
       toastError(failed.error);
       cancelUpload(failed.item);

@@ -5,8 +5,7 @@ import { useRef } from 'react';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
-import { attachFile, uploads } from '@/state/uploads';
+import { attachFile, toastFailedUpload } from '@/state/uploads';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
@@ -23,9 +22,8 @@ export function Photos({ id }: { id: string }) {
     (attachment) => attachment.picture && attachment.signer === undefined,
   );
   const attachPhotos = async (files: readonly File[]) => {
-    const attached = await Promise.all(files.map((file) => attachFile(client, id, file, file.name)));
-    const failed = uploads.get().find((upload) => upload.record === id && upload.error !== null);
-    if (attached.includes(false) && failed !== undefined) toastError(failed.error);
+    await Promise.all(files.map((file) => attachFile(client, id, file, file.name)));
+    for (const file of files) toastFailedUpload(client, t, file);
   };
   return (
     <Section title={t.visits.photos} hint={photos.length === 0 ? undefined : photos.length}>

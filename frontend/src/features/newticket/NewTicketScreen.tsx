@@ -21,7 +21,7 @@ import { isFieldApplicable } from '@/records/fields/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '@/records/fields/spec';
 import { pushIrreversible } from '@/state/undo';
-import { attachFile } from '@/state/uploads';
+import { attachFile, toastFailedUpload } from '@/state/uploads';
 import type { NamedFile } from '@/records/attachments/useDroppedFiles';
 import { PendingFiles } from '@/records/attachments/PendingFiles';
 import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
@@ -269,7 +269,10 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       pushIrreversible('create', record);
       if ((draft.behind ?? '') !== '')
         await api.link(record.id, { as: 'caused_by', to: draft.behind ?? '' }).catch(toastError);
-      for (const { file, name } of files) void attachFile(client, record.id, file, name);
+      for (const { file, name } of files)
+        void attachFile(client, record.id, file, name).then((attached) => {
+          if (!attached) toastFailedUpload(client, t, file);
+        });
       setFiles([]);
       dropDraft();
       void client.invalidateQueries({ queryKey: keys.tickets });

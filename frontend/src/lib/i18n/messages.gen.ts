@@ -133,6 +133,7 @@ export interface Messages {
     waitingForAnyDevice: string;
     elsewhere: string;
     attached: (values: { count: number }) => string;
+    failed: (values: { name: string; reason: string }) => string;
     noFolder: string;
     by: (values: { person: string }) => string;
     policy: string;
@@ -3882,6 +3883,7 @@ export interface Messages {
     clear: string;
     checkedOut: (values: { receipt: string }) => string;
     checkedIn: (values: { receipt: string }) => string;
+    signatureNotSaved: (values: { reason: string; receipt: string }) => string;
     receiptPdf: string;
     receipts: string;
     assignedDevices: string;

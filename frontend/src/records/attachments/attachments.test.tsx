@@ -23,21 +23,6 @@ const makeAttachment = (part: Partial<Attachment> = {}): Attachment => ({
 });
 const path = '/records/r1/attachments';
 
-// jsdom has no Blob.arrayBuffer.
-if (!('arrayBuffer' in Blob.prototype)) {
-  Object.defineProperty(Blob.prototype, 'arrayBuffer', {
-    value(this: Blob) {
-      return new Promise<ArrayBuffer>((resolve) => {
-        const reader = new FileReader();
-        reader.onload = () => {
-          resolve(reader.result as ArrayBuffer);
-        };
-        reader.readAsArrayBuffer(this);
-      });
-    },
-  });
-}
-
 afterEach(() => {
   vi.unstubAllGlobals();
   uploads.set([]);
