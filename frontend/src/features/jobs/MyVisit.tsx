@@ -1,7 +1,7 @@
-import { ActionIcon, Autocomplete, Button } from '@mantine/core';
+import { ActionIcon, Autocomplete, Button, Group, Stack, TextInput } from '@mantine/core';
 import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import type { FieldView, RecordDetail, SupplyView, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatNumber, parseNumber } from '@/lib/numbers';
@@ -13,6 +13,7 @@ import { LongText } from '@/records/fields/LongText';
 import { ParsedInput } from '@/ui/inputs/ParsedInput';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
+import { addTextPart, bookingOf, onePiece, quantityDecimals } from './parts';
 
 /** Edits the work notes and the parts used on the current user's visit. */
 export function MyVisit({ visit }: { visit: VisitView | null }) {
@@ -67,10 +68,6 @@ interface PartsProps {
   save: ReturnType<typeof useRecordEdits>['save'];
 }
 
-/** Quantities of parts are counted in thousandths, since cable and the like come by the metre. */
-const quantityDecimals = 3;
-const onePiece = 10 ** quantityDecimals;
-
 /** Parses a quantity into thousandths. Returns null unless it is above zero and below one billion. */
 function parseQuantity(typed: string, language: string): number | null {
   const quantity = parseNumber(typed, language, quantityDecimals);
@@ -90,10 +87,14 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
   const [amount, setAmount] = useState<number | null>(onePiece);
   const language = useLanguage();
   const [name, setName] = useState('');
+  const [returning, setReturning] = useState<string | null>(null);
+  const isAdding = useRef(false);
+  const booked = supplies.filter(({ id }) => bookedSupplyIds.includes(id));
   const add = (event: FormEvent) => {
     event.preventDefault();
     const part = name.trim();
-    if (part === '' || amount === null) return;
+    if (part === '' || amount === null || isAdding.current) return;
+    isAdding.current = true;
     const count = amount / onePiece;
     const supply =
       supplies.find((candidate) => supplyLabel(candidate) === part) ??
@@ -101,22 +102,21 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
     const added =
       supply !== undefined && Number.isInteger(count)
         ? book(supply, -count)
-        : save('edit', [{ op: 'add', field: field.name, value: `${String(count)} × ${part}` }]);
+        : save('edit', addTextPart(field, part, amount, booked));
     void added.then((saved) => {
+      isAdding.current = false;
       if (!saved) return;
-      setAmount(onePiece);
-      setName('');
+      setAmount((current) => (current === amount ? onePiece : current));
+      setName((current) => (current === name ? '' : current));
     });
   };
   const parts = asList(field.value);
   const remove = (part: string) => {
-    const [count = '', ...name] = part.split(' × ');
-    const supply = supplies.find(
-      (candidate) => bookedSupplyIds.includes(candidate.id) && candidate.title === name.join(' × '),
-    );
-    return supply !== undefined && Number.isInteger(Number(count))
-      ? book(supply, Number(count))
-      : save('edit', [{ op: 'remove', field: field.name, value: part, seen: field.seen }]);
+    const { count, sources } = bookingOf(part, booked);
+    const [source] = sources;
+    if (source === undefined) void save('edit', [{ op: 'remove', field: field.name, value: part, seen: field.seen }]);
+    else if (sources.length === 1) void book(source, count);
+    else setReturning(part);
   };
   return (
     <Section title={t.visits.parts}>
@@ -125,12 +125,28 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
           {parts.map((part) => (
             <li key={part} className={classes.line}>
               <span className={classes.who}>{part}</span>
-              <ActionIcon size={44} aria-label={t.visits.removePart({ part })} onClick={() => void remove(part)}>
+              <ActionIcon
+                size={44}
+                aria-label={t.visits.removePart({ part })}
+                onClick={() => {
+                  remove(part);
+                }}
+              >
                 <IconX size={18} stroke={1.5} />
               </ActionIcon>
             </li>
           ))}
         </ul>
+      )}
+      {returning !== null && parts.includes(returning) && (
+        <ReturnForm
+          key={returning}
+          {...bookingOf(returning, booked)}
+          book={book}
+          close={() => {
+            setReturning(null);
+          }}
+        />
       )}
       <form className={classes.part} onSubmit={add}>
         <ParsedInput
@@ -160,5 +176,58 @@ function Parts({ visit, field, bookedSupplyIds, save }: PartsProps) {
         </Button>
       </form>
     </Section>
+  );
+}
+
+interface ReturnFormProps {
+  count: number;
+  sources: readonly SupplyView[];
+  book: (supply: SupplyView, amount: number) => Promise<boolean>;
+  close: () => void;
+}
+
+/** Asks how many pieces of a part go back to each store, because a visit records only the part's total quantity. */
+function ReturnForm({ count, sources, book, close }: ReturnFormProps) {
+  const t = useText();
+  const [typed, setTyped] = useState<Record<string, string>>({});
+  const returns = sources.map((supply) => ({ supply, amount: Number(typed[supply.id] ?? '') }));
+  const total = returns.reduce((sum, { amount }) => sum + amount, 0);
+  const isValid = total > 0 && total <= count && returns.every(({ amount }) => Number.isInteger(amount) && amount >= 0);
+  const submit = async () => {
+    if (!isValid) return;
+    close();
+    for (const { supply, amount } of returns) if (amount > 0 && !(await book(supply, amount))) return;
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit();
+      }}
+    >
+      <Stack gap="xs" mb="md">
+        <span className="muted">{t.visits.returnHint({ count: String(count) })}</span>
+        {sources.map((supply) => (
+          <TextInput
+            key={supply.id}
+            size="md"
+            inputMode="numeric"
+            label={supplyLabel(supply)}
+            value={typed[supply.id] ?? ''}
+            onChange={(event) => {
+              setTyped({ ...typed, [supply.id]: event.currentTarget.value });
+            }}
+          />
+        ))}
+        <Group gap="xs">
+          <Button type="submit" size="md" disabled={!isValid}>
+            {t.visits.returnToStock}
+          </Button>
+          <Button size="md" variant="default" onClick={close}>
+            {t.common.cancel}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
   );
 }

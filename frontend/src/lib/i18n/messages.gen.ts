@@ -4397,6 +4397,8 @@ export interface Messages {
     amount: string;
     addPart: string;
     removePart: (values: { part: string }) => string;
+    returnHint: (values: { count: string }) => string;
+    returnToStock: string;
     beginFirst: string;
     photos: string;
     takePhoto: string;
