@@ -2,10 +2,10 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mockApi, makeRecord, renderWithProviders } from '@test/world';
-import { textsIn } from '@/lib/i18n';
+import type { BulkEditResult } from '@/bridge/api.gen';
 import { toasts } from '@/state/toasts';
 import { pushIrreversible, pushUndo, undoStack } from '@/state/undo';
-import { toastWithUndo, useUndo } from './useUndo';
+import { useToastWithUndo, useUndo } from './useUndo';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -14,6 +14,48 @@ afterEach(() => {
 function Undo() {
   return <button onClick={useUndo()}>Undo</button>;
 }
+
+/** Renders the Undo button and returns the function that shows a toast with its own Undo button. */
+async function renderUndo() {
+  const rendered = vi.fn<(show: ReturnType<typeof useToastWithUndo>) => void>();
+  function Toaster() {
+    rendered(useToastWithUndo());
+    return <Undo />;
+  }
+  await renderWithProviders(<Toaster />);
+  return (message: string, bulk?: BulkEditResult) => rendered.mock.lastCall?.[0](message, bulk);
+}
+
+const bulkResult = (...records: string[]): BulkEditResult => ({
+  changed: records.length,
+  refused: 0,
+  same: 0,
+  reasons: [],
+  fields: [],
+  edits: records.map((record) => ({ record, edit: `edit-${record}` })),
+});
+
+it('undoes the edit that a toast announces, not a later one', async () => {
+  const requests = mockApi({ 'POST /records/changes/undo': bulkResult('r1') });
+  const toastWithUndo = await renderUndo();
+  const [announced, later] = [bulkResult('r1'), bulkResult('r2')];
+  for (const { edits } of [announced, later]) pushUndo({ action: 'edit', done: [], bulkEdits: edits });
+  toastWithUndo('1 ticket changed', announced);
+  toasts.get()[0]?.action?.run();
+  await waitFor(() => {
+    expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({ edits: announced.edits });
+    expect(toasts.get()[0]?.action?.label).toBe('Redo');
+  });
+  expect(undoStack.get().map((entry) => entry.bulkEdits)).toEqual([later.edits]);
+});
+
+it('offers no undo for a bulk edit that changed nothing', async () => {
+  mockApi({});
+  const toastWithUndo = await renderUndo();
+  pushUndo({ action: 'edit', done: [] });
+  toastWithUndo('Corrected', bulkResult());
+  expect(toasts.get().map(({ message, action }) => [message, action])).toEqual([['Corrected', undefined]]);
+});
 
 it('reports that creating a ticket cannot be undone, using its current number', async () => {
   mockApi({ 'GET /records/r1': makeRecord([]) });
@@ -47,11 +89,11 @@ it('reports two irreversible edits of one record only once', async () => {
 
 it('dismisses the toast of the undone edit and keeps older toasts', async () => {
   mockApi({ 'POST /records/changes/undo': { changed: 3, refused: 0, reasons: [], edits: [] } });
+  const toastWithUndo = await renderUndo();
   for (const sentence of ['2 tickets changed', '3 tickets changed']) {
     pushUndo({ action: 'edit', done: [], bulkEdits: [] });
-    toastWithUndo(textsIn('en'), sentence, () => undefined);
+    toastWithUndo(sentence);
   }
-  await renderWithProviders(<Undo />);
   await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => {
     expect(toasts.get()).toHaveLength(2);

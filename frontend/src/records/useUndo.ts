@@ -1,8 +1,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { FieldView, RecordEditRef, Ref } from '@/bridge/api.gen';
-import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
+import type { BulkEditResult, FieldView, RecordEditRef, Ref } from '@/bridge/api.gen';
+import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { undoBulkEdit } from '@/state/bulk';
 import { sameValue } from '@/state/mutations';
 import { updateCachedRecord } from '@/state/edits';
@@ -14,19 +14,35 @@ import { useRecordPath } from './kinds';
 const shownMax = 60;
 
 /**
- * Shows a success toast with an Undo button that calls `undo`. The toast is dismissed when the entry that is now newest on the undo stack
- * is undone.
+ * Returns a function that shows a success toast whose Undo button undoes the announced edit, even if others have followed it. That is the
+ * given bulk edit, or else the edit that has just been saved. A bulk edit that changed nothing gets no button.
  */
-export function toastWithUndo(t: Catalogue, message: string, undo: () => void): void {
-  const undoes = undoStack.get().at(-1);
-  toast({ tone: 'good', message, action: { label: t.common.undo, run: undo }, undoes });
+export function useToastWithUndo(): (message: string, bulk?: BulkEditResult) => void {
+  const t = useText();
+  const undo = useUndoEntry();
+  return (message, bulk) => {
+    const stack = undoStack.get();
+    const undoes = bulk === undefined ? stack.at(-1) : stack.find((entry) => entry.bulkEdits === bulk.edits);
+    const run = () => {
+      undo(undoes);
+    };
+    toast({ tone: 'good', message, ...(undoes && { action: { label: t.common.undo, run }, undoes }) });
+  };
+}
+
+/** Returns a function that undoes the user's latest edit or bulk edit on any record. */
+export function useUndo(): () => void {
+  const undo = useUndoEntry();
+  return () => {
+    undo();
+  };
 }
 
 /**
- * Returns a function that undoes the user's latest edit or bulk edit on any record and reports the result in a toast that offers redo.
+ * Returns a function that undoes an entry of the undo stack, by default the newest, and reports the result in a toast that offers redo.
  * Fields that have changed since are left as they are, and an irreversible action is only reported.
  */
-export function useUndo(): () => void {
+function useUndoEntry(): (entry?: Undoable) => void {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
@@ -70,7 +86,7 @@ export function useUndo(): () => void {
           },
         };
     const values = first.after
-      .filter((field) => !first.changes.some((change) => change.op === 'transition') || field.name === 'status')
+      .filter((field) => !first.changes.some((change) => change.op === 'transition') || field.rule === 'state')
       .map(describeField)
       .join(', ');
     const message =
@@ -108,8 +124,8 @@ export function useUndo(): () => void {
     });
   };
 
-  const undoNewest = () => {
-    const entry = popUndo();
+  const undo = (wanted?: Undoable) => {
+    const entry = popUndo(wanted);
     dismissUndoToast(entry);
     if (entry?.bulkEdits !== undefined) {
       revertBulk(entry, entry.bulkEdits, false).catch(toastError);
@@ -120,7 +136,9 @@ export function useUndo(): () => void {
     else if (entry.irreversible === true) reportIrreversible(entry.action, record).catch(toastError);
     else revert(entry, false).catch(toastError);
   };
-  return () => {
-    afterEdits(undoNewest);
+  return (entry) => {
+    afterEdits(() => {
+      undo(entry);
+    });
   };
 }

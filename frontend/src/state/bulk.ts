@@ -2,6 +2,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { RecordEditRef, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkEdit, BulkTarget } from '@/bridge/types';
+import { toast } from './toasts';
 import { trackEdit, pushUndo } from './undo';
 
 /** Applies one edit to many records atomically, skipping those to which it does not apply, and makes it one step for undo. */
@@ -23,6 +24,11 @@ export function trackBulkEdit(
     await client.invalidateQueries();
     return result;
   });
+}
+
+/** Shows an error toast for each reason why records were skipped. A bulk edit returns its refusals instead of throwing them. */
+export function toastRefusals({ reasons }: BulkEditResult): void {
+  for (const { code, sentence } of reasons) toast({ tone: 'bad', message: sentence, code });
 }
 
 /** Undoes a bulk edit, except where a record has been edited since. */

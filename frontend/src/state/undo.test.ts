@@ -46,6 +46,18 @@ describe('undoing an edit', () => {
     });
   });
 
+  it("reverses a transition of a service's lifecycle stage", () => {
+    const stage = (value: string) => makeField('stage', { type: 'choice', rule: 'state', value });
+    const launched = describeEdit(
+      makeRecord([stage('live')]),
+      [{ op: 'transition', to: 'live', from: 'planned', with: {} }],
+      [stage('planned')],
+    );
+    expect(planUndo(launched, [stage('live')])).toEqual({
+      changes: [{ op: 'transition', to: 'planned', from: 'live', with: {} }],
+    });
+  });
+
   it('returns a taken ticket to its previous assignee', () => {
     const assignee = (value: string, seen: string) => makeField('assignee', { type: 'ref', value, seen: [seen] });
     const taken = describeEdit(

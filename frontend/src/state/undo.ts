@@ -52,10 +52,10 @@ export function afterEdits(run: () => void): void {
   else void Promise.allSettled(editsInFlight).then(run);
 }
 
-/** Removes and returns the newest entry of the undo stack, or null if the stack is empty. */
-export function popUndo(): Undoable | null {
-  const entry = undoStack.get().at(-1) ?? null;
-  if (entry !== null) undoStack.set((before) => before.slice(0, -1));
+/** Removes and returns an entry of the undo stack, by default the newest. Returns null if the stack does not hold it. */
+export function popUndo(entry = undoStack.get().at(-1)): Undoable | null {
+  if (entry === undefined || !undoStack.get().includes(entry)) return null;
+  undoStack.set((before) => before.filter((other) => other !== entry));
   return entry;
 }
 
@@ -71,12 +71,14 @@ export function refOf(record: RecordView): Ref {
   return { id: record.id, kind: record.kind, title: record.title, number: record.number ?? record.provisional };
 }
 
-/** Returns the distinct names of the fields that the mutations write. A transition writes `status` and the fields sent with it. */
-function fieldsTouchedBy(changes: readonly Mutation[]): string[] {
+/** Returns the names of the fields that the mutations write. A transition writes the state field and those sent with it. */
+function fieldsTouchedBy(changes: readonly Mutation[], fields: readonly FieldView[]): string[] {
+  // The state field is `status` for most kinds, but `stage` for a service.
+  const state = fields.filter((field) => field.rule === 'state').map((field) => field.name);
   return [
     ...new Set(
       changes.flatMap((change) =>
-        change.op === 'transition' ? ['status', ...Object.keys(change.with)] : 'field' in change ? [change.field] : [],
+        change.op === 'transition' ? [...state, ...Object.keys(change.with)] : 'field' in change ? [change.field] : [],
       ),
     ),
   ];
@@ -88,7 +90,7 @@ export function describeEdit(
   changes: readonly Mutation[],
   before: readonly FieldView[],
 ): AppliedEdit {
-  const names = fieldsTouchedBy(changes);
+  const names = fieldsTouchedBy(changes, stored.fields);
   const touched = (fields: readonly FieldView[]) => fields.filter((field) => names.includes(field.name));
   const done = { record: refOf(stored), changes, before: touched(before), after: touched(stored.fields) };
   if (!changes.some((change) => change.op === 'transition')) return done;
@@ -124,7 +126,7 @@ export function planUndo(
 ): { changes: Mutation[] } | { since: FieldView } {
   const inverses: Mutation[] = [];
   for (const change of changes) {
-    for (const name of fieldsTouchedBy([change])) {
+    for (const name of fieldsTouchedBy([change], currentFields)) {
       const [was, left, is] = [before, after, currentFields].map((fields) =>
         fields.find((field) => field.name === name),
       );
@@ -132,7 +134,7 @@ export function planUndo(
       if (replacesValue(change) && (is.conflicts.length > 0 || left === undefined || !sameValue(left.value, is.value)))
         return { since: is };
       if (change.op !== 'transition') inverses.push(...[inverseOf(change, was, is)].filter((one) => one !== null));
-      else if (name === 'status')
+      else if (is.rule === 'state')
         inverses.push(
           { op: 'transition', to: rawText(was.value), from: rawText(is.value), with: {} },
           ...restoreClearedFields(otherFields, currentFields, is),

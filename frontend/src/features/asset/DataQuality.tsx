@@ -7,14 +7,14 @@ import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { formatDate } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
-import { bulkEdit } from '@/state/bulk';
+import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useLanguage, useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toastError } from '@/state/toasts';
 import { HandoverButton } from '@/entities/handover/HandoverButton';
 import { RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import classes from './asset.module.css';
 import { MergeButton } from './MergeButton';
 
@@ -90,14 +90,14 @@ const fixes: Record<'retired' | 'warranty', Mutation[]> = {
 function FixButton({ issue: { what, asset, other } }: { issue: DataQualityIssue }) {
   const t = useText();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   if (what === 'duplicate') return other === null ? null : <MergeButton asset={asset} into={other} />;
   if (what === 'left') return <HandoverButton direction="back" devices={[asset]} person={other} />;
   const fix = async () => {
     try {
-      const { reasons } = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
-      for (const { code, sentence } of reasons) toast({ tone: 'bad', message: sentence, code });
-      if (reasons.length === 0) toastWithUndo(t, `${t.stock.corrected}: ${asset.title}`, undo);
+      const result = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
+      toastRefusals(result);
+      if (result.reasons.length === 0) toastWithUndo(`${t.stock.corrected}: ${asset.title}`, result);
     } catch (error) {
       toastError(error);
     }

@@ -7,7 +7,7 @@ import { mutationsFor } from '@/state/mutations';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import { shiftRange } from './timeline';
 
 export interface Dragged {
@@ -36,7 +36,7 @@ const dragThresholdPx = 4;
  */
 export function useReschedule(rows: readonly ScheduleRow[], length: number, step: number) {
   const t = useText();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const client = useQueryClient();
   const [dragged, setDragged] = useState<Dragged | null>(null);
   const [landing, setLanding] = useState<DropTarget | null>(null);
@@ -64,7 +64,7 @@ export function useReschedule(rows: readonly ScheduleRow[], length: number, step
       ...mutationsFor(start, start, planned.start),
       ...mutationsFor(end, end, planned.end),
     ]);
-    if (saved) toastWithUndo(t, t.changes.moved({ title }), undo);
+    if (saved) toastWithUndo(t.changes.moved({ title }));
     await checkConflicts(id, planned);
   };
   // Saves are queued so that each key press starts from the result of the previous one.

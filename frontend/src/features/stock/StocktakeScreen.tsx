@@ -8,13 +8,13 @@ import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
-import { bulkEdit } from '@/state/bulk';
+import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { LoadedRecord } from '@/records/LoadedRecord';
 import { Empty } from '@/ui/states';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import { Camera } from './Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
 import { LastScan } from './LastScan';
@@ -43,7 +43,7 @@ const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) {
   const t = useText();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const scanInput = useRef<HTMLInputElement>(null);
   const [code, setCode] = useState('');
   const [last, setLast] = useState<ScanResult | null>(null);
@@ -69,9 +69,9 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
   };
   const editRecords = async (records: readonly string[], changes: readonly Mutation[], successMessage: string) => {
     try {
-      const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
-      if (changed > 0) toastWithUndo(t, successMessage, undo);
-      for (const { code: reasonCode, sentence } of reasons) toast({ tone: 'bad', message: sentence, code: reasonCode });
+      const result = await bulkEdit(client, { records }, { action: 'edit', changes });
+      if (result.changed > 0) toastWithUndo(successMessage, result);
+      toastRefusals(result);
     } catch (error) {
       toastError(error);
     }

@@ -6,7 +6,7 @@ import { api } from '@/bridge/api';
 import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { errorMessage } from '@/lib/i18n';
-import { trackBulkEdit } from '@/state/bulk';
+import { toastRefusals, trackBulkEdit } from '@/state/bulk';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
@@ -16,7 +16,7 @@ import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
@@ -95,7 +95,7 @@ const debounceMs = 300;
 function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const codes = choicesOf(useMeta(), ticket.kind, 'resolution_code');
   const [draft, setDraft, dropDraft] = useDraft<Draft>(`${ticket.id}/parts`, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
@@ -111,10 +111,14 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
     if (busy || draft.text.trim() === '') return;
     setBusy(true);
     try {
-      const { changed } = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
-      dropDraft();
-      close();
-      toastWithUndo(t, t.childTickets.done({ count: changed }), undo);
+      const result = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
+      toastRefusals(result);
+      // A reply that every ticket refused stays in the form.
+      if (result.changed > 0 || result.refused === 0) {
+        dropDraft();
+        close();
+        toastWithUndo(t.childTickets.done({ count: result.changed }), result);
+      }
     } catch (error) {
       toastError(error);
     }

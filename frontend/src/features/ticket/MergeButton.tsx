@@ -3,7 +3,7 @@ import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
-import { bulkEdit } from '@/state/bulk';
+import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
@@ -54,12 +54,13 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
   const undo = async () => {
     setBusy(true);
     try {
-      await bulkEdit(
+      const result = await bulkEdit(
         client,
         { records: [ticket.id] },
         { action: 'unmerge', changes: [{ op: 'set', field: 'merged_into', value: null, seen: [] }] },
       );
-      toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
+      toastRefusals(result);
+      if (result.refused === 0) toast({ tone: 'good', message: t.ticketMerge.undone({ number: numberOf(ticket) }) });
     } catch (error) {
       toastError(error);
     }

@@ -14,7 +14,7 @@ import { RefInput } from '@/records/fields/RefInput';
 import { useKind } from '@/records/kinds';
 import { MergeForm } from '@/records/page/MergeForm';
 import { ProblemForm } from '@/records/page/ProblemForm';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import { BulkEdit } from './BulkEdit';
 import { BulkMacro } from './BulkMacro';
 import { BulkReply } from './BulkReply';
@@ -52,7 +52,7 @@ export function BulkBar(props: BulkProps) {
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const macros = useQuery(queries.macros(wholeList.list.kind ?? [])).data ?? [];
   const [busy, setBusy] = useState(false);
   const target: BulkTarget = all ? wholeList : { records: ids };
@@ -72,11 +72,12 @@ export function BulkBar(props: BulkProps) {
     setDialog(null);
     setBusy(true);
     try {
-      const { changed, refused } = await bulkEdit(client, target, {
+      const result = await bulkEdit(client, target, {
         action,
         ...(along ?? { changes }),
       });
-      if (changed > 0) toastWithUndo(t, labels.bulkDone({ count: changed }), undo);
+      const { changed, refused } = result;
+      if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
     } catch (error) {
       toastError(error);

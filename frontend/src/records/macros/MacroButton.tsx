@@ -10,7 +10,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { useToastWithUndo } from '@/records/useUndo';
 import { CategoryConfirmation } from '../restriction/CategoryWarning';
 import { optionsQuery, restrictingCategory } from '../restriction/restriction';
 import { MacroList } from './MacroList';
@@ -22,7 +22,7 @@ import { MacroList } from './MacroList';
 export function MacroButton({ record }: { record: RecordView }) {
   const t = useText();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const macros = useQuery(queries.macros([record.kind])).data ?? [];
   const [open, setOpen] = useState(false);
   const [busy, setBusy] = useState(false);
@@ -43,7 +43,7 @@ export function MacroButton({ record }: { record: RecordView }) {
       // Undo is not offered, because restoring the category would not lift the restriction.
       else if (restrictedTo !== undefined)
         toast({ tone: 'good', message: t.restriction.done({ team: restrictedTo.title }) });
-      else toastWithUndo(t, t.macros.applied({ macro: label }), undo);
+      else toastWithUndo(t.macros.applied({ macro: label }), done);
     } catch (error) {
       toastError(error);
     }

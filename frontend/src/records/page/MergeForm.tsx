@@ -7,12 +7,12 @@ import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { ticketKinds } from '@/bridge/ticketKinds';
 import { errorMessage } from '@/lib/i18n';
-import { bulkEdit } from '@/state/bulk';
+import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RefInput } from '../fields/RefInput';
 import { numberOf } from '../links';
-import { toastWithUndo, useUndo } from '../useUndo';
+import { useToastWithUndo } from '../useUndo';
 
 /** How many of the selected tickets are fetched to find the oldest. */
 const maxCandidates = 20;
@@ -28,7 +28,7 @@ const mergedInto = (into: string | null): Mutation[] => [{ op: 'set', field: 'me
 export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merged: boolean) => void }) {
   const t = useText();
   const client = useQueryClient();
-  const undo = useUndo();
+  const toastWithUndo = useToastWithUndo();
   const [chosen, setChosen] = useState<string | null | undefined>(undefined);
   const [busy, setBusy] = useState(false);
   const several = ids.length > 1;
@@ -56,13 +56,15 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     if (busy || plan.data === undefined || plan.data.changed === 0) return;
     setBusy(true);
     try {
-      const { changed } = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
-      close(true);
-      toastWithUndo(
-        t,
-        t.ticketMerge.done({ count: changed, target: target === undefined ? '' : numberOf(target) }),
-        undo,
-      );
+      const result = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
+      toastRefusals(result);
+      if (result.changed > 0) {
+        close(true);
+        toastWithUndo(
+          t.ticketMerge.done({ count: result.changed, target: target === undefined ? '' : numberOf(target) }),
+          result,
+        );
+      } else await plan.refetch();
     } catch (error) {
       toastError(error);
     }
