@@ -60,7 +60,7 @@ func (s deviceRoutes) listTeamRemovals(ctx context.Context, _ *None) (*Body[Team
 }
 
 // dismissTeamRemoval deletes the user's notice about a team.
-func (s deviceRoutes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*Body[struct{}], error) {
+func (s deviceRoutes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRemovalInput) (*Body[emptyResponse], error) {
 	v, err := s.Services(ctx, "api.dismissTeamRemoval")
 	if err != nil {
 		return nil, err
@@ -70,5 +70,5 @@ func (s deviceRoutes) dismissTeamRemoval(ctx context.Context, in *dismissTeamRem
 		return nil, err
 	}
 	personal, _ := s.personalStore(ctx)
-	return Respond(struct{}{}, personal.DismissTeamRemoval(team, v.Now()))
+	return Respond(emptyResponse{}, personal.DismissTeamRemoval(team, v.Now()))
 }

@@ -5151,7 +5151,6 @@ export interface components {
             /** @description the first records; filter the list to get the rest */
             records: components["schemas"]["Row"][];
         };
-        "BodyStruct {}Body": Record<string, never>;
         BookInputBody: {
             /**
              * Format: int64
@@ -10275,7 +10274,6 @@ export type BillingInput = components['schemas']['BillingInput'];
 export type BillingVersion = components['schemas']['BillingVersion'];
 export type Board = components['schemas']['Board'];
 export type BoardColumn = components['schemas']['BoardColumn'];
-export type BodyStruct {}Body = components['schemas']['BodyStruct {}Body'];
 export type BookInputBody = components['schemas']['BookInputBody'];
 export type BookValueLine = components['schemas']['BookValueLine'];
 export type BookValueReport = components['schemas']['BookValueReport'];
@@ -20151,7 +20149,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BodyStruct {}Body"];
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description An error, with a code and a message for users */
