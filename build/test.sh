@@ -7,8 +7,9 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 . "$top/build/quick.sh"
 
-# No check uses a debugger, so the compiler need not produce debugging information.
-export GOFLAGS="$GOFLAGS -gcflags=holdfast/...=-dwarf=false"
+# No check uses a debugger, so the compiler need not produce debugging information. With -trimpath, the caches of the compiler and the
+# linters are keyed by content and not by folder, so a new clone or worktree reuses the results for every package that has not changed.
+export GOFLAGS="$GOFLAGS -trimpath -gcflags=all=-dwarf=false"
 
 # Each line: name, time limit in minutes, mode, what the stage checks. A full run begins with the "prepare" stages side by side, then "first".
 # The "compute" stages follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.

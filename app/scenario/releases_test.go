@@ -38,7 +38,7 @@ func buildRelease(commit string) (program string, err error) {
 	if out, err := exec.Command("git", "-C", moduleRoot, "cat-file", "-e", commit+"^{commit}").CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w: %s", errNotInClone, out)
 	}
-	// Go's build cache is keyed by the folder, so a fixed one lets later runs reuse the compiled packages.
+	// Without -trimpath, Go's build cache is keyed by the folder, so a fixed one lets later runs reuse the compiled packages.
 	folder := filepath.Join(filepath.Dir(program), ".source-"+commit)
 	if err := errors.Join(os.RemoveAll(folder), os.MkdirAll(folder, 0o755)); err != nil {
 		return "", err
