@@ -29,6 +29,12 @@ func withLocale(next http.Handler) http.Handler {
 	})
 }
 
+// RequestLocale returns the language of the request's Accept-Language header, or the zero Locale if it names no known language.
+func RequestLocale(ctx context.Context) i18n.Locale {
+	locale, _ := ctx.Value(localeKey{}).(i18n.Locale)
+	return locale
+}
+
 // inRequestLanguage returns services that title placeholders in the language that withLocale noted.
 func inRequestLanguage(ctx context.Context, services *Services) *Services {
 	locale, chosen := ctx.Value(localeKey{}).(i18n.Locale)

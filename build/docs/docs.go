@@ -37,6 +37,12 @@ func translatedRunbookFile(language, file string) string {
 	return userFolder + "/" + language + "/" + runbookFolder + "/" + file
 }
 
+// IsRunbookTranslated reports whether a runbook has a translation into the language.
+func IsRunbookTranslated(language, name string) bool {
+	_, err := fs.Stat(files, translatedRunbookFile(language, name+".md"))
+	return err == nil
+}
+
 // runbookLink matches a Markdown link to another runbook, with an optional anchor.
 var runbookLink = regexp.MustCompile(`\[([^\]]+)\]\(([a-z-]+)\.md(?:#[^)]*)?\)`)
 

@@ -15,7 +15,7 @@ const (
 // FieldServicesFrom or FieldChargedFrom), followed by the billing history.
 func EffectiveDated(dates ...string) (fields []record.Definition) {
 	labels := map[string]string{
-		FieldPriceFrom: "Price or rate applies from", FieldServicesFrom: "Linked services apply from",
+		FieldPriceFrom: "Price valid from", FieldServicesFrom: "Costs allocated to services from",
 		FieldChargedFrom: "Charges apply from",
 	}
 	for _, name := range dates {

@@ -90,7 +90,8 @@ func Kinds() []record.Kind {
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Standard}}},
 			},
 			{
-				Name: FieldRecorded, Label: "Timing of the change record", Rule: register, Type: record.TypeChoice, Judged: true,
+				Name: FieldRecorded, Label: "Recorded before or after implementation", Rule: register, Type: record.TypeChoice,
+				Judged: true,
 				Choices: []record.Choice{
 					{Key: Beforehand, Label: "In advance"}, {Key: Afterwards, Label: "Retrospectively", Hint: "Already implemented"},
 				},

@@ -163,6 +163,10 @@ func withoutTexts(value any) any {
 				if _, isText := inner.(string); isText {
 					value[key] = "text"
 				}
+			case "unit": // two units have German names
+				if english, isGerman := map[any]string{"HE": "U", "Zoll": "in"}[inner]; isGerman {
+					value[key] = english
+				}
 			case "subcategories", "tags", "services":
 				value[key] = len(inner.([]any))
 			default:

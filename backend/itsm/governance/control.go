@@ -59,11 +59,11 @@ func controlKinds() []record.Kind {
 				Choices: levels,
 			},
 			{Name: FieldTargetMaturity, Label: "Target maturity", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
-			{Name: FieldReduces, Label: "Reduces", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: FieldReduces, Label: "Risk factor reduced", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: FieldLikelihood, Label: "Likelihood"},
 				{Key: FieldImpact, Label: "Impact"},
 			}},
-			{Name: FieldReductionSteps, Label: "Reduction (levels)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldReductionSteps, Label: "Risk reduction (levels)", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldIndicator, Label: "Automated check", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
 			{Name: FieldEmptyList, Label: "Exception list (must be empty)", Rule: record.RuleRegister, Type: record.TypeText},
 			{

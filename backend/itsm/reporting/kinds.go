@@ -65,7 +65,7 @@ func MetricQueryFields(required bool) []record.Definition {
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 		{Name: FieldFilters, Label: "Filter", Rule: record.RuleSet, Type: record.TypeText},
 		{
-			Name: FieldStatistic, Label: "Statistic for durations", Rule: record.RuleRegister, Type: record.TypeChoice,
+			Name: FieldStatistic, Label: "Statistic for time metrics (e.g. median)", Rule: record.RuleRegister, Type: record.TypeChoice,
 			Choices: []record.Choice{
 				{Key: metrics.Median, Label: "Median"},
 				{Key: metrics.Mean, Label: "Mean"},

@@ -18,10 +18,12 @@ journey('an administrator builds a role in the matrix and checks what a person c
   await a.page.getByRole('button', { name: 'Save role' }).click();
   await expect(a.page.getByRole('dialog')).toHaveCount(0);
   await a.page.getByRole('button', { name: 'Problems', exact: true }).click();
-  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).toContainText('follows “edit tickets”');
+  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).toContainText(
+    'inherited from “edit tickets”',
+  );
   await box('Problem analyst: edit problems').click();
   await expect(box('Problem analyst: edit problems')).toBeChecked();
-  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).not.toContainText('follows');
+  await expect(a.page.getByRole('rowheader', { name: /^edit problems/ })).not.toContainText('inherited from');
   await expect(box('Technician: Problems')).toBeChecked(); // what it had inherited stays
   await box('Finance: Tickets').click();
   await expect(a.page.getByText(/inherited permissions of this role have changed too/)).toBeVisible();

@@ -25,9 +25,21 @@ type fromRunbookInput struct {
 	}
 }
 
-// listPlanRunbooks returns the published runbooks, followed by the built-in ones.
+// listPlanRunbooks returns the published runbooks, followed by the built-in ones in the request's language. The title of one that has no
+// translation says that it is in English.
 func listPlanRunbooks(ctx context.Context, r *api.ReadContext, _ *api.None) (api.Runbooks, error) {
-	return runbooksIn(ctx, r, i18n.Locale{})
+	locale := api.RequestLocale(ctx)
+	all, err := runbooksIn(ctx, r, locale)
+	if err != nil || locale.IsZero() || strings.HasPrefix(locale.Tag(), "en") {
+		return all, err
+	}
+	for i, book := range all.Runbooks {
+		file, isBuiltIn := strings.CutPrefix(book.Path, builtInRunbookPrefix)
+		if isBuiltIn && !docs.IsRunbookTranslated(locale.Tag(), strings.TrimSuffix(file, ".md")) {
+			all.Runbooks[i].Title = locale.Text(i18n.T("continuity.runbookInEnglish", "{{.title}} (in English)", "title", book.Title))
+		}
+	}
+	return all, nil
 }
 
 // runbooksIn returns the published runbooks, followed by the built-in ones, which are in the locale's language if they are translated.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -68,6 +69,22 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 		if len(steps) == 0 || steps[len(steps)-1].HTML == "" || runbook.Path == "holdfast/lost-majority.md" && len(steps) != 5 {
 			t.Errorf("%s gives %+v", runbook.Path, steps)
 		}
+	}
+}
+
+func TestBuiltInRunbooksAreTranslatedOrMarkedAsEnglish(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	german := p.Request(t, "GET", "/plans/runbooks", nil, "Accept-Language", "de").Body.String()
+	for _, title := range []string{
+		`"Holdfast: Alle Knoten sind verloren: von einem Arbeitsplatz aus neu aufbauen"`, `"Holdfast: One node is lost (englisch)"`,
+	} {
+		if !strings.Contains(german, title) {
+			t.Errorf("the German list lacks %s", title)
+		}
+	}
+	english := p.Request(t, "GET", "/plans/runbooks", nil, "Accept-Language", "en").Body.String()
+	if !strings.Contains(english, `"Holdfast: One node is lost"`) {
+		t.Error("the English list lacks the plain title")
 	}
 }
 

@@ -126,7 +126,7 @@ func listCapabilities(r *api.ReadContext) (all []api.Capability) {
 	if len(all) == 0 {
 		return []api.Capability{{Key: "emergency_sender", Sentence: i18n.T(
 			"integration.noEmergencySender",
-			"No emergency sender is designated, so no SMS, call, chat message or email is sent without a node.",
+			"No laptop is set up as an emergency sender, so no SMS, call, chat message or email is sent while the nodes are down.",
 		)}}
 	}
 	return all

@@ -132,7 +132,7 @@ function AreaRows({ area, roles, startsOpen, save }: AreaRowsProps) {
   );
 }
 
-/** The row of one right. It names the right that it inherits, and beside each box the wildcard that grants it. */
+/** The row of one right. It names the right that it inherits, and says beside each box whether a wildcard grants it. */
 function RightRow({ right, roles, save }: { right: Right; roles: readonly RoleView[]; save: Save }) {
   const t = useText();
   return (
@@ -186,7 +186,11 @@ function Cell({ role, name, label, held, partly = false, entry, save }: CellProp
             save({ op: held ? 'revoke' : 'grant', role: role.key, name });
           }}
         />
-        {entry?.endsWith('*') === true && <span className={`mono ${classes.note ?? ''}`}>{entry}</span>}
+        {entry?.endsWith('*') === true && (
+          <span className={classes.note} title={entry}>
+            {entry === '*' ? t.roles.viaEverything : t.roles.viaArea}
+          </span>
+        )}
       </div>
     </td>
   );

@@ -114,7 +114,7 @@ export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
               <span className="muted">
                 {update.by?.title} →{' '}
                 {[
-                  update.tickets > 0 && t.majorIncidents.replyOnTickets({ count: update.tickets }),
+                  update.tickets > 0 && t.majorIncidents.repliedOnTickets({ count: update.tickets }),
                   update.public && t.majorIncidents.public,
                   ...(update.channels ?? []),
                   update.others,

@@ -2474,6 +2474,7 @@ export interface Messages {
     postUpdate: string;
     text: string;
     replyOnTickets: (values: { count: number }) => string;
+    repliedOnTickets: (values: { count: number }) => string;
     public: string;
     others: string;
     communicationLog: string;
@@ -3413,6 +3414,8 @@ export interface Messages {
     inherited: string;
     inherit: string;
     follows: (values: { right: string }) => string;
+    viaArea: string;
+    viaEverything: string;
     followed: (values: { count: number }) => string;
   };
   serviceStages: {

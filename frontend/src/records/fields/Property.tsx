@@ -10,6 +10,7 @@ import { useMeta } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { PendingDot } from '@/ui/PendingDot';
 import { FieldConflict } from './ConflictCard';
+import { describeEncodedText } from './encodedText';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
@@ -124,7 +125,7 @@ function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; t
       </span>
     );
   }
-  return <span className={classes.text}>{text}</span>;
+  return <span className={classes.text}>{describeEncodedText(t, meta, spec.name, text)}</span>;
 }
 
 /** The inline editor of a field. A single reference, choice or flag is saved as soon as it is picked; other values need confirmation. */

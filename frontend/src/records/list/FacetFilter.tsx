@@ -4,9 +4,11 @@ import { useState } from 'react';
 import type { FacetCount } from '@/bridge/api.gen';
 import { formatLocale, labelFromKey } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
+import { useTitles } from '@/records/fields/RefInput';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
+const recordId = /^[0-9a-f-]{36}$/;
 
 interface FacetFilterProps {
   label: string;
@@ -15,6 +17,8 @@ interface FacetFilterProps {
   choices: readonly { key: string; label: string }[];
   /** the labels come from the configuration and are translated, unlike names that users entered */
   translateLabels: boolean;
+  /** the values are records, so a chosen one that has no facet is named by its title */
+  isReference?: boolean;
   chosen: readonly string[];
   onChange: (keys: string[]) => void;
   /** opens the popover initially, for a filter that was just added */
@@ -30,6 +34,7 @@ export function FacetFilter({
   facets,
   choices,
   translateLabels,
+  isReference = false,
   chosen,
   onChange,
   open = false,
@@ -37,13 +42,16 @@ export function FacetFilter({
   const t = useText();
   const language = useLanguage();
   const [typed, setTyped] = useState('');
-  const missing = chosen
-    .filter((key) => !facets.some((facet) => facet.key === key))
-    .map((key) => ({
-      key,
-      label: choices.find((choice) => choice.key === key)?.label ?? (translateLabels ? labelFromKey(t, key) : key),
-      count: 0,
-    }));
+  const unlisted = chosen.filter((key) => !facets.some((facet) => facet.key === key));
+  const titles = useTitles(isReference ? unlisted.filter((key) => recordId.test(key)) : []);
+  const missing = unlisted.map((key) => ({
+    key,
+    label:
+      titles.get(key) ??
+      choices.find((choice) => choice.key === key)?.label ??
+      (translateLabels ? labelFromKey(t, key) : key),
+    count: 0,
+  }));
   // The key "-" stands for no value, and has a built-in label even among names.
   const all = [...facets, ...missing].map((one) =>
     translateLabels || one.key === '-' ? { ...one, label: t.term(one.label) } : one,

@@ -6,6 +6,7 @@ import type { FacetCount, KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
+import { describeEncodedText } from '../fields/encodedText';
 import { DateFilter } from './DateFilter';
 import { FacetFilter } from './FacetFilter';
 import { NumberRangeFilter } from './NumberRangeFilter';
@@ -27,6 +28,7 @@ export function filterName(t: Catalogue, kind: KindDetail | undefined, field: st
     createdAt: t.tickets.created,
     changedAt: t.tickets.changed,
     import: t.importExport.importTitle,
+    major: t.majorIncidents.one, // requests share this filter with incidents, but lack the field
   };
   if (builtInLabels[field] !== undefined) return builtInLabels[field];
   return fieldLabel(t, kind?.fields.find((definition) => definition.name === field)?.label ?? labelFromKey(t, field));
@@ -39,7 +41,7 @@ const stateField = (kind: KindDetail | undefined): string | undefined =>
 /** Returns the values that a field's filter offers and how they are labelled. The server does not label those of a checkbox field. */
 function facetOptions(t: Catalogue, kind: KindDetail | undefined, field: string, facets: readonly FacetCount[]) {
   const definition = kind?.fields.find(({ name }) => name === field);
-  if (definition?.type === 'flag') {
+  if (definition?.type === 'flag' || field === 'major') {
     const choices = [
       { key: 'yes', label: t.common.yes },
       { key: 'no', label: t.common.no },
@@ -49,7 +51,8 @@ function facetOptions(t: Catalogue, kind: KindDetail | undefined, field: string,
   }
   return {
     translateLabels: translatedFilters.includes(field) || definition?.type === 'choice',
-    facets,
+    facets: facets.map((facet) => ({ ...facet, label: describeEncodedText(t, undefined, field, facet.label) })),
+    isReference: definition?.type === 'ref',
     choices: (field === 'status' ? kind?.states : definition?.choices) ?? [],
   };
 }

@@ -120,6 +120,28 @@ it('translates the values of a checkbox field in its filter', async () => {
   expect(await screen.findByRole('button', { name: 'Floating: Ja, Nein' })).toBeVisible();
 });
 
+it('names the record and the major incident flag in filters that match nothing', async () => {
+  const id = '01a2b945-f261-7b7e-b736-537374ad950b';
+  const vendor = { name: 'vendor', label: 'Vendor', type: 'ref', target: 'supplier', rule: 'register' };
+  mockApi({
+    'GET /kinds': { kinds: [{ ...kind, fields: [...kind.fields, vendor] }] },
+    'GET /prefs': { density: 'comfortable' },
+    'GET /records': { records: [], total: 0, offset: 0, next: null, counts: { vendor: [], major: [] }, revision: '1' },
+    [`GET /records/${id}`]: { ...row, id, kind: 'supplier', title: 'Acme', fields: [] },
+  });
+  await renderWithProviders(
+    <RecordsScreen
+      title="Licences"
+      listing={{ kinds: ['licence'], address: '/records/licence' }}
+      query={{ ...readRecordQuery({}), filters: { vendor: [id], major: ['yes'] } }}
+      onQuery={() => undefined}
+    />,
+  );
+  await screen.findByText('Nothing matches these filters');
+  expect(await screen.findByRole('button', { name: 'Vendor: Acme' })).toBeVisible();
+  expect(screen.getByRole('button', { name: 'Major incident: Yes' })).toBeVisible();
+});
+
 it('shows records as cards and filters them by state and number range', async () => {
   mockApi({
     'GET /kinds': { kinds: [kind] },

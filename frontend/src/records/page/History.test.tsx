@@ -43,3 +43,11 @@ it('does not describe reading a mention as a change', async () => {
   expect(screen.getByRole('listitem')).toHaveTextContent(`${ana.title} read the mention`);
   expect(screen.getByRole('listitem')).not.toHaveTextContent('Mentioned');
 });
+
+it.each([
+  ['software', 'Office|2024|Pro|Fenwick, Tunnel Client|5.2.1', 'Office 2024 Pro (Fenwick), Tunnel Client 5.2.1'],
+  ['figure_by', 'time', 'Time'],
+])('shows the stored text of %s in readable form', async (field, toDisplay, shown) => {
+  await renderWithProviders(<EditLine rows={[row({ action: 'edit', field, label: 'Field', toDisplay })]} />);
+  expect(screen.getByText(shown)).toBeVisible();
+});

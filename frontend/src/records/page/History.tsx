@@ -14,6 +14,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { authorOf } from '../authorOf';
+import { describeEncodedText, isEncodedText } from '../fields/encodedText';
 import { describeSampleSource, sampleSourcesField } from '../fields/sampleSources';
 import { currenciesAt } from './historyCurrency';
 import { describeVote, isVote, withoutRepeatedReasons } from './historyVotes';
@@ -263,6 +264,11 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
       return text
         .split(', ')
         .map((source) => describeSampleSource(t, meta, source))
+        .join(', ');
+    if (isEncodedText(row.field))
+      return text
+        .split(', ')
+        .map((one) => describeEncodedText(t, meta, row.field, one))
         .join(', ');
     if (row.field === 'hook_kinds' || row.field === 'token_kinds')
       return text

@@ -4,5 +4,5 @@ attributes:
   - key: units
     label: Höhe
     type: number
-    unit: U
+    unit: HE
 relations: [connected_to]

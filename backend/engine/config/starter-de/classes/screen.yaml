@@ -4,5 +4,5 @@ attributes:
   - key: diagonal
     label: Bildschirmgröße
     type: number
-    unit: in
+    unit: Zoll
 relations: [connected_to]
