@@ -3239,6 +3239,7 @@ export interface Messages {
   requests: {
     title: string;
     awaitingYourApproval: string;
+    peerApproval: string;
     approvalCount: (values: { approved: number; needed: number }) => string;
     approvalCountOfAsked: (values: { approved: number; asked: number; needed: number }) => string;
     advice: string;

@@ -10,6 +10,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { asList } from '@/state/mutations';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { describeEncodedText, isEncodedText } from '@/records/fields/encodedText';
 import { SampleSourceList } from '@/records/fields/SampleSourceList';
 import { sampleSourcesField } from '@/records/fields/sampleSources';
 import { currencyOf, formatFieldValue } from '@/records/fields/spec';
@@ -197,6 +198,10 @@ const isRelativeTime = (field: FieldMeta): boolean =>
 /** Formats a row's value of a field as text; '' if it is empty. */
 function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta, currency = ''): string {
   const value = row.values[field.name] ?? null;
+  if (isEncodedText(field.name))
+    return (typeof value === 'string' ? [value] : asList(value))
+      .map((one) => describeEncodedText(t, undefined, field.name, one))
+      .join(', ');
   return formatFieldValue(
     t,
     language,
