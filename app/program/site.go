@@ -285,9 +285,7 @@ func (s *site) prepareJobs(context.Context) error {
 		Site:           func() string { return s.actor().Site },
 		ConnectedNodes: func() []record.DeviceID { return s.cluster.ConnectedNodes() },
 	}
-	jobs := []scheduler.Job{
-		scheduler.TimedTransitions(), scheduler.RestrictedKinds(), scheduler.ResubmittedTransfers(), s.alertRefreshJob(),
-	}
+	jobs := []scheduler.Job{scheduler.TimedTransitions(), scheduler.RestrictedKinds(), s.alertRefreshJob()}
 	for _, module := range itsm.Areas() {
 		jobs = append(jobs, module.Jobs...)
 	}
