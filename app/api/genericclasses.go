@@ -7,7 +7,7 @@ var genericRouteClasses = RouteClasses{
 		"forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
 		"make-backup", "make-recovery-key", "note-activity", "put-file-policy", "read-bundle", "remove-pin", "secrets-written",
 		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "unlock", "unwritten-secrets", "waiting-bundles",
-		"write-bundle",
+		"write-bundle", "team-removals", "dismiss-team-removal",
 	},
 	ForBrowser: {
 		"edit-roles", "role-matrix",

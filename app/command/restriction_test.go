@@ -37,7 +37,8 @@ func TestRecordCommandsRestrictByTeamName(t *testing.T) {
 }
 
 func TestOutputForPeopleNamesTheTeamOfARestrictedSpace(t *testing.T) {
-	p := apptest.New(t)
+	p := apptest.New(t, apptest.Joinable())
+	p.AddDesktop(t, "Ben").Stop(t) // a bundle needs another device that can read it
 	team := p.CreateTeam(t, "Security", p)
 	p.CreateIncident(t, apptest.Fields{"restricted_to": team})
 	p.Stop(t)
