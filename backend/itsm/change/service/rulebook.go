@@ -16,6 +16,7 @@ func ExtendRulebook(c *config.Configuration, rules *desk.Rulebook) {
 	}
 	rules.Derived[change.Change] = func(fields desk.DerivationInput) map[string]record.Value {
 		configured := changeconfig.Rules(c)
-		return configured.DeriveRisk(fields.Value, configured.RiskModel.FactsOf(fields.Value, fields.Elements, fields.Lookup, fields.Created))
+		facts := configured.RiskModel.FactsOf(fields.Value, fields.Elements, fields.Lookup, fields.Created)
+		return configured.DeriveRisk(fields.Value, facts)
 	}
 }
