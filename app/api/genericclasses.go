@@ -3,11 +3,11 @@ package api
 // genericRouteClasses says who may call the routes that belong to no ITSM area.
 var genericRouteClasses = RouteClasses{
 	LocalOnly: {
-		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "choose-pin", "diagnostics", "doctor",
-		"forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
+		"announce-bundle-file", "bundle-chunk", "bundle-part", "cancel-bundle-job", "choose-pin", "diagnostics", "dismiss-team-removal",
+		"doctor", "forget-bundle", "found-site", "get-bundle-job", "give-up-changes", "join-site", "lock-computer",
 		"make-backup", "make-recovery-key", "note-activity", "put-file-policy", "read-bundle", "remove-pin", "secrets-written",
-		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "unlock", "unwritten-secrets", "waiting-bundles",
-		"write-bundle", "team-removals", "dismiss-team-removal",
+		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "team-removals", "unlock", "unwritten-secrets",
+		"waiting-bundles", "write-bundle",
 	},
 	ForBrowser: {
 		"edit-roles", "role-matrix",

@@ -1,4 +1,5 @@
 import { placeholderIn } from '@/bridge/http';
+import { isId } from '@/lib/ids';
 import { draftsOf } from './drafts';
 
 /** The text of a draft, for copying. */
@@ -11,11 +12,10 @@ export interface UnsentText {
 
 /** The parts of a draft that the user did not type. `before` is a field's earlier value. */
 const untyped = new Set(['id', 'item', 'before', 'seen', 'along', 'mentions', 'files', 'names']);
-const recordId = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** Returns the texts in a draft's value, whose shape depends on its form. */
 function textsIn(value: unknown): string[] {
-  if (typeof value === 'string') return value.trim() === '' || recordId.test(value) ? [] : [value];
+  if (typeof value === 'string') return value.trim() === '' || isId(value) ? [] : [value];
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([name, part]) => (untyped.has(name) ? [] : textsIn(part)));
 }

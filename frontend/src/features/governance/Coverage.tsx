@@ -105,7 +105,7 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
             </Group>
             <p className={classes.told}>
               {t.governance.entries({ count: entries.length })}:{' '}
-              {tiers.map(({ count, label }) => `${label}: ${String(count)}`).join(', ')}
+              {tiers.map(({ count, label }) => `${label} (${String(count)})`).join(', ')}
             </p>
             {tiers.some(({ key }) => key === 'data') && <p className="muted">{t.governance.tierLegend}</p>}
             <ul className={shared.lines}>

@@ -3,12 +3,12 @@ import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FacetCount } from '@/bridge/api.gen';
 import { formatLocale, labelFromKey } from '@/lib/i18n';
+import { isId } from '@/lib/ids';
 import { useLanguage, useText } from '@/state/language';
 import { useTitles } from '@/records/fields/RefInput';
 import classes from './records.module.css';
 
 const minFacetsForSearch = 9;
-const recordId = /^[0-9a-f-]{36}$/;
 
 interface FacetFilterProps {
   label: string;
@@ -43,7 +43,7 @@ export function FacetFilter({
   const language = useLanguage();
   const [typed, setTyped] = useState('');
   const unlisted = chosen.filter((key) => !facets.some((facet) => facet.key === key));
-  const titles = useTitles(isReference ? unlisted.filter((key) => recordId.test(key)) : []);
+  const titles = useTitles(isReference ? unlisted.filter(isId) : []);
   const missing = unlisted.map((key) => ({
     key,
     label:
