@@ -69,6 +69,12 @@ func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
 	return other
 }
 
+// OpenFolder starts a device that shares a's clock on an existing data folder, such as a restored one.
+func (a *App) OpenFolder(t testing.TB, folder string) *App {
+	t.Helper()
+	return open(t, folder, program.Desktop, a.Clock)
+}
+
 // GoOffline pauses the device's sync.
 func (a *App) GoOffline(t testing.TB) {
 	t.Helper()

@@ -30,7 +30,7 @@ func (r *Replica) reportClones(ctx context.Context) error {
 	seen := map[record.DeviceID]bool{}
 	for _, q := range quarantined {
 		device := q.Edit.Device
-		if seen[device] {
+		if seen[device] || q.FollowsErasure {
 			continue
 		}
 		seen[device] = true

@@ -285,7 +285,9 @@ func (s *site) prepareJobs(context.Context) error {
 		Site:           func() string { return s.actor().Site },
 		ConnectedNodes: func() []record.DeviceID { return s.cluster.ConnectedNodes() },
 	}
-	jobs := []scheduler.Job{scheduler.TimedTransitions(), scheduler.RestrictedKinds(), s.alertRefreshJob()}
+	jobs := []scheduler.Job{
+		scheduler.TimedTransitions(), scheduler.RestrictedKinds(), scheduler.ResubmittedTransfers(), s.alertRefreshJob(),
+	}
 	for _, module := range itsm.Areas() {
 		jobs = append(jobs, module.Jobs...)
 	}

@@ -86,7 +86,9 @@ func (d *Decider) MayGiveUp(r record.Reader, request, waiting *record.Edit) bool
 // from another site, and the cluster knows its device. A founding edit or a system device needs no device record. The edit
 // that adds its author to a shared computer is decided first.
 func (d *Decider) Ready(committed record.Reader, e *record.Edit) bool {
-	if _, delivered := record.DeliveryIn(e.Mutations); !delivered && !record.Ready(committed, e) || d.awaitsRestriction(committed, e) {
+	// The erasure of a transferred record has nothing to do if a recovery has lost the record.
+	_, delivered := record.DeliveryIn(e.Mutations)
+	if !delivered && !e.IsVacating() && !record.Ready(committed, e) || d.awaitsRestriction(committed, e) {
 		return false
 	}
 	if isArrival(e) {

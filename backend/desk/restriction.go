@@ -34,6 +34,7 @@ type Spaces interface {
 	// Edit returns a tentative or committed edit, or nil.
 	Edit(id record.EditID) (*record.Edit, error)
 	HasBlob(hash record.Hash) bool
+	Frontier(space record.Space) record.Frontier
 }
 
 // Restrictions puts edits into the spaces of their records, and moves a record when its restriction changes.

@@ -39,6 +39,9 @@ func (d *Decider) decideRestrictionStep(r record.Reader, e *record.Edit, receive
 	case e.IsReservation():
 		return d.decideReservation(r, e, received)
 	case e.IsTransfer():
+		if resubmitted := d.desk.Restrictions().resubmittedTransfer(r, e); resubmitted != nil {
+			return d.desk.Restrictions().decideResubmitted(r, resubmitted, received)
+		}
 		source, err := d.desk.store.Committed(e.Mutations[0].Record)
 		if err != nil {
 			return nil, err
@@ -223,7 +226,7 @@ func (d *Decider) withReservations(r record.Reader, e *record.Edit) (record.Read
 // awaitsRestriction reports whether an edit must wait for another space: for the team that it names, for the placeholder of a record that
 // it creates, or for a record that is on its way to the edit's space. An error counts as having to wait.
 func (d *Decider) awaitsRestriction(r record.Reader, e *record.Edit) bool {
-	if restricting, isAhead := e.After(); isAhead && !d.desk.spaces.IsDecided(restricting) {
+	if d.awaitsRestrictingEdit(r, e) || d.desk.Restrictions().awaitsRecovery(r, e) {
 		return true
 	}
 	_, delivered := record.DeliveryIn(e.Mutations) // a delivery must not hold up the node's other edits
@@ -250,6 +253,17 @@ func (d *Decider) awaitsRestriction(r record.Reader, e *record.Edit) bool {
 		}
 	}
 	return false
+}
+
+// awaitsRestrictingEdit reports whether an edit follows a restriction that is not decided yet. After a recovery the restricting edit may be
+// lost, and only the restored record knows of it.
+func (d *Decider) awaitsRestrictingEdit(r record.Reader, e *record.Edit) bool {
+	restricting, isAhead := e.After()
+	if !isAhead || d.desk.spaces.IsDecided(restricting) {
+		return false
+	}
+	state, err := r.Committed(e.Mutations[len(e.Mutations)-1].Record)
+	return err != nil || state == nil || !state.KnowsRestriction(restricting)
 }
 
 // isOnlyTentative reports whether a record's creation has reached this replica and is not committed yet.

@@ -117,7 +117,7 @@ func (d Restrictions) moveDrafts(c *JobContext) ([]record.Draft, error) {
 		return drafts, nil
 	}
 	history, err := d.spaces.HistoryIn(current.Space, current.ID)
-	return append(drafts, record.TransferDraft(current, atDestination, history)), err
+	return append(drafts, record.TransferDraft(current, atDestination, history, d.generation())), err
 }
 
 // clearingDrafts returns the next edits for the copy that a record has left behind, and whether nothing remains to be done. Late edits are

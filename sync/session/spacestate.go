@@ -202,7 +202,7 @@ func (st *spaceState) pruneCommitted(tails []store.Tail, heldSequence func(recor
 	maps.DeleteFunc(st.reportedHeld, retired)
 }
 
-// roundRobinOrder returns the tails in the order in which they are served, starting after the cursor.
+// roundRobinOrder returns the tails in the order in which they are served: transfers first, and otherwise starting after the cursor.
 func (st *spaceState) roundRobinOrder(tails []store.Tail) []store.Tail {
 	at, _ := slices.BinarySearchFunc(tails, st.cursor, func(t store.Tail, c record.Incarnation) int {
 		if t.Incarnation.Compare(c) <= 0 {
@@ -210,5 +210,13 @@ func (st *spaceState) roundRobinOrder(tails []store.Tail) []store.Tail {
 		}
 		return 1
 	})
-	return slices.Concat(tails[at:], tails[:at])
+	var transfers, others []store.Tail
+	for _, tail := range slices.Concat(tails[at:], tails[:at]) {
+		if tail.IsTransfer { // the leader would park a later edit of the record if that arrived first
+			transfers = append(transfers, tail)
+		} else {
+			others = append(others, tail)
+		}
+	}
+	return append(transfers, others...)
 }

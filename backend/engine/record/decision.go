@@ -94,7 +94,11 @@ func (e *evaluation) stampFirstWrite(s *State, w *Write) {
 // newItems returns those items of a record's list that this edit added or, for a transfer, brought along from the former space.
 func (e *evaluation) newItems(id ID, list string, items []Item) []Item {
 	if e.isTransfer {
-		return items[len(e.before[id].copy(id).Fields[list].Items):]
+		known := map[ID]bool{}
+		for _, item := range e.before[id].copy(id).Fields[list].Items {
+			known[item.ID] = true
+		}
+		return slices.DeleteFunc(slices.Clone(items), func(item Item) bool { return known[item.ID] })
 	}
 	var fresh []Item
 	for i := range items {

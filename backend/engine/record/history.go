@@ -14,7 +14,7 @@ func Changes(e *Edit, o *Outcome, before func(ID) *State) map[ID][]Change {
 		return nil
 	}
 	switch delivery, delivered := DeliveryIn(e.Mutations); {
-	case e.IsTransfer() && o != nil && o.Result == Applied:
+	case e.IsTransfer() && o != nil && (o.Result == Applied || o.Result == Merged):
 		return transferredRows(e, o)
 	case e.IsTransfer(), e.IsEnvelope(), e.IsReservation() && (o == nil || o.Result == Applied):
 		return nil

@@ -166,6 +166,9 @@ func (r *Redaction) Affects(e *Edit) bool {
 		if m.Record != r.Record || m.Op.Redacts() {
 			return false
 		}
+		if m.Op == OpTransfer && r.isInCopy(&m) {
+			return true
+		}
 		if r.Item != (ID{}) {
 			return m.Item == r.Item
 		}

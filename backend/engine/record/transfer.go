@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"slices"
+	"strconv"
 
 	"holdfast/backend/core/clock"
 )
@@ -109,8 +110,8 @@ func (s *State) Files(list string) []Hash {
 }
 
 // TransferDraft returns the next system edit that transfers source to its destination. history is the source's committed history, and
-// staged the copy that the destination has so far, or nil.
-func TransferDraft(source, staged *State, history []Change) Draft {
+// staged the copy that the destination has so far, or nil. generation is the cluster's; see ResubmittedTransfer.
+func TransferDraft(source, staged *State, history []Change, generation uint64) Draft {
 	done := 0
 	if staged != nil {
 		done = min(int(staged.Integer(fieldTransferred)), len(history))
@@ -120,11 +121,16 @@ func TransferDraft(source, staged *State, history []Change) Draft {
 		row := withinTransferLimit(history[done+len(rows)])
 		rows, size = append(rows, row), size+len(row.From)+len(row.To)+len(row.Field)+128
 	}
-	return Draft{Space: source.Destination(), Action: ActionTransfer, Blobs: source.Files(""), Mutations: []Mutation{{
-		Op: OpTransfer, Record: source.ID, Value: Bytes(EncodeChanges(rows)), Delta: int64(done),
-		Base: Named(map[string]Value{
-			FieldPlacement: Integer(source.Integer(FieldPlacement)), fieldTransferred: Integer(int64(len(history))),
-		}),
+	encoded, files, room := EncodeChanges(rows), source.Files(""), 0
+	if done == 0 {
+		room = roomForCopy(encoded, files)
+	}
+	base := map[string]Value{FieldPlacement: Integer(source.Integer(FieldPlacement)), fieldTransferred: Integer(int64(len(history)))}
+	addCopy(base, source, generation, room)
+	return Draft{Space: source.Destination(), Action: ActionTransfer, Blobs: files, Mutations: []Mutation{{
+		Op: OpTransfer, Record: source.ID, Value: Bytes(encoded), Delta: int64(done), Base: Named(base),
+		// The scheduler would otherwise take the draft for a duplicate of a transfer from before a recovery, which waits for this one.
+		Item: internalID(ActionTransfer, strconv.FormatUint(generation, 10)),
 	}}}
 }
 
@@ -201,11 +207,7 @@ func (e *evaluation) copyItems(source, s *State) bool {
 
 // copyFields completes a transfer: it gives s all fields of source other than lists, and makes it the record's current copy.
 func (e *evaluation) copyFields(source, s *State) {
-	for _, name := range []string{FieldPlaceholder, fieldTransferred, fieldAwaitedFiles, FieldArchived} {
-		if _, present := s.Fields[name]; present {
-			e.replaceField(s, name, vacantField)
-		}
-	}
+	e.clearPlaceholder(s)
 	for _, name := range slices.Sorted(maps.Keys(source.Fields)) {
 		if field := source.Fields[name]; field.Rule != RuleList {
 			e.replaceField(s, name, field)
@@ -213,6 +215,15 @@ func (e *evaluation) copyFields(source, s *State) {
 	}
 	s.Archived = source.Archived
 	e.replaceField(s, FieldPlacement, e.register(Integer(source.Integer(FieldPlacement)+1)))
+}
+
+// clearPlaceholder empties the fields that s has only as a placeholder.
+func (e *evaluation) clearPlaceholder(s *State) {
+	for _, name := range []string{FieldPlaceholder, fieldTransferred, fieldAwaitedFiles, FieldArchived} {
+		if _, present := s.Fields[name]; present {
+			e.replaceField(s, name, vacantField)
+		}
+	}
 }
 
 // makePlaceholder marks s as a placeholder. It also archives it, which hides it on devices of earlier releases.
@@ -234,12 +245,15 @@ func (e *evaluation) replaceField(s *State, name string, field Field) {
 }
 
 // transferredRows returns the history rows that an applied transfer brings. Those of its first edit begin with a row of ActionTransfer; see
-// CurrentHistory.
+// CurrentHistory. Those of a transfer that was merged into an existing copy end with one instead.
 func transferredRows(e *Edit, o *Outcome) map[ID][]Change {
 	m := &e.Mutations[0]
 	rows, _ := DecodeChanges(m.Value.AsBytes()) // the leader has decoded them
-	if m.Delta == 0 {
-		rows = slices.Insert(rows, 0, Change{Edit: e.ID, At: o.Effective, Action: ActionTransfer, Result: Applied})
+	mark := Change{Edit: e.ID, At: o.Effective, Action: ActionTransfer, Result: o.Result}
+	if o.Result == Merged {
+		rows = append(rows, mark)
+	} else if m.Delta == 0 {
+		rows = slices.Insert(rows, 0, mark)
 	}
 	for i := range rows {
 		rows[i].Commit = o.Commit
@@ -251,11 +265,11 @@ func transferredRows(e *Edit, o *Outcome) map[ID][]Change {
 // were erased when it left, and have come back with it.
 func CurrentHistory(rows []Change) []Change {
 	for i, row := range slices.Backward(rows) {
-		if row.Action == ActionTransfer && row.Field == "" {
-			return rows[i+1:]
+		if row.Action == ActionTransfer && row.Field == "" && !isMergeMark(row) {
+			return withoutMergeMarks(rows[i+1:])
 		}
 	}
-	return rows
+	return withoutMergeMarks(rows)
 }
 
 // IsRestrictionStep reports whether an edit is a reservation, an envelope, a transfer or the erasure that follows one. These only carry out
@@ -263,6 +277,9 @@ func CurrentHistory(rows []Change) []Change {
 func (e *Edit) IsRestrictionStep() bool {
 	return e.IsReservation() || e.IsEnvelope() || e.IsTransfer() || e.IsVacating()
 }
+
+// IsTransfer reports whether a draft comes from TransferDraft.
+func (d *Draft) IsTransfer() bool { return d.Action == ActionTransfer && d.Author == (ID{}) }
 
 // IsTransfer reports whether an edit comes from TransferDraft.
 func (e *Edit) IsTransfer() bool {

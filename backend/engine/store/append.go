@@ -205,7 +205,9 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 	updated := maps.Clone(staged)
 	remaining := map[record.Space]int{}
 	for i := range r.drafts {
-		remaining[r.drafts[i].Space]++
+		if !r.drafts[i].IsTransfer() {
+			remaining[r.drafts[i].Space]++
+		}
 	}
 	batches := map[record.Space]*unsignedBatch{}
 	size := 0
@@ -214,8 +216,10 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		if err := s.checkNotRetired(d.Space); err != nil {
 			return err
 		}
+		// A transfer is an incarnation of its own, so that it can be resubmitted after a recovery whichever other edits were erased.
+		standsAlone := d.IsTransfer()
 		tail, err := s.ownTailIn(d.Space, updated)
-		if err == nil && batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation) {
+		if err == nil && (standsAlone || batches[d.Space] == nil && s.blocksTransferIn(r.drafts, d.Space, tail.Incarnation)) {
 			tail, err = s.newOwnTail()
 		}
 		if err != nil {
@@ -224,13 +228,16 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 				i18n.T("store.noRandom", "The system's random number generator failed. Nothing was saved."),
 			)
 		}
-		b := batches[d.Space]
-		if b == nil {
-			b = &unsignedBatch{}
-			batches[d.Space] = b
+		if standsAlone {
+			_, err = s.sealDraft(r, i, tail, &unsignedBatch{}, true)
+		} else {
+			if batches[d.Space] == nil {
+				batches[d.Space] = &unsignedBatch{}
+			}
+			remaining[d.Space]--
+			updated[d.Space], err = s.sealDraft(r, i, tail, batches[d.Space], remaining[d.Space] == 0)
 		}
-		remaining[d.Space]--
-		if updated[d.Space], err = s.sealDraft(r, i, tail, b, remaining[d.Space] == 0); err != nil {
+		if err != nil {
 			return err
 		}
 		last := &r.edits[len(r.edits)-1].Sealed

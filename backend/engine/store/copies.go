@@ -118,6 +118,20 @@ func (s *Store) IsDecided(edit record.EditID) bool {
 	})
 }
 
+// PendingTransfers returns the tentative transfers that are next in their incarnations, oldest first.
+func (s *Store) PendingTransfers() []*record.Edit {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var transfers []*record.Edit
+	for _, tail := range s.pending.tails {
+		if tail[0].IsTransfer() {
+			transfers = append(transfers, tail[0])
+		}
+	}
+	slices.SortFunc(transfers, func(a, b *record.Edit) int { return cursorOf(a).compare(cursorOf(b)) })
+	return transfers
+}
+
 // HasBlob reports whether a file is complete on this device.
 func (s *Store) HasBlob(hash record.Hash) bool { return s.blobs.Has(hash) }
 

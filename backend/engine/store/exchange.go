@@ -28,6 +28,8 @@ type Tail struct {
 	Incarnation record.Incarnation `cbor:"1,keyasint"`
 	Committed   uint64             `cbor:"2,keyasint"` // highest committed sequence
 	Held        uint64             `cbor:"3,keyasint"` // highest sequence held; greater than Committed
+	// IsTransfer says that the first of the edits is a transfer. Other edits of its record may depend on it, so it is sent before them.
+	IsTransfer bool `cbor:"-"`
 }
 
 // Frontier returns the replica's position in a space. Commit is zero for a space without commits.
@@ -190,7 +192,7 @@ func (s *Store) Tails(space record.Space) []Tail {
 		if edits[0].ID.Sequence <= committed+1 {
 			held = edits[len(edits)-1].ID.Sequence
 		}
-		all = append(all, Tail{key.Incarnation, committed, held})
+		all = append(all, Tail{key.Incarnation, committed, held, edits[0].IsTransfer()})
 	}
 	slices.SortFunc(all, func(a, b Tail) int { return a.Incarnation.Compare(b.Incarnation) })
 	return all

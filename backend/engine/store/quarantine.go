@@ -16,6 +16,8 @@ type Quarantined struct {
 	// Reissue means that this device wrote the edit and resubmits it under a new id. NewID is set once that is done.
 	Reissue bool          `cbor:"4,keyasint,omitempty"`
 	NewID   record.EditID `cbor:"5,keyasint"`
+	// FollowsErasure means that no device was cloned: a recovery withdrew the edit, and it or an earlier one had been erased.
+	FollowsErasure bool `cbor:"6,keyasint,omitempty"`
 }
 
 // quarantine adds to set the row that sets an edit aside because its id belongs to other content, or because it follows such an edit.

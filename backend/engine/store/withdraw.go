@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"strings"
@@ -26,12 +27,12 @@ func (s *Store) ReplaceSpace(ctx context.Context, frontier record.Frontier, comm
 // WithdrawSpace makes all committed edits of a space tentative again, after a cluster recovery that did not include the space. If the
 // log is incomplete, edits would be lost, so it fails with Trimmed and changes nothing.
 func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
-	start, err := s.LogStart(space)
+	local := s.Frontier(space)
+	isComplete, err := s.hasCompleteLog(local)
 	if err != nil {
 		return err
 	}
-	local := s.Frontier(space)
-	if start > 1 && local.Commit > 0 {
+	if !isComplete {
 		return fault.New(
 			Trimmed,
 			"store.WithdrawSpace",
@@ -47,6 +48,32 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 		return err
 	}
 	return i.Finish(ctx)
+}
+
+// hasCompleteLog reports whether the log has all of a space's commits up to the frontier. The erased edits of records that were transferred
+// to another space do not count as missing, because those records come back with their transfers.
+func (s *Store) hasCompleteLog(frontier record.Frontier) (bool, error) {
+	if start, err := s.LogStart(frontier.Space); err != nil || start <= 1 || frontier.Commit == 0 {
+		return err == nil, err
+	}
+	var usable uint64
+	err := s.db.view("store.WithdrawSpace", func(txn *readTxn) error {
+		return scan(txn, spaceKey(famCommit, frontier.Space), func(_, value []byte) error {
+			var c Commit
+			var o record.Outcome
+			if err := cmp.Or(record.Decode(value, &c), record.Decode(c.Outcome, &o)); err != nil {
+				return err
+			}
+			if o.Redacts != nil {
+				if edit, err := record.Open(c.Sealed); err != nil || !edit.IsVacating() {
+					return errStop
+				}
+			}
+			usable++
+			return nil
+		})
+	})
+	return usable == frontier.Commit, err
 }
 
 // withdrawnName is the metadata prefix for withdrawn record numbers. The record's id, a slash and the number follow it.
@@ -86,6 +113,9 @@ type withdrawal struct {
 	txn       *readTxn
 	// incarnations that continue differently in the new state; their later edits depend on one that lost its id
 	forked map[record.Incarnation]bool
+	erased map[record.Incarnation]bool // incarnations whose later edits depend on one that was erased
+	// the numbered records that have been restricted, by the edit of this device that created them; nil until it is needed
+	restricted map[record.EditID][]*record.State
 }
 
 // withdraw passes every local commit of the space to carryOverCommit, so that the edits which the imported state lacks are written to
@@ -94,7 +124,7 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 	const op = "store.ReplaceSpace"
 	space := i.frontier.Space
 	return i.store.db.view(op, func(txn *readTxn) error {
-		w := &withdrawal{i, out, txn, map[record.Incarnation]bool{}}
+		w := &withdrawal{importing: i, out: out, txn: txn, forked: map[record.Incarnation]bool{}, erased: map[record.Incarnation]bool{}}
 		each := func(key, value []byte) error {
 			if err := ctx.Err(); err != nil {
 				return fault.Wrap(
@@ -140,14 +170,61 @@ func (w *withdrawal) carryOverCommit(c *Commit) error {
 		}
 		return w.put(editKey(famOwn, space, o.Edit), c)
 	case c.Redacted: // it could never be decided again, so its successors need new ids like those of a fork
-		w.forked[o.Edit.Incarnation] = true
-		return nil
-	case forked || w.forked[o.Edit.Incarnation]:
-		w.forked[o.Edit.Incarnation] = true
-		q := Quarantined{Edit: o.Edit, Sealed: c.Sealed, Space: space, Reissue: o.Edit.Device == s.device}
+		w.erased[o.Edit.Incarnation] = true
+		return w.reserveNumber(o.Edit, &c.Sealed)
+	case forked || w.forked[o.Edit.Incarnation] || w.erased[o.Edit.Incarnation]:
+		w.forked[o.Edit.Incarnation] = w.forked[o.Edit.Incarnation] || forked
+		q := Quarantined{
+			Edit: o.Edit, Sealed: c.Sealed, Space: space, Reissue: o.Edit.Device == s.device, FollowsErasure: !w.forked[o.Edit.Incarnation],
+		}
 		return w.put(quarantineKey(space, o.Edit, o.Hash), q)
 	}
 	return w.put(editKey(famTentative, space, o.Edit), c.Sealed)
+}
+
+// reserveNumber has a reservation reissued in the place of an erased edit of this device that created a record which was restricted later.
+// The record and those that this device created after it then get their numbers in the same order as before.
+func (w *withdrawal) reserveNumber(id record.EditID, erased *record.Sealed) error {
+	space := w.importing.frontier.Space
+	if id.Device != w.importing.store.device || space.IsRestricted() {
+		return nil
+	}
+	if err := w.findRestricted(); err != nil {
+		return err
+	}
+	for _, state := range w.restricted[id] {
+		var header record.Header
+		if err := record.Decode(erased.Header, &header); err != nil {
+			return err
+		}
+		draft := record.ReservationDraft(space, header.Author, state.ID, state.Kind)
+		header.Action = draft.Action
+		sealed, err := record.Seal(header, record.Payload{Salt: make([]byte, saltBytes), Mutations: draft.Mutations})
+		if err != nil {
+			return err
+		}
+		q := Quarantined{Edit: id, Sealed: sealed, Space: space, Reissue: true, FollowsErasure: true}
+		if err := w.put(quarantineKey(space, id, sealed.Hash()), q); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// findRestricted fills w.restricted from the state that is being replaced, unless it has done so.
+func (w *withdrawal) findRestricted() error {
+	if w.restricted != nil {
+		return nil
+	}
+	w.restricted = map[record.EditID][]*record.State{}
+	return scan(w.txn, spaceKey(famState, w.importing.frontier.Space), func(_, value []byte) error {
+		state, err := record.DecodeState(value)
+		if err == nil && state.MayHaveCopies() && state.Text(record.FieldNumber) != "" &&
+			state.Created.Edit.Device == w.importing.store.device {
+			w.restricted[state.Created.Edit] = append(w.restricted[state.Created.Edit], &record.State{ID: state.ID, Kind: state.Kind})
+		}
+		return err
+	})
 }
 
 // saveAssignedNumbers stores the record numbers that a commit assigned, because the new state may hold the same records under other

@@ -1,0 +1,159 @@
+package desk
+
+import (
+	"cmp"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+)
+
+// transferStep is what must happen next for a resubmitted transfer.
+type transferStep int
+
+const (
+	stepWait    transferStep = iota // other edits that are on their way come first
+	stepReserve                     // the cluster lacks the record, which first needs a number
+	stepMove                        // the cluster has an older copy in another space, which must first be transferred
+	stepRestore
+	stepIgnore
+)
+
+// resubmittedTransfer returns the edit as a transfer from before the latest recovery, or nil. It also returns nil if the edit's device may
+// not make system edits, so that such an edit causes nothing before it is parked.
+func (d Restrictions) resubmittedTransfer(r record.Reader, e *record.Edit) *record.ResubmittedTransfer {
+	if d.spaces == nil || !e.IsTransfer() {
+		return nil
+	}
+	transfer := record.ResubmittedTransferIn(e, d.generation())
+	if transfer == nil || d.Decider().permitDevice(r, e) != nil {
+		return nil
+	}
+	return transfer
+}
+
+// generation returns the generation of the cluster, which each recovery raises.
+func (d Restrictions) generation() uint64 { return d.spaces.Frontier(record.Organisation).Generation }
+
+// nextStep returns what must happen next for a resubmitted transfer, and the record's current copy or nil.
+func (d Restrictions) nextStep(r record.Reader, t *record.ResubmittedTransfer) (transferStep, *record.State, error) {
+	here, err := r.Committed(t.Copy.ID)
+	if err != nil || here.IsSettledIn(t.Edit.Space) {
+		return stepRestore, here, err
+	}
+	current, err := d.store.Committed(t.Copy.ID)
+	if err != nil {
+		return stepWait, nil, err
+	}
+	isMissing := current == nil || current.IsPlaceholder()
+	switch {
+	case d.isAwaited(r, t.Copy.ID, func(other *record.ResubmittedTransfer) bool { return other.Restriction().At > t.Restriction().At }):
+		return stepWait, current, nil
+	case isMissing && !t.IsFirst():
+		return stepWait, current, nil
+	case isMissing && !t.IsComplete:
+		return stepIgnore, current, nil
+	case current == nil:
+		return stepReserve, nil, nil
+	case isMissing:
+		return stepRestore, current, nil
+	case current.IsInTransit(), current.Space == t.Edit.Space: // in the latter case, an entry in flight moves it
+		return stepWait, current, nil
+	case isOvertaken(t, current):
+		return stepIgnore, current, nil
+	}
+	return stepMove, current, nil
+}
+
+// isOvertaken reports whether the record's restriction has changed again since the transfer. Of two changes that did not know of each
+// other, the transfer wins so that its content is kept, unless it would lift a restriction that a person made later.
+func isOvertaken(t *record.ResubmittedTransfer, current *record.State) bool {
+	latest := current.Origin(record.FieldRestrictedTo)
+	return current.KnowsRestriction(t.Restriction().Edit) ||
+		!t.Edit.Space.IsRestricted() && latest.Author != (record.ID{}) && latest.At > t.Restriction().At
+}
+
+// isAwaited reports whether a record has a tentative resubmitted transfer that matches. Only the first edit of a transfer counts.
+func (d Restrictions) isAwaited(r record.Reader, id record.ID, matches func(*record.ResubmittedTransfer) bool) bool {
+	for _, e := range d.tentative(id) {
+		if t := d.resubmittedTransfer(r, e); t != nil && t.IsFirst() && matches(t) {
+			return true
+		}
+	}
+	return false
+}
+
+// awaitsRecovery reports whether an edit is a resubmitted transfer that cannot be decided yet, or concerns a record that such a transfer is
+// about to bring to the edit's space. An error counts as having to wait.
+func (d Restrictions) awaitsRecovery(r record.Reader, e *record.Edit) bool {
+	if t := d.resubmittedTransfer(r, e); t != nil {
+		step, _, err := d.nextStep(r, t)
+		return err != nil || step != stepRestore && step != stepIgnore
+	}
+	if d.spaces == nil || e.IsRestrictionStep() {
+		return false
+	}
+	for i := range e.Mutations {
+		m := &e.Mutations[i]
+		if i > 0 && m.Record == e.Mutations[i-1].Record || m.Op == record.OpCreate {
+			continue
+		}
+		here, err := r.Committed(m.Record)
+		if err != nil || (here == nil || here.Space != e.Space || here.IsPlaceholder()) &&
+			d.isAwaited(r, m.Record, func(t *record.ResubmittedTransfer) bool { return t.Edit.Space == e.Space }) {
+			return true
+		}
+	}
+	return false
+}
+
+// decideResubmitted restores the record of a resubmitted transfer, or commits the transfer without effect.
+func (d Restrictions) decideResubmitted(r record.Reader, t *record.ResubmittedTransfer, received clock.Stamp) (*decision, error) {
+	step, current, err := d.nextStep(r, t)
+	switch {
+	case err != nil:
+		return nil, err
+	case step == stepIgnore:
+		return decided(record.NoOpOutcome(t.Edit, received), nil, nil)
+	case step != stepRestore: // another space has changed since Ready; without an outcome the edit is tried again
+		return &decision{}, nil
+	}
+	return decided(t.Restore(r, d.Kinds(), current, received))
+}
+
+// RecoveryEdits returns the system edits that the resubmitted transfers among the tentative edits are waiting for. With keepOrder, a lost
+// record gets its placeholder only once the site's sequence has reached its old number, because the records before it may yet come back.
+func (d Restrictions) RecoveryEdits(tentative []*record.Edit, keepOrder bool) ([]record.Draft, error) {
+	var drafts []record.Draft
+	var failed error
+	for _, e := range tentative {
+		if t := d.resubmittedTransfer(d.store, e); t != nil && t.IsFirst() {
+			preparing, err := d.preparingDrafts(t, keepOrder)
+			drafts, failed = append(drafts, preparing...), cmp.Or(failed, err)
+		}
+	}
+	return drafts, failed
+}
+
+// preparingDrafts returns the system edit that one resubmitted transfer is waiting for, if any.
+func (d Restrictions) preparingDrafts(t *record.ResubmittedTransfer, keepOrder bool) ([]record.Draft, error) {
+	step, current, err := d.nextStep(d.store, t)
+	switch {
+	case err != nil:
+		return nil, err
+	case step == stepMove:
+		team := t.Edit.Space.Team()
+		if reason, err := d.validateTeam(d.store, current.Kind, record.Ref(team)); team != (record.ID{}) && (reason != nil || err != nil) {
+			return nil, err // the team itself has yet to come back
+		}
+		return []record.Draft{inheritanceDraft(current, team)}, nil
+	case step != stepReserve || !d.isRestrictable(t.Copy.Kind):
+		return nil, nil
+	}
+	if kind, _ := d.kinds.Kind(t.Copy.Kind); keepOrder && kind.Prefix != "" {
+		reached, err := record.IsNumberReached(d.store, kind, t.Edit.Space.Unrestricted(), t.Copy.Text(record.FieldNumber))
+		if err != nil || !reached {
+			return nil, err
+		}
+	}
+	return []record.Draft{record.ReservationDraft(t.Edit.Space, record.ID{}, t.Copy.ID, t.Copy.Kind)}, nil
+}
