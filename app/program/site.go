@@ -225,7 +225,7 @@ func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.
 		Names:  s.names,
 		Tables: func() *query.Tables { return s.tables }, Now: s.program.config.Wall, Modules: itsm.DeskModules(),
 		History: s.store.History, Tentative: s.store.PendingOf, IsLeaderless: s.isLeaderless, HasOutdatedNode: s.hasOutdatedNode,
-		Spaces: s.store, Envelopes: s.replica,
+		Spaces: s.store, Envelopes: s.replica, Generation: s.replica.Generations.Generation(),
 		MayHold: func(space record.Space) bool {
 			return s.replica.IsNode() || s.replica.MayHold(s.program.folder.Device.ID(), space)
 		},

@@ -67,6 +67,12 @@ func (o *backedUpOffice) settle(t *testing.T, id, team record.ID) *record.State 
 // restore takes the desktops offline and replaces the node with one that is restored from the backup.
 func (o *backedUpOffice) restore(t *testing.T) {
 	t.Helper()
+	o.node = o.node.OpenFolder(t, o.restoreFolder(t).Data)
+}
+
+// restoreFolder takes the desktops offline, stops the node and restores the backup into a new folder, which it does not start.
+func (o *backedUpOffice) restoreFolder(t *testing.T) program.Config {
+	t.Helper()
 	o.ben.GoOffline(t)
 	o.cem.GoOffline(t)
 	o.node.Stop(t)
@@ -79,7 +85,28 @@ func (o *backedUpOffice) restore(t *testing.T) {
 	if _, err := recovery.Restore(t.Context(), program.ForRecovery(config), options); err != nil {
 		t.Fatal(err)
 	}
-	o.node = o.node.OpenFolder(t, config.Data)
+	return config
+}
+
+// deliverToStopped stores a desktop's tentative edits of a space in the folder of a node that is not running.
+func deliverToStopped(t *testing.T, from *apptest.App, space record.Space, node program.Config) {
+	t.Helper()
+	c := program.ForRecovery(node)
+	if err := c.Folder.LoadDevice(); err != nil {
+		t.Fatal(err)
+	}
+	to, err := store.Open(t.Context(), c.Folder.StoreConfig(c.Kinds))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range from.Store().Pending(space) {
+		if _, err := to.Receive(t.Context(), from.Cluster().Replica().Roster.KeyOf, space, []record.Sealed{e.Sealed}); err != nil {
+			t.Error(err)
+		}
+	}
+	if err := to.Close(); err != nil {
+		t.Fatal(err)
+	}
 }
 
 // reconnect brings a desktop online, and waits until it has the restored node's state of the site.
@@ -190,6 +217,36 @@ func TestARecordThatWasRestrictedAfterTheBackupIsRestrictedAgain(t *testing.T) {
 	o.reconnect(t, o.ben)
 	o.awaitRestored(t, before, "In the backup", "Before", "Later", "Before a member synced")
 	awaitNoTraces(t, o.cem, id)
+	o.checkNothingToReview(t)
+}
+
+// A restored node accepts edits before it is elected. Its first term then decides those of a space that the backup lacks before any other
+// space has reached the new generation.
+func TestTransfersThatArriveBeforeTheRestoredNodeLeadsRestoreTheirRecords(t *testing.T) {
+	o := newBackedUpOffice(t)
+	inBackup := newTicket(t, o.ben, "In the backup", record.ID{})
+	o.backUp(t)
+	var before []*record.State
+	for _, id := range []record.ID{inBackup, newTicket(t, o.ben, "After the backup", record.ID{})} {
+		addNote(t, o.ben, id, "Before")
+		o.restrictAndSettle(t, id, o.hr)
+		addNote(t, o.ben, id, "Later")
+		before = append(before, o.settle(t, id, o.hr))
+	}
+
+	restored, space := o.restoreFolder(t), before[0].Space
+	if err := o.ben.Store().WithdrawSpace(t.Context(), space); err != nil {
+		t.Fatal(err)
+	}
+	o.ben.Stop(t) // he restarts after withdrawing the team's space and before replacing the site's
+	o.ben = o.ben.OpenFolder(t, o.ben.Folder)
+	deliverToStopped(t, o.ben, space, restored)
+	o.node = o.node.OpenFolder(t, restored.Data)
+	o.reconnect(t, o.ben)
+	o.reconnect(t, o.cem)
+	for _, state := range before {
+		o.awaitRestored(t, state, "Before", "Later")
+	}
 	o.checkNothingToReview(t)
 }
 

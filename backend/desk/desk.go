@@ -102,6 +102,8 @@ type Config struct {
 	// MayHold reports whether this device may store a restricted space. Nil means all of them; otherwise Envelopes is required.
 	MayHold   func(record.Space) bool
 	Envelopes Envelopes
+	// Generation is that of the cluster's latest recovery when the desk is made, or 0. A Raft member's never changes while it runs.
+	Generation uint64
 
 	// History returns the edits of a record, field by field. Nil: none are kept.
 	History func(ctx context.Context, id record.ID) ([]record.Change, error)
@@ -134,6 +136,7 @@ type Desk struct {
 	spaces           Spaces
 	mayHold          func(record.Space) bool
 	envelopes        Envelopes
+	raftGeneration   uint64
 	history          func(ctx context.Context, id record.ID) ([]record.Change, error)
 	tables           func() *query.Tables
 	now              func() time.Time
@@ -178,7 +181,7 @@ func New(c Config) (*Desk, error) {
 		log: c.Log, verifyAdmission: c.VerifyAdmission, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
 		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, hasOutdatedNode: c.HasOutdatedNode,
-		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes,
+		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes, raftGeneration: c.Generation,
 	}
 	if d.names == nil {
 		d.names = currentNames{d}

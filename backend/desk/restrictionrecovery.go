@@ -31,8 +31,12 @@ func (d Restrictions) resubmittedTransfer(r record.Reader, e *record.Edit) *reco
 	return transfer
 }
 
-// generation returns the generation of the cluster, which each recovery raises.
-func (d Restrictions) generation() uint64 { return d.spaces.Frontier(record.Organisation).Generation }
+// generation returns the generation of the cluster, which each recovery raises. The store alone does not tell: a recovered cluster's first
+// leader advances each space separately, and may decide a team's space while the organisation is still in the old generation. It would then
+// take a resubmitted transfer for an obsolete one and commit it without effect, which loses the record.
+func (d Restrictions) generation() uint64 {
+	return max(d.raftGeneration, d.spaces.Frontier(record.Organisation).Generation)
+}
 
 // nextStep returns what must happen next for a resubmitted transfer, and the record's current copy or nil.
 func (d Restrictions) nextStep(r record.Reader, t *record.ResubmittedTransfer) (transferStep, *record.State, error) {
