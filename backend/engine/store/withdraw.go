@@ -138,7 +138,14 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 			}
 			return w.carryOverCommit(&c)
 		}
-		if err := scan(txn, spaceKey(famOwn, space), each); err != nil {
+		// After a snapshot import, an own commit may be in the log as well. Only the log shows that it, or an earlier one, was erased.
+		unlessInLog := func(key, value []byte) error {
+			if number, err := get(txn, append([]byte{famEdit}, key[1:]...)); err != nil || number != nil {
+				return err
+			}
+			return each(key, value)
+		}
+		if err := scan(txn, spaceKey(famOwn, space), unlessInLog); err != nil {
 			return err
 		}
 		return scan(txn, spaceKey(famCommit, space), each)

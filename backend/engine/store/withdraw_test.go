@@ -255,3 +255,33 @@ func TestCommitsWronglyReportedAsCommonAreWithdrawnToo(t *testing.T) {
 		}
 	}
 }
+
+// A device that learns of an erasure from a snapshot has its earlier commits twice: in the snapshot's log, and as its own copies.
+func TestAnEditThatFollowsAnErasureIsWithdrawnOnlyOnce(t *testing.T) {
+	author, leader, survivor := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("N")), newStoreOf(t, newSigner("M"))
+	erased, next := newID(), newID()
+	save := func(s *Store, draft record.Draft, others ...*Store) {
+		t.Helper()
+		_, err := s.Append(t.Context(), draft)
+		must(t, err)
+		evaluateAndApply(t, s, others...)
+	}
+	save(author, draftOf(newID(), true, "In the backup"), leader, survivor)
+	save(author, draftOf(erased, true, pastedPassword), leader)
+	save(author, draftOf(next, true, "Printer"), leader)
+	save(leader, record.Draft{
+		Space: lyon, Action: record.ActionRedact,
+		Mutations: []record.Mutation{{Op: record.OpRedact, Record: erased, Field: "title", Value: record.Text("A password was pasted.")}},
+	})
+	transferSpace(t, leader, author, 1<<20)
+	raiseGeneration(t, survivor, 2<<32)
+
+	importLaterGeneration(t, survivor, author, 1)
+	must(t, author.Settle(t.Context()))
+	if edits := author.PendingOf(next); len(edits) != 1 || edits[0].ID.Sequence != 1 {
+		t.Errorf("the record has %d tentative edits, want one in a new incarnation", len(edits))
+	}
+	if title := titleOf(t, author, erased); title != "" {
+		t.Errorf("the erased title %q is back", title)
+	}
+}
