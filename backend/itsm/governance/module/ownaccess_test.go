@@ -1,12 +1,17 @@
 package module_test
 
 import (
+	"strings"
 	"testing"
+	"time"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
 	"holdfast/backend/itsm/governance"
+	governanceservice "holdfast/backend/itsm/governance/service"
+	"holdfast/backend/service/task"
 )
 
 func TestNobodyRecordsTheirOwnAccessGrant(t *testing.T) {
@@ -41,4 +46,38 @@ func TestNobodyRecordsTheirOwnAccessGrant(t *testing.T) {
 
 	h.Rules.Duties.AccessGrants = false
 	desktest.Must(t, approve(own))
+}
+
+func TestNobodyClosesTheTaskOfTheirOwnAccessGrant(t *testing.T) {
+	h := desktest.New(t)
+	h.Rules.Duties.AccessGrants = true
+	right := h.MustCreate(desktest.Admin, governance.KindRight, map[string]record.Value{"title": record.Text("Payroll")})
+	grant := h.MustCreate(desktest.Admin, governance.KindGrant, map[string]record.Value{
+		governance.FieldHolder: record.Ref(desktest.Ben), governance.FieldRight: record.Ref(right),
+	})
+	h.MustEdit(desktest.Admin, grant, desk.TransitionTo(h.States[grant], governance.Approved))
+	drafts, err := governanceservice.AccessEdits(h.Desk, "LYO", time.Now())
+	if err != nil || len(drafts) != 1 {
+		t.Fatalf("want the creation of one task, got %+v (%v)", drafts, err)
+	}
+	h.CommitAsLeader(drafts...)
+	id := drafts[0].Mutations[0].Record
+
+	for _, closing := range []record.Mutation{
+		desk.TransitionTo(h.States[id], task.Done), desk.TransitionTo(h.States[id], task.Dropped), {Op: record.OpArchive, Record: id},
+	} {
+		_, err := h.Edit(t.Context(), desktest.Technician, desk.Intent{Record: id, Mutations: []record.Mutation{closing}})
+		if err == nil || !strings.Contains(fault.SentenceOf(err), "your own access") {
+			t.Errorf("Ben's device answers %+v with %v", closing, err)
+		}
+		h.Force("b", desktest.Ben, id, "edit", closing)
+		h.Expect(record.Parked, string(desk.DutiesNotSeparated))
+	}
+	h.MustEdit(desktest.Admin, id, desk.TransitionTo(h.States[id], task.Done))
+	h.Expect(record.Applied, "")
+
+	h.Rules.Duties.AccessGrants = false
+	h.MustEdit(desktest.Technician, id, desk.TransitionTo(h.States[id], task.Open))
+	h.MustEdit(desktest.Technician, id, desk.TransitionTo(h.States[id], task.Done))
+	h.Expect(record.Applied, "")
 }

@@ -34,6 +34,7 @@ func Module() desk.Module {
 		Guards: []desk.Guard{
 			{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues},
 			{Stage: desk.WholeEdit, Check: guardOwnAccess}, {Stage: desk.ImportUpdate, Check: guardOwnAccess},
+			{Stage: desk.WholeEdit, Check: guardOwnAccessTasks}, {Stage: desk.ImportUpdate, Check: guardOwnAccessTasks},
 		},
 	}
 }

@@ -5,7 +5,9 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/governance"
+	"holdfast/backend/service/task"
 )
 
 // guardOwnAccess refuses, under separation of duties, an edit by which a person approves their own access grant, marks it as granted or
@@ -41,4 +43,39 @@ func guardOwnAccess(c *desk.GuardContext) (*record.Reason, error) {
 		}
 	}
 	return nil, records.Err()
+}
+
+// guardOwnAccessTasks refuses, under separation of duties, an edit by which a person closes or archives a task that the system created for
+// their own access grant. The system creates each task only once, so the grant would wait without anybody being asked to act on it.
+func guardOwnAccessTasks(c *desk.GuardContext) (*record.Reason, error) {
+	if !c.Desk.Rulebook().Duties.AccessGrants {
+		return nil, nil
+	}
+	records := c.Desk.RecordsFrom(c.Reader)
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		closes := m.Op == record.OpTransition && c.Desk.Phase(task.Task, m.Value.AsText()) == string(workflow.Closed)
+		if (closes || m.Op == record.OpArchive) && isAccessTaskOf(records, m.Record, c.Author) {
+			return record.NewReason(
+				desk.DutiesNotSeparated,
+				i18n.T(
+					"governance.ownAccessTask",
+					"You cannot close this task, because it concerns your own access and separation of duties is on. "+
+						"Ask a colleague to record the evidence on the access grant, which completes the task.",
+				),
+				nil,
+			), nil
+		}
+	}
+	return nil, records.Err()
+}
+
+// isAccessTaskOf reports whether a record is a task that the system created for one of the holder's access grants.
+func isAccessTaskOf(records *desk.RecordCache, id, holder record.ID) bool {
+	state := records.Get(id)
+	if state == nil || state.Kind != task.Task || state.Created.Author != (record.ID{}) {
+		return false
+	}
+	grant := records.Get(state.Ref(task.FieldFor))
+	return grant != nil && grant.Kind == governance.KindGrant && grant.Ref(governance.FieldHolder) == holder
 }
