@@ -54,6 +54,9 @@ func (e *environment) inviteCommand() *cobra.Command {
 						"invitation", invite.Text, "role", roleLabel(invite.Role), "expires",
 						formatWithZone(invite.Expires, w.locale, zone),
 					))
+					if notice := conn.inviteeRoleNotice(c.Context(), request); !notice.IsZero() {
+						w.println(notice)
+					}
 				})
 			})
 		},
@@ -75,6 +78,31 @@ func (e *environment) inviteCommand() *cobra.Command {
 		"command.inviteKeyFlag", "the cluster's recovery key, or a file that contains it, to admit a spare laptop without a node",
 	)))
 	return c
+}
+
+// inviteeRoleNotice says which role the invited person gets by joining. It is empty if they keep their roles, or if the device has no user.
+func (c *client) inviteeRoleNotice(ctx context.Context, request api.InviteRequest) i18n.Text {
+	if request.Person == "" {
+		if request.Role != identity.RoleDesktop {
+			return i18n.Text{}
+		}
+		return i18n.T(
+			"command.inviteeNew", "The new person gets the Technician role, or the Administrator role if the cluster has no people yet.",
+		)
+	}
+	var person api.RecordDetail
+	if err := c.call(ctx, http.MethodGet, "/records/"+request.Person, nil, &person); err != nil {
+		// The invitation exists and is shown only once, so this must not fail the command.
+		return i18n.T("command.inviteeUnknown", "If the person has no role yet, they get the Technician role by joining.")
+	}
+	if slices.ContainsFunc(person.Fields, func(f api.FieldView) bool { return f.Name == identity.FieldRoles && f.Display != "" }) {
+		return i18n.Text{}
+	}
+	return i18n.T(
+		"command.inviteeWithoutRole",
+		"{{.name}} has no role yet and gets the Technician role by joining. To prevent that, assign another role before they join.",
+		"name", person.Title,
+	)
 }
 
 // personID returns the id of the person with a name, ignoring case; an id or an empty string is returned unchecked. It fails with

@@ -26,6 +26,20 @@ it.each([
   }
 });
 
+it('says who gets the Technician role by joining', async () => {
+  mockApi({
+    'GET /sync/invites': { invites: [] },
+    'GET /sync': { embedded: false, peers: [] },
+    'GET /people': { rows: [{ id: 'p1', title: 'Mei Lin' }], total: 1 },
+    'GET /records/p1': { id: 'p1', fields: [{ name: 'roles', value: [] }] },
+  });
+  await renderWithProviders(<Invites />);
+  expect(await screen.findByText(/A new colleague gets the Technician role/)).toBeVisible();
+  await userEvent.click(screen.getByRole('combobox'));
+  await userEvent.click(await screen.findByRole('option', { name: 'Mei Lin' }));
+  expect(await screen.findByText(/Mei Lin has no role yet and gets the Technician role/)).toBeVisible();
+});
+
 it('withdraws an unused invite and shows whom each invite is for', async () => {
   const expires = '2026-12-22T10:00:00Z';
   let invites = [

@@ -9,6 +9,7 @@ import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useMay, useMyself } from '@/state/metadata';
+import { asList } from '@/state/mutations';
 import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
@@ -180,12 +181,27 @@ function NodeInviteForm({ create }: { create: (request: InviteRequest) => Promis
           {t.sync.createInvite}
         </Button>
       </form>
+      {role === 'desktop' && person === null && <p className={classes.said}>{t.sync.inviteeNew}</p>}
+      {role === 'desktop' && person !== null && <DefaultRoleWarning key={person.id} {...person} />}
       {cannotInviteNode && (
         <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`} role="status">
           {t.sync.cannotAddNodes}
         </p>
       )}
     </>
+  );
+}
+
+/** Warns that a person without any role becomes a technician by joining. */
+function DefaultRoleWarning({ id, name }: { id: string; name: string }) {
+  const t = useText();
+  const person = useQuery(queries.detail(id)).data;
+  if (person === undefined || asList(person.fields.find((field) => field.name === 'roles')?.value ?? null).length > 0)
+    return null;
+  return (
+    <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`} role="status">
+      {t.sync.inviteeWithoutRole({ name })}
+    </p>
   );
 }
 

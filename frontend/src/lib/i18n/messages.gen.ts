@@ -4008,6 +4008,8 @@ export interface Messages {
     initialSyncHint: string;
     historyDownloading: string;
     invitePersonHint: string;
+    inviteeNew: string;
+    inviteeWithoutRole: (values: { name: string }) => string;
     deviceActive: string;
     mayNotInvite: string;
   };
