@@ -266,6 +266,14 @@ func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail,
 				),
 			)
 		}
+		if a.field.Rule == string(record.RuleList) && a.field.Type == string(record.TypeEntry) {
+			return nil, fault.New(fault.Invalid, "command.field", i18n.T(
+				"command.entryOnNewRecord",
+				"Entries can be added to “{{.field}}” only once the record exists. "+
+					"Leave out “{{.argument}}”, and add the entry with holdfast change afterwards.",
+				"field", i18n.Term(a.field.Label), "argument", argument,
+			))
+		}
 		value, err := parseValue(ctx, conn, &a.field, a.value)
 		if err != nil {
 			return nil, err

@@ -187,3 +187,12 @@ func TestValuesAreRemovedOnlyFromSetsOfExistingRecords(t *testing.T) {
 		t.Errorf("a new record gets %v (%v)", fields, err)
 	}
 }
+
+func TestANoteOnANewRecordIsRefusedWithAdvice(t *testing.T) {
+	kind := &api.KindDetail{}
+	kind.Fields = []api.FieldMeta{{Name: "notes", Label: "Notes", Rule: string(record.RuleList), Type: string(record.TypeEntry)}}
+	_, err := parseInitialFields(t.Context(), nil, kind, []string{"notes+=Called back"})
+	if err == nil || !strings.Contains(fault.SentenceOf(err), "holdfast change") {
+		t.Errorf("the error is %v", err)
+	}
+}
