@@ -121,3 +121,18 @@ func TestAFormLearnsTheDefaultRestriction(t *testing.T) {
 		t.Errorf("an incident is restricted to %+v", options.Default)
 	}
 }
+
+func TestTheBulkPreviewSaysWhenARestrictionRemovesTheAssignee(t *testing.T) {
+	outsider, member, team := withTeamHR(t)
+	hanna := apptest.Get[api.TeamReaders](t, member, "/teams/"+team+"/readers").Members[0].ID
+	ids := []string{
+		outsider.CreateIncident(t, apptest.Fields{"assignee": outsider.Actor().Person}),
+		outsider.CreateIncident(t, apptest.Fields{"assignee": hanna}), outsider.CreateIncident(t, apptest.Fields{}),
+	}
+	preview := apptest.Post[api.BulkEditResult](t, member, "/records/changes", apptest.Fields{
+		"records": ids, "dry": true, "changes": []apptest.Fields{{"op": "set", "field": "restricted_to", "value": team}},
+	})
+	if !slices.ContainsFunc(preview.Fields, func(e api.FieldEffect) bool { return e.Field == "assignee" && e.Replaced == 1 }) {
+		t.Errorf("the preview is %+v", preview)
+	}
+}

@@ -80,6 +80,9 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		result.Changed = append(result.Changed, BulkEdited{Record: intent.Record})
 		if intent.Action != ActionUndo { // an undo restores a different value on each record
 			result.countEffects(state, mutations, intent.Kept)
+			if d.Restrictions().locksOutAssignee(state, own) {
+				result.effectOn(state.Kind, trait.FieldAssignee, nil).Replaced++
+			}
 		}
 		draftIndexes = append(draftIndexes, len(drafts))
 		drafts = append(drafts, own...)

@@ -1,6 +1,8 @@
 package desk
 
 import (
+	"slices"
+
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
@@ -41,6 +43,21 @@ func (d Restrictions) hasOutsideAssignee(r record.Reader, state *record.State) b
 	assignee := state.Ref(trait.FieldAssignee)
 	return assignee != record.ID{} && !state.Archived && d.IsActive(state) && !identity.MayRead(r, assignee, state) &&
 		!isInactive(r, assignee)
+}
+
+// locksOutAssignee reports whether drafts restrict an unfinished record to a team that its assignee is not in, so that the leader will
+// unassign it.
+func (d Restrictions) locksOutAssignee(state *record.State, drafts []record.Draft) bool {
+	assignee := state.Ref(trait.FieldAssignee)
+	if assignee == (record.ID{}) || state.Archived || !d.IsActive(state) {
+		return false
+	}
+	return slices.ContainsFunc(drafts, func(draft record.Draft) bool {
+		edited := ValuesSetBy(draft.Mutations)[state.ID]
+		_, reassigns := edited[trait.FieldAssignee]
+		team := edited[record.FieldRestrictedTo].AsRef()
+		return team != record.ID{} && !reassigns && !identity.IsMember(d.Views(), assignee, team) && !isInactive(d.Views(), assignee)
+	})
 }
 
 // outsideAssigneeJob returns the job that unassigns a record from somebody who may not read it, for example after it was restricted. It
