@@ -34,6 +34,7 @@ type ApprovalView struct {
 	Reassignable []string        `json:"reassignable,omitempty" doc:"the ids of the approvers whose pending approval you may reassign"`
 	NoApprover   bool            `json:"noApprover,omitempty" doc:"nobody is eligible to approve; it is routed as soon as somebody is"`
 	Assignable   bool            `json:"assignable,omitempty" doc:"it has no approver, and you may assign one"`
+	NeedsOther   bool            `json:"needsOther,omitempty" doc:"only the implementer has approved, so somebody else must too"`
 	For          *Ref            `json:"for,omitempty" doc:"the approver on whose behalf you would vote"`
 	Groups       []ApprovalGroup `json:"groups"`
 	Late         int             `json:"late" doc:"the number of votes cast after the decision; they are kept but not counted"`
@@ -281,6 +282,9 @@ func (se *Services) ApprovalView(state *record.State) *ApprovalView {
 			}
 		}
 		return nil
+	}
+	if own := voteOf(status.Round.Implementer); status.Round.Implementer != (record.ID{}) && own != nil && own.Yes {
+		view.NeedsOther = !status.Round.HasApprovalBesides(status.Round.Implementer, status.Result.Counted)
 	}
 	if status.Seat != (record.ID{}) && voteOf(status.Seat) == nil {
 		view.May = true

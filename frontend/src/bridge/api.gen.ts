@@ -4902,6 +4902,8 @@ export interface components {
             late: number;
             /** @description whether you can vote, as an approver or a delegate */
             may: boolean;
+            /** @description only the implementer has approved, so somebody else must too */
+            needsOther?: boolean;
             /** @description nobody is eligible to approve; it is routed as soon as somebody is */
             noApprover?: boolean;
             /** @description whether the round still accepts votes */

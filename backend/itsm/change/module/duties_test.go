@@ -54,6 +54,7 @@ func TestAnImplementerIsNotTheOnlyApprover(t *testing.T) {
 	own := submit(ben)
 	approve(t, p.As(ben), own)
 	p.RequireStatus(t, own, "authorize")
+	apptest.AssertContains(t, p.Body(t, "/records/"+own), `"needsOther":true`)
 	p.Set(t, cem, "deputy", ben)
 	forCem := desk.Ballot{Yes: true, Seat: uuid.MustParse(cem)}
 	if _, err := p.Desk().Approvals().Vote(t.Context(), desk.Actor{Person: uuid.MustParse(ben)}, uuid.MustParse(own), forCem); err == nil {

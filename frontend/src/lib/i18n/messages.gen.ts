@@ -3241,6 +3241,7 @@ export interface Messages {
     awaitingYourApproval: string;
     peerApproval: string;
     approvalCount: (values: { approved: number; needed: number }) => string;
+    needsOther: string;
     approvalCountOfAsked: (values: { approved: number; asked: number; needed: number }) => string;
     advice: string;
     until: string;

@@ -86,6 +86,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           </ul>
         </div>
       ))}
+      {isAwaited && approval.needsOther === true && <span>{t.requests.needsOther}</span>}
       {approval.may && (
         <>
           {approval.for !== undefined && <span>{t.requests.onBehalfOf({ name: approval.for.title })}</span>}
