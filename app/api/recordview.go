@@ -293,6 +293,11 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	if len(value) == 0 {
 		return ""
 	}
+	if kind == identity.Team && definition.Name == identity.FieldDirectoryGrants { // people's ids, stored as text
+		if person, err := ParseID(value.AsText()); err == nil && person != (record.ID{}) {
+			return se.Ref(person).Label()
+		}
+	}
 	switch definition.Type {
 	case record.TypeRef:
 		return se.Ref(value.AsRef()).Label()

@@ -82,6 +82,11 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	p.Set(t, id, "applies", true)
 	const all = "user1: technician HR; user2: technician; user3: technician; user5: HR"
 	waitForAccess(t, p, all)
+	for _, field := range apptest.Get[api.RecordView](t, p, "/records/"+hr).Fields {
+		if field.Name == "directory_grants" {
+			apptest.AssertContains(t, field.Display, "User 5")
+		}
+	}
 	waittest.Equal(t, "the origins of the role and the team", "{true true} {true true}", func() string {
 		access := apptest.Get[peopleapi.PersonAccess](t, p, "/people/"+one+"/access")
 		return fmt.Sprint(access.Roles[0].AccessOrigin, access.Teams[0].AccessOrigin)
