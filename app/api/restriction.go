@@ -48,14 +48,20 @@ func (s *Server) registerRestriction(router huma.API) {
 
 // restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
 func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput) (RestrictionOptions, error) {
-	for _, form := range r.Config.Published().Forms() {
-		if form.Key == in.Form {
-			in.Category = form.Category
+	team, err := r.DefaultRestriction(in.Kind, in.Category, in.Form)
+	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
+}
+
+// DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the
+// given one.
+func (se *Services) DefaultRestriction(kind, category, formKey string) (record.ID, error) {
+	for _, form := range se.Config.Published().Forms() {
+		if form.Key == formKey {
+			category = form.Category
 		}
 	}
-	fields := map[string]record.Value{"category": record.Text(in.Category), trait.FieldForm: record.Text(in.Form)}
-	team, err := r.Desk.Restrictions().DefaultRestriction(r.Store, in.Kind, fields)
-	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
+	fields := map[string]record.Value{"category": record.Text(category), trait.FieldForm: record.Text(formKey)}
+	return se.Desk.Restrictions().DefaultRestriction(se.Store, kind, fields)
 }
 
 // teamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.

@@ -24,6 +24,7 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.password", "Password"),
 	i18n.T("portal.signIn", "Sign in"),
 	i18n.T("portal.agentSignIn", "Sign in as an agent or approver"),
+	i18n.T("portal.notAnAgent", "Your account has no agent or approver role. Please sign in to the self-service portal here."),
 	i18n.T("portal.withoutPassword", "Or sign in without a password:"),
 	i18n.T("portal.email", "Email address"),
 	i18n.T("portal.sendLink", "Send sign-in link"),
@@ -47,6 +48,8 @@ var pageMessages = []i18n.Text{
 	i18n.T("portal.summary", "Summary of the issue"),
 	i18n.T("portal.description", "What is happening, and since when? (optional)"),
 	i18n.T("portal.location", "Your location (optional)"),
+	i18n.T("portal.confidentialTicket", "This ticket is confidential. It is shown only to the requester and the team that handles it."),
+	i18n.T("portal.confidentialForm", "This request is confidential. It is shown only to the requester and the team that handles it."),
 	i18n.T("portal.mergedTickets", "Merged into this ticket:"),
 	i18n.T("portal.approvers", "Requires approval from:"),
 	i18n.T(

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/form"
 )
 
@@ -77,5 +78,13 @@ func (v *visit) orderPage() error {
 			slices.Contains(checked.Asked, q.Key),
 		})
 	}
-	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Checked": checked})
+	return v.render("order", chosen.Label, map[string]any{
+		"Description": chosen.Description, "Questions": questions, "Checked": checked, "Confidential": v.isRestrictedByDefault(chosen.Key),
+	})
+}
+
+// isRestrictedByDefault reports whether the configuration restricts the requests from a form to a team.
+func (v *visit) isRestrictedByDefault(formKey string) bool {
+	team, err := v.services.DefaultRestriction(ticket.Request, "", formKey)
+	return err == nil && team != record.ID{} // an unknown team is reported when the form is submitted
 }

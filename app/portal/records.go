@@ -38,6 +38,7 @@ type message struct {
 type recordView struct {
 	listRow
 	Provisional    bool
+	Confidential   bool // it is restricted to a team
 	Messages       []message
 	Merged         []string // the numbers of the visitor's tickets that were merged into this one
 	Deciders       []string
@@ -63,6 +64,7 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	}
 	current := ticketservice.CurrentTicket(v.records, state)
 	s := &recordView{listRow: v.newListRow(state), Provisional: state.Text(trait.FieldNumber) == "", state: state}
+	s.Confidential = state.RestrictedTo() != record.ID{}
 	if at := slices.IndexFunc(all.Records, func(p api.PendingApproval) bool { return p.Record.ID == state.ID.String() }); at >= 0 {
 		s.Asked = &all.Records[at]
 	}

@@ -71,7 +71,7 @@ func (v *visit) admit(person *record.State, method record.ID, next string) (stri
 		v.node.Log.Info("a person signed in to browser access", "person", person.ID)
 		return next, nil
 	case connector.ActivePortal(v.records) != nil:
-		return connection.PortalPath, nil
+		return connection.PortalPath + "sign-in?no-role=1", nil
 	}
 	return "", errNoRole
 }

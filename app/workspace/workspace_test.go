@@ -96,9 +96,10 @@ func TestRequestersGetOnlyThePortal(t *testing.T) {
 	b.post("/sign-in/directory", password("user1"), http.StatusUnprocessableEntity, "no agent or approver role")
 	s.add("portal", apptest.Fields{"title": "Help", "portal_directory": s.directory})
 	for _, login := range []string{"user1", "user3"} {
-		b.post("/sign-in/directory", password(login), http.StatusSeeOther, "/portal/")
+		b.post("/sign-in/directory", password(login), http.StatusSeeOther, "/portal/sign-in?no-role=1")
 		b.get(me, http.StatusUnauthorized, "")
 	}
+	b.get("/portal/sign-in?no-role=1", http.StatusOK, "no agent or approver role")
 	// Not even an approver's portal session opens the API.
 	b.post("/portal/sign-in/directory", password("user2"), http.StatusSeeOther, "/portal/")
 	b.get("/portal/", http.StatusOK, "Person user2")

@@ -155,7 +155,7 @@ journey(
 
       const eva = await newBrowser(browser);
       await viaProvider(eva, `${origin}/my-work`, 'eva@n.example');
-      await expect(eva).toHaveURL(`${origin}/portal/sign-in`);
+      await expect(eva).toHaveURL(`${origin}/portal/sign-in?no-role=1`);
       expect((await eva.request.get(`${origin}/api/v1/me`)).status()).toBe(401);
 
       // An address that the provider has not verified needs a setup link.

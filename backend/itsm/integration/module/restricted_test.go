@@ -20,6 +20,8 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/integrationtest"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/service/sla"
 )
 
 // marker is planted in the title, notes and files of restricted records.
@@ -113,6 +115,47 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 			t.Errorf("want %d restricted records of the kind %s, got %+v", want, kind, stored)
 		}
 	}
+}
+
+func TestOnlyAMembersReplyIsTheResponseToARestrictedTicket(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	hanna := addAgent(t, o.App, "hanna")
+	addAgent(t, o.App, "otto")
+	o.Set(t, o.Mailbox, "restrict_tickets_to", addHR(t, o.App, hanna))
+	o.Settle(t)
+	question := integrationtest.Message("eva@k.example", "Subject: Complaint\r\nCc: otto@northlake.example", "Please help")
+	o.Receive(t, question)
+	firstResponseAfter := func(sender string) sla.ClockStatus {
+		o.Settle(t)
+		state := o.Receive(t, integrationtest.Message(sender, "Cc: eva@k.example\r\n"+inReplyTo(question), "An answer"))[0]
+		clocks := ticketservice.Clocks(o.Desk(), state, o.Services().Now())
+		return clocks[slices.IndexFunc(clocks, func(c sla.Clock) bool { return c.Metric == sla.FirstResponse })].Status
+	}
+	if firstResponseAfter("otto@northlake.example") == sla.Met {
+		t.Error("the reply of an agent outside the team meets the first response target")
+	}
+	if status := firstResponseAfter("hanna@northlake.example"); status != sla.Met {
+		t.Errorf("after a member's reply, the first response is %s", status)
+	}
+}
+
+func TestThePortalSaysWhatIsConfidential(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	hr := addHR(t, o.App)
+	eva := o.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example", "roles": []string{"requester"}})
+	ordinary := o.CreateIncident(t, apptest.Fields{"title": "Printer jams", "caller": eva})
+	restricted := o.CreateIncident(t, apptest.Fields{"caller": eva, "restricted_to": hr})
+	service := o.CreateLiveService(t, "Payroll")
+	o.PublishFile(t, "forms/complaint.yaml", "label: Complaint\nservices: ['*']\ntitle: Complaint\n"+
+		"questions: [{key: what, label: What, type: text}]\n")
+	o.Settle(t)
+	o.Sent(t, 2)
+	requester, form := portalLogin(t, o)("eva@k.example"), "order/"+service+"/complaint"
+	requester.open("records/"+restricted, "", "This ticket is confidential")
+	apptest.AssertOmits(t, requester.open("records/"+ordinary, "", "Printer jams")+requester.open(form, "", "Complaint"), "confidential")
+	o.PublishFile(t, "restrictions/defaults.yaml", "forms: [{form: complaint, team: HR}]\n")
+	o.Settle(t)
+	requester.open(form, "", "This request is confidential")
 }
 
 func TestARestrictingMailboxKeepsMailOffOtherTickets(t *testing.T) {

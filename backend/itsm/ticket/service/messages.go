@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -47,7 +48,7 @@ func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 	}
 	values := map[string]record.Value{
 		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
-		trait.ItemExternal: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
+		trait.ItemExternal: record.Flag(!mayWorkOn(d, m.From, on)), trait.ItemMailed: record.Flag(m.Mailed),
 	}
 	if len(m.Audience) > 0 {
 		values[ticket.ItemAudience] = ticket.EncodeAudience(on, m.Audience)
@@ -57,6 +58,13 @@ func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 		entry.Field = trait.FieldNotes
 	}
 	return entry
+}
+
+// mayWorkOn reports whether a person is an agent who can read a record, which need not exist yet. An agent outside a restricted record's
+// team takes part in its mail thread like any other external person.
+func mayWorkOn(d *desk.Desk, person, id record.ID) bool {
+	state := d.Records().Get(id)
+	return d.IsAgent(person) && (state == nil || identity.MayRead(d.Views(), person, state))
 }
 
 // MessageEdits returns the system edits that add a message to a record. A requester's answer resumes a ticket that was on hold or
