@@ -122,7 +122,7 @@ func (d *Decider) substitutes(r record.Reader, state *record.State, approve work
 			candidates := deputiesOf(r, state, person)
 			if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
 				for i := range policy.Groups {
-					if rule := &policy.Groups[i]; rule.Label == group.Label && rule.Label != "" {
+					if rule := &policy.Groups[i]; rule.Label != "" && i18n.IsLabelOf(group.Label, rule.Label) {
 						candidates = append(candidates, d.resolveApprovers(r, state, rule)...)
 					}
 				}

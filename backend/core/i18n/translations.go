@@ -13,3 +13,13 @@ func Translations(label string) []string {
 	}
 	return all
 }
+
+// IsLabelOf reports whether a stored label is the given one, or the English label that an earlier release gave the same term.
+func IsLabelOf(stored, label string) bool {
+	if stored == label {
+		return true
+	}
+	english := catalogues()[0].terms()
+	id, isTerm := english.ids[stored]
+	return isTerm && english.labels[id] == label
+}

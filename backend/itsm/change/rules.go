@@ -53,8 +53,8 @@ func DefaultApproval() *approval.Policy {
 		return group
 	}
 	return &approval.Policy{Groups: []approval.GroupRule{
-		{Label: "Whoever can be reached", Role: ManagerRole, Quorum: approval.Any, When: map[string][]string{FieldType: {Emergency}}},
-		forRisk(Low, approval.GroupRule{Label: "A colleague", Colleagues: true, Quorum: approval.Any}),
+		{Label: "Available change managers", Role: ManagerRole, Quorum: approval.Any, When: map[string][]string{FieldType: {Emergency}}},
+		forRisk(Low, approval.GroupRule{Label: "Peer approval", Colleagues: true, Quorum: approval.Any}),
 		forRisk(Moderate, approval.GroupRule{Label: "Change management", Role: ManagerRole, Quorum: approval.Any}),
 		forRisk(High, approval.GroupRule{Label: board, Role: ManagerRole, Quorum: "2"}),
 		forRisk(VeryHigh, approval.GroupRule{Label: board, Role: ManagerRole, Quorum: approval.All}),

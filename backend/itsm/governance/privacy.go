@@ -52,7 +52,7 @@ func privacyKinds() []record.Kind {
 				Choices: []record.Choice{
 					{Key: "consent", Label: "Consent"},
 					{Key: "contract", Label: "Contract"},
-					{Key: "law", Label: "Law"},
+					{Key: "law", Label: "Legal obligation"},
 					{Key: "vital", Label: "Vital interest"},
 					{Key: "public", Label: "Public task"},
 					{Key: "interest", Label: "Legitimate interest"},

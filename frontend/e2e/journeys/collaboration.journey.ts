@@ -77,7 +77,7 @@ journey(
     await a.page.goto(new URL('/my-work', a.page.url()).href);
     const notes = [a, b].map(({ page }) => page.getByRole('region', { name: 'Handover from Blaise Pascal' }));
     for (const note of notes) await expect(note.getByRole('link', { name: 'INC-LYO-00001' })).toBeVisible();
-    await notes[0]?.getByRole('button', { name: 'Accept handover' }).click();
+    await notes[0]?.getByRole('button', { name: 'Acknowledge handover' }).click();
     for (const note of notes) await expect(note).toHaveCount(0);
   },
 );

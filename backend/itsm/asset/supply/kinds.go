@@ -52,9 +52,10 @@ func Kinds() []record.Kind {
 				{Name: trait.FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 				{Name: FieldPerson, Label: "Person", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 				{Name: FieldDevices, Label: "Devices", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
-				{Name: FieldDirection, Label: "Direction", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-					{Key: Issued, Label: "Checked out"}, {Key: Returned, Label: "Checked in"},
-				}},
+				{
+					Name: FieldDirection, Label: "Check-out or check-in", Rule: register, Type: record.TypeChoice, Facet: true,
+					Choices: []record.Choice{{Key: Issued, Label: "Checked out"}, {Key: Returned, Label: "Checked in"}},
+				},
 				{Name: FieldReturnBy, Label: "Return date", Rule: register, Type: record.TypeInstant, Day: true},
 			},
 		}, trait.HasComments),

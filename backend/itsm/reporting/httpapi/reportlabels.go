@@ -265,6 +265,9 @@ func (b *reportBuilder) describeContribution(detail metrics.Detail) string {
 		)
 	case b.q.Unit != metrics.Percent || b.q.Event == metrics.Rated:
 		return b.formatValue(&value, metrics.Count)
+	case b.q.Event == metrics.ChangeClosed:
+		outcomes := []i18n.Text{i18n.T("reporting.unsuccessful", "not successful"), i18n.T("reporting.successful", "successful")}
+		return b.localizer.Text(outcomes[detail.Value])
 	default:
 		return api.JoinNonEmpty(": ", clock, b.localizer.Text([]i18n.Text{missedText, metText}[detail.Value]))
 	}

@@ -52,7 +52,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
           aria-label={t.stock.lostTitle({ name: line.asset.title })}
           onClick={remove}
         >
-          {t.stock.lost}
+          {t.stock.markLost}
         </Button>
       )}
       <Button size="sm" variant="default" onClick={fix}>

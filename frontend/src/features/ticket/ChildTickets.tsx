@@ -7,7 +7,7 @@ import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { errorMessage } from '@/lib/i18n';
 import { toastRefusals, trackBulkEdit } from '@/state/bulk';
-import { useDraft } from '@/state/drafts';
+import { readDraft, unsentText, useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
@@ -97,7 +97,8 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
   const client = useQueryClient();
   const toastWithUndo = useToastWithUndo();
   const codes = choicesOf(useMeta(), ticket.kind, 'resolution_code');
-  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${ticket.id}/parts`, emptyDraft, isDraft);
+  const draftKey = `${ticket.id}/parts`;
+  const [draft, setDraft, dropDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
   const [debouncedDraft] = useDebouncedValue(draft, debounceMs);
   const dryRun = useQuery({
@@ -115,8 +116,12 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
       toastRefusals(result);
       // A reply that every ticket refused stays in the form.
       if (result.changed > 0 || result.refused === 0) {
-        dropDraft();
-        close();
+        const current = readDraft(draftKey);
+        const rest = isDraft(current) ? unsentText(current.text, draft.text) : '';
+        if (rest === '') {
+          dropDraft();
+          close();
+        } else setDraft({ ...emptyDraft, text: rest });
         toastWithUndo(t.childTickets.done({ count: result.changed }), result);
       }
     } catch (error) {

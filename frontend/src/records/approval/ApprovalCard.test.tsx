@@ -17,12 +17,12 @@ it.each([
   expect(await screen.findByRole('listitem')).toHaveTextContent(`Mia Schneider ${text}`);
 });
 
-it('calls the default group of a low-risk change a peer approval', async () => {
+it('shows a group under the label that its site gave it', async () => {
   mockApi({});
   const groups: ApprovalView['groups'] = [
     { label: 'A colleague', needed: 1, yes: 0, outcome: 'waiting', people: [{ person: mia }] },
   ];
   const approval: ApprovalView = { round: 'round', outcome: 'waiting', open: true, may: false, late: 0, groups };
   await renderWithProviders(<ApprovalCard id="r1" approval={approval} />);
-  expect(await screen.findByText('Peer approval · 0 of 1 approved')).toBeVisible();
+  expect(await screen.findByText('A colleague · 0 of 1 approved')).toBeVisible();
 });

@@ -11,9 +11,6 @@ import classes from './approval.module.css';
 import { Reassign } from './Reassign';
 import { Vote } from './Vote';
 
-/** The label of the default group for low-risk changes. It cannot change, because open approvals are matched to their rule by it. */
-const peerGroup = 'A colleague';
-
 const outcomeStyles = {
   waiting: ['busy', IconClock],
   approved: ['good', IconCheck],
@@ -65,7 +62,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
       {approval.groups.map((group, i) => (
         <div key={i}>
           <div className="muted">
-            {group.label === peerGroup ? t.requests.peerApproval : t.term(group.label)} ·{' '}
+            {t.term(group.label)} ·{' '}
             {group.needed === group.people.length
               ? t.requests.approvalCount({ approved: group.yes, needed: group.needed })
               : t.requests.approvalCountOfAsked({

@@ -1,12 +1,15 @@
 import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
+import { reportQueries } from '@/bridge/reports';
 import { isMinutesField } from '@/lib/minutes';
 import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/mutations';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { DateTimeInput } from './DateTimeInput';
+import { groupingField } from './encodedText';
 import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
 import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
@@ -48,6 +51,7 @@ export function FieldInput(given: FieldInputProps) {
   if (spec.rule === 'set') return <SetInput {...props} />;
   if (spec.name === rateField)
     return <RateInput {...labelProps(props)} value={text(value) || null} onChange={onChange} />;
+  if (spec.name === groupingField) return <GroupingInput {...props} />;
   switch (spec.type) {
     case 'choice':
       return <ChoiceInput {...props} />;
@@ -152,6 +156,18 @@ function ChoiceInput(props: FieldInputProps) {
       options={filterOptions(options, pickerSearchText(value, display, typed))}
     />
   );
+}
+
+/** A picker for a report's grouping, which is stored as a key: a time step, or a field by which a metric can be grouped. */
+function GroupingInput(props: FieldInputProps) {
+  const t = useText();
+  const metrics = useQuery(reportQueries.all(useLanguage())).data?.figures ?? [];
+  const labels = new Map<string, string>([
+    ...Object.entries(t.reports.steps),
+    ...metrics.flatMap(({ fields }) => fields.map(({ key, label }) => [key, label] as const)),
+  ]);
+  const choices = [...labels].map(([key, label]) => ({ key, label }));
+  return <ChoiceInput {...props} spec={{ ...props.spec, choices }} />;
 }
 
 /** Returns the props that the single-value pickers share. */

@@ -10,7 +10,7 @@ import { useMeta } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { PendingDot } from '@/ui/PendingDot';
 import { FieldConflict } from './ConflictCard';
-import { describeEncodedText } from './encodedText';
+import { describeEncodedText, groupingField } from './encodedText';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
@@ -153,7 +153,7 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
       />
     );
   }
-  if (spec.rule !== 'set' && (spec.type === 'choice' || spec.type === 'flag')) {
+  if (spec.rule !== 'set' && (spec.type === 'choice' || spec.type === 'flag' || spec.name === groupingField)) {
     return (
       <EscapeBox leave={edit.leave}>
         <FieldInput

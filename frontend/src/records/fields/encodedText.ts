@@ -1,6 +1,9 @@
 import type { Meta } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 
+/** The field of a saved report that holds its grouping. */
+export const groupingField = 'figure_by';
+
 /** Writes an entry of an asset's software field, which is stored as "name|version|edition|publisher", for reading. */
 function describeProgram(entry: string): string {
   const [name = '', version = '', edition = '', publisher = ''] = entry.split('|');
@@ -15,7 +18,7 @@ function describeGrouping(t: Catalogue, meta: Meta | undefined, key: string): st
 }
 
 /** Reports whether a text field stores keys or encoded values, which `describeEncodedText` makes readable. */
-export const isEncodedText = (field: string | undefined): boolean => field === 'software' || field === 'figure_by';
+export const isEncodedText = (field: string | undefined): boolean => field === 'software' || field === groupingField;
 
 /** Returns one value of a text field as it is shown. Values of ordinary text fields are returned unchanged. */
 export function describeEncodedText(
@@ -25,5 +28,5 @@ export function describeEncodedText(
   text: string,
 ): string {
   if (field === 'software') return describeProgram(text);
-  return field === 'figure_by' ? describeGrouping(t, meta, text) : text;
+  return field === groupingField ? describeGrouping(t, meta, text) : text;
 }

@@ -68,7 +68,7 @@ export function BulkBar(props: BulkProps) {
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
   const { bulkActions: More } = useKind(kind?.name ?? '');
 
-  const run = async (action: string, changes: readonly Mutation[], along?: { reply: string } | { macro: string }) => {
+  const run = async (action: string, changes: readonly Mutation[], along?: { reply: string } | { macro: string }, restricts = false) => {
     setDialog(null);
     setBusy(true);
     try {
@@ -77,7 +77,9 @@ export function BulkBar(props: BulkProps) {
         ...(along ?? { changes }),
       });
       const { changed, refused } = result;
-      if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
+      // Undo is not offered, because restoring the category would not lift the restriction.
+      if (changed > 0 && restricts) toast({ tone: 'good', message: labels.bulkDone({ count: changed }) });
+      else if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
     } catch (error) {
       toastError(error);
@@ -189,7 +191,7 @@ export function BulkBar(props: BulkProps) {
           macros={macros}
           target={target}
           labels={labels}
-          submit={(macro) => void run('macro', [], { macro })}
+          submit={(macro, restricts) => void run('macro', [], { macro }, restricts)}
         />
       </Dialog>
       <Dialog
@@ -222,7 +224,7 @@ export function BulkBar(props: BulkProps) {
             kind={kind}
             target={target}
             labels={labels}
-            submit={(action, changes) => void run(action, changes)}
+            submit={(action, changes, restricts) => void run(action, changes, undefined, restricts)}
           />
         </Dialog>
       )}

@@ -20,7 +20,8 @@ interface BulkEditProps {
   kind: KindDetail;
   target: BulkTarget;
   labels: ListLabels;
-  submit: (action: string, changes: readonly Mutation[]) => void;
+  /** `restricts` says that the edit sets a category that restricts the records. */
+  submit: (action: string, changes: readonly Mutation[], restricts: boolean) => void;
 }
 
 const typingMs = 300;
@@ -85,7 +86,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes);
+    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes, categoryTeam !== undefined);
   };
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>

@@ -15,7 +15,8 @@ interface BulkMacroProps {
   macros: readonly Macro[];
   target: BulkTarget;
   labels: ListLabels;
-  submit: (macro: string) => void;
+  /** `restricts` says that the macro sets a category that restricts the records. */
+  submit: (macro: string, restricts: boolean) => void;
 }
 
 /**
@@ -56,7 +57,7 @@ export function BulkMacro({ macros, target, labels, submit }: BulkMacroProps) {
           disabled={!canApply}
           loading={plan.isFetching}
           onClick={() => {
-            submit(chosen);
+            submit(chosen, categoryTeam !== undefined);
           }}
         >
           {t.macros.apply}

@@ -51,3 +51,20 @@ it.each([
   await renderWithProviders(<EditLine rows={[row({ action: 'edit', field, label: 'Field', toDisplay })]} />);
   expect(screen.getByText(shown)).toBeVisible();
 });
+
+it.each<[string, Partial<HistoryEntry>[]]>([
+  ['Holdfast received an email', [{ action: 'mail', by: null, field: 'title' }, { field: 'sender' }]],
+  [`${ana.title} wrote by email`, [{ action: 'mail', field: 'title' }, { field: 'sender' }]],
+  ['linked the alert to an incident', [{ action: 'correlate', field: 'of_incident', to: 'i1' }]],
+  ['rated the article as helpful', [{ action: 'edit', field: 'helpful', from: 1, to: 2 }]],
+  ['rated the article as not helpful', [{ action: 'edit', field: 'not_helpful', from: null, to: 1 }]],
+])('says "%s"', async (sentence, parts) => {
+  await renderWithProviders(<EditLine rows={parts.map(row)} />);
+  expect(screen.getByRole('listitem')).toHaveTextContent(sentence);
+});
+
+it('leaves out the keys by which alerts are deduplicated and correlated', async () => {
+  const keys = ['alert_series', 'alert_group'].map((field) => row({ action: 'alert', field, toDisplay: 'be24b11c' }));
+  await renderWithProviders(<EditLine rows={keys} />);
+  expect(screen.getByRole('listitem')).not.toHaveTextContent('be24b11c');
+});

@@ -30,13 +30,27 @@ const recordsMax = 3;
 /** An edit with more fields than this is collapsed. */
 const openMax = 6;
 /** Fields whose values mean something only to the program. */
-const internalFields = new Set(['phases', 'handling', 'reminded', 'billing_history', 'shift_schedule']);
+const internalFields = new Set(['phases', 'handling', 'reminded', 'billing_history', 'shift_schedule', 'alert_series', 'alert_group']);
+
+/** Reports whether an edit raised a counter. */
+const isIncrease = (row: HistoryEntry): boolean => Number(row.to) > Number(row.from);
+
+/** Says what the author of an edit did. Without an author, a message is one that Holdfast received, not one that it wrote. */
+function describeAction(t: Catalogue, row: HistoryEntry): string {
+  if (row.by === null && row.action === 'mail') return t.record.mailReceived;
+  if (row.by === null && row.action === 'portal') return t.record.portalReceived;
+  return pastActionLabel(t, row.action);
+}
 
 /** Says what the author of an edit to a single field did. */
 function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'replies') return t.pastActions.reply;
   if (row.field === 'notes') return t.pastActions.note;
   if (row.field === 'alert_log') return t.pastActions.alert_log;
+  if (row.field === 'of_incident' && row.to !== null) return t.record.alertLinked;
+  if (row.field === 'alert_count') return t.record.alertCounted;
+  if (row.field === 'helpful' && isIncrease(row)) return t.record.ratedHelpful;
+  if (row.field === 'not_helpful' && isIncrease(row)) return t.record.ratedNotHelpful;
   if (row.action === 'inherit_restriction') return t.pastActions.inherit_restriction;
   if (row.field === restrictionField) return row.to === null ? t.restriction.liftedIt : t.restriction.restrictedIt;
   const field = fieldLabel(t, row.label ?? '');
@@ -197,7 +211,7 @@ export function EditLine({ rows, withRecord = false, meta, historyOf }: EditLine
           <span className={classes.who}>{actorOf(t, first)}</span>{' '}
           <span className={classes.what}>
             {only === undefined
-              ? (vote ?? pastActionLabel(t, first.action))
+              ? (vote ?? describeAction(t, first))
               : isErasure
                 ? t.erasure.historyEntry({ name: fieldLabel(t, only.label ?? '') })
                 : describeFieldEdit(t, only)}
