@@ -64,9 +64,23 @@ type ConfigFile struct {
 
 // ConfigFileSchema describes what a configuration file may contain.
 type ConfigFileSchema struct {
-	Purpose  i18n.Text `json:"means" doc:"the file's purpose; empty if the path is not supported"`
-	Outline  string    `json:"outline" doc:"every key that it may contain, with its type"`
-	Template string    `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
+	Purpose  i18n.Text   `json:"means" doc:"the file's purpose; empty if the path is not supported"`
+	Outline  string      `json:"outline" doc:"every key that it may contain, with its type"`
+	Template string      `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
+	Keys     []ConfigKey `json:"keys,omitempty" doc:"the explanation of every key, in the order of the outline"`
+}
+
+// ConfigKey explains one key of a configuration file.
+type ConfigKey struct {
+	Path    string           `json:"path" doc:"the names of the enclosing keys and its own, joined by dots"`
+	Meaning i18n.Text        `json:"meaning"`
+	Values  []ConfigKeyValue `json:"values,omitempty" doc:"the allowed values, if they are a fixed set"`
+}
+
+// ConfigKeyValue explains one allowed value of a key.
+type ConfigKeyValue struct {
+	Name    string    `json:"name"`
+	Meaning i18n.Text `json:"meaning"`
 }
 
 // ConfigEditResult is the result of editing the draft.

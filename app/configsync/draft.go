@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/app/configsync/fileformat"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -146,10 +147,18 @@ func (se *Service) File(ctx context.Context, name, commit string) (api.ConfigFil
 	return file, nil
 }
 
-// FileSchema returns the purpose and outline of the configuration file with that name, and the text with which a new one starts.
+// FileSchema returns the purpose, outline and keys of the configuration file with that name, and the initial text of a new one.
 func (se *Service) FileSchema(name string) api.ConfigFileSchema {
 	schema, _ := se.env.Schema.Describe(se.env.Schema.StoredPath(name))
-	return api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}
+	described := api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}
+	for _, key := range fileformat.Keys(se.env.Schema, schema) {
+		explained := api.ConfigKey{Path: key.Path, Meaning: key.Meaning}
+		for _, value := range key.Values {
+			explained.Values = append(explained.Values, api.ConfigKeyValue(value))
+		}
+		described.Keys = append(described.Keys, explained)
+	}
+	return described
 }
 
 // resolveCommit resolves a branch name or a hash. An empty name means the draft, and the published branch's name means the version that

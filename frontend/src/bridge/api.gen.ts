@@ -5800,6 +5800,8 @@ export interface components {
         ConfigFileSchema: {
             /** @description the initial text of a new file, such as a kind's built-in workflow; usually empty */
             begin: string;
+            /** @description the explanation of every key, in the order of the outline */
+            keys?: components["schemas"]["ConfigKey"][];
             /** @description the file's purpose; empty if the path is not supported */
             means: string;
             /** @description every key that it may contain, with its type */
@@ -5825,6 +5827,17 @@ export interface components {
             value?: {
                 [key: string]: unknown;
             };
+        };
+        ConfigKey: {
+            meaning: string;
+            /** @description the names of the enclosing keys and its own, joined by dots */
+            path: string;
+            /** @description the allowed values, if they are a fixed set */
+            values?: components["schemas"]["ConfigKeyValue"][];
+        };
+        ConfigKeyValue: {
+            meaning: string;
+            name: string;
         };
         ConfigLocation: {
             means: string;
@@ -10337,6 +10350,8 @@ export type ConfigFileInfo = components['schemas']['ConfigFileInfo'];
 export type ConfigFileSchema = components['schemas']['ConfigFileSchema'];
 export type ConfigForm = components['schemas']['ConfigForm'];
 export type ConfigFormInputBody = components['schemas']['ConfigFormInputBody'];
+export type ConfigKey = components['schemas']['ConfigKey'];
+export type ConfigKeyValue = components['schemas']['ConfigKeyValue'];
 export type ConfigLocation = components['schemas']['ConfigLocation'];
 export type ConfigLog = components['schemas']['ConfigLog'];
 export type ConfigProblem = components['schemas']['ConfigProblem'];

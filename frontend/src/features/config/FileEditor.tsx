@@ -100,6 +100,21 @@ function FileSchema({ path }: { path: string }) {
       <summary>{t.config.schema}</summary>
       <p>{data.means}</p>
       {data.outline !== '' && <pre className="mono">{data.outline}</pre>}
+      <dl className={classes.keys}>
+        {data.keys?.map((key) => (
+          <div key={key.path}>
+            <dt className="mono">{key.path}</dt>
+            <dd>
+              {key.meaning}
+              {key.values?.map((value) => (
+                <div key={value.name}>
+                  <code>{value.name}</code>: {value.meaning}
+                </div>
+              ))}
+            </dd>
+          </div>
+        ))}
+      </dl>
     </details>
   );
 }

@@ -2990,7 +2990,11 @@ export interface Messages {
     message: string;
   };
   record: {
+    alertCounted: string;
+    alertLinked: string;
+    mailReceived: string;
     others: string;
+    portalReceived: string;
     properties: string;
     previous: string;
     next: string;
@@ -2999,6 +3003,8 @@ export interface Messages {
     alsoAdd: string;
     newOf: (values: { kind: string }) => string;
     create: string;
+    ratedHelpful: string;
+    ratedNotHelpful: string;
     unknown: string;
     unknownHint: string;
     notAllowed: string;
@@ -3239,7 +3245,6 @@ export interface Messages {
   requests: {
     title: string;
     awaitingYourApproval: string;
-    peerApproval: string;
     approvalCount: (values: { approved: number; needed: number }) => string;
     needsOther: string;
     approvalCountOfAsked: (values: { approved: number; asked: number; needed: number }) => string;
@@ -3784,6 +3789,7 @@ export interface Messages {
     addToDraft: string;
   };
   stock: {
+    markLost: string;
     title: string;
     startStocktake: string;
     stocktakeHint: string;

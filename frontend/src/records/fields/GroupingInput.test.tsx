@@ -7,7 +7,15 @@ import type { FieldSpec } from './spec';
 
 it("edits a report's grouping by its label and stores the key", async () => {
   mockApi({ 'GET /reports': { figures: [{ name: 'created', fields: [{ key: 'caller', label: 'Requester' }] }] } });
-  const spec: FieldSpec = { name: 'figure_by', label: 'Grouped by', type: 'text', rule: 'register', choices: [], target: '', required: false };
+  const spec: FieldSpec = {
+    name: 'figure_by',
+    label: 'Grouped by',
+    type: 'text',
+    rule: 'register',
+    choices: [],
+    target: '',
+    required: false,
+  };
   const onChange = vi.fn<(value: unknown) => void>();
   await renderWithProviders(<FieldInput spec={spec} value="time" onChange={onChange} />);
   expect(screen.getByRole('combobox')).toHaveValue('Time');

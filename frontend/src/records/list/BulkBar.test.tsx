@@ -12,14 +12,37 @@ const nothing = () => undefined;
 it('does not offer to undo a bulk edit whose category restricted the tickets', async () => {
   mockApi({
     'GET /meta': { kinds: [{ name: 'incident', fields: [makeField('category', { type: 'choice' })] }], sites: [] },
-    'GET /macros': { macros: [{ key: 'escalate', label: 'Escalate', kinds: ['incident'], says: [], category: 'security' }] },
+    'GET /macros': {
+      macros: [{ key: 'escalate', label: 'Escalate', kinds: ['incident'], says: [], category: 'security' }],
+    },
     'GET /restriction': { available: true, default: hr },
     'GET /teams/t-hr/readers': { team: hr, members: [ana], isMember: false },
-    'POST /records/changes': { changed: 1, same: 0, refused: 0, reasons: [], edits: [{ record: 'r1', edit: 'e1' }], fields: [] },
+    'POST /records/changes': {
+      changed: 1,
+      same: 0,
+      refused: 0,
+      reasons: [],
+      edits: [{ record: 'r1', edit: 'e1' }],
+      fields: [],
+    },
   });
   const { records, macros } = textsIn('en');
   await renderWithProviders(
-    <BulkBar ids={['r1']} all={false} selectAll={nothing} wholeList={{ list: { kind: ['incident'] } }} total={1} kind={undefined} dialog="macro" setDialog={nothing} clear={nothing} bar={false} assigneeField={undefined} hasTags={false} labels={records} />,
+    <BulkBar
+      ids={['r1']}
+      all={false}
+      selectAll={nothing}
+      wholeList={{ list: { kind: ['incident'] } }}
+      total={1}
+      kind={undefined}
+      dialog="macro"
+      setDialog={nothing}
+      clear={nothing}
+      bar={false}
+      assigneeField={undefined}
+      hasTags={false}
+      labels={records}
+    />,
   );
   await userEvent.click(await screen.findByRole('button', { name: /Escalate/ }));
   await screen.findByText('Tickets in this category are restricted to HR.');

@@ -68,7 +68,12 @@ export function BulkBar(props: BulkProps) {
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
   const { bulkActions: More } = useKind(kind?.name ?? '');
 
-  const run = async (action: string, changes: readonly Mutation[], along?: { reply: string } | { macro: string }, restricts = false) => {
+  const run = async (
+    action: string,
+    changes: readonly Mutation[],
+    along?: { reply: string } | { macro: string },
+    restricts = false,
+  ) => {
     setDialog(null);
     setBusy(true);
     try {

@@ -30,7 +30,15 @@ const recordsMax = 3;
 /** An edit with more fields than this is collapsed. */
 const openMax = 6;
 /** Fields whose values mean something only to the program. */
-const internalFields = new Set(['phases', 'handling', 'reminded', 'billing_history', 'shift_schedule', 'alert_series', 'alert_group']);
+const internalFields = new Set([
+  'phases',
+  'handling',
+  'reminded',
+  'billing_history',
+  'shift_schedule',
+  'alert_series',
+  'alert_group',
+]);
 
 /** Reports whether an edit raised a counter. */
 const isIncrease = (row: HistoryEntry): boolean => Number(row.to) > Number(row.from);
