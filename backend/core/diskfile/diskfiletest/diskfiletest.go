@@ -20,12 +20,11 @@ func FilesContaining(t testing.TB, folder, text string) []string {
 // DecodedFilesContaining is like FilesContaining, but searches the content that read returns for each path.
 func DecodedFilesContaining(t testing.TB, folder, text string, read func(path string) ([]byte, error)) (found []string) {
 	t.Helper()
-	wanted := bytes.ToLower([]byte(text))
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.Type().IsRegular() {
 			var raw []byte
 			raw, err = read(path)
-			if bytes.Contains(bytes.ToLower(raw), wanted) {
+			if containsFold(raw, []byte(text)) {
 				found = append(found, path)
 			}
 		}
@@ -38,4 +37,21 @@ func DecodedFilesContaining(t testing.TB, folder, text string, read func(path st
 		t.Fatal(err)
 	}
 	return found
+}
+
+// containsFold reports whether content contains a non-empty ASCII text, ignoring case. It jumps from one occurrence of the first letter to
+// the next, because lowercasing a database's preallocated files takes seconds under the race detector.
+func containsFold(content, text []byte) bool {
+	for _, first := range [][]byte{bytes.ToLower(text[:1]), bytes.ToUpper(text[:1])} {
+		for rest := content; ; rest = rest[1:] {
+			at := bytes.Index(rest, first)
+			if at < 0 || len(rest)-at < len(text) {
+				break
+			}
+			if rest = rest[at:]; bytes.EqualFold(rest[:len(text)], text) {
+				return true
+			}
+		}
+	}
+	return false
 }
