@@ -26,3 +26,16 @@ it('shows a group under the label that its site gave it', async () => {
   await renderWithProviders(<ApprovalCard id="r1" approval={approval} />);
   expect(await screen.findByText('A colleague · 0 of 1 approved')).toBeVisible();
 });
+
+it.each([
+  { outcome: 'waiting', needsOther: true, shown: true },
+  { outcome: 'waiting', needsOther: false, shown: false },
+  { outcome: 'refused', needsOther: true, shown: false },
+] as const)('asks for another approver: $shown ($outcome, $needsOther)', async ({ outcome, needsOther, shown }) => {
+  mockApi({});
+  const groups = [{ label: 'CAB', needed: 2, yes: 1, outcome, people: [{ person: mia }] }];
+  const approval: ApprovalView = { round: 'round', outcome, open: true, may: false, late: 0, groups, needsOther };
+  await renderWithProviders(<ApprovalCard id="r1" approval={approval} />);
+  await screen.findByRole('listitem');
+  expect(screen.queryByText(/The implementer’s approval is not enough/) !== null).toBe(shown);
+});
