@@ -48,13 +48,13 @@ func (s *Server) registerRestriction(router huma.API) {
 
 // restrictionOptions reports whether all nodes know restricted records, and the team to which the described record would be restricted.
 func restrictionOptions(_ context.Context, r *ReadContext, in *restrictionInput) (RestrictionOptions, error) {
-	team, err := r.DefaultRestriction(in.Kind, in.Category, in.Form)
+	team, err := DefaultRestriction(r.Services, in.Kind, in.Category, in.Form)
 	return RestrictionOptions{Available: !r.Desk.HasOutdatedNode(), Default: r.Ref(team)}, err
 }
 
 // DefaultRestriction returns the team to which the configuration restricts a new record, or zero. A request form's category replaces the
 // given one.
-func (se *Services) DefaultRestriction(kind, category, formKey string) (record.ID, error) {
+func DefaultRestriction(se *Services, kind, category, formKey string) (record.ID, error) {
 	for _, form := range se.Config.Published().Forms() {
 		if form.Key == formKey {
 			category = form.Category

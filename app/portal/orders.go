@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
@@ -85,6 +86,6 @@ func (v *visit) orderPage() error {
 
 // isRestrictedByDefault reports whether the configuration restricts the requests from a form to a team.
 func (v *visit) isRestrictedByDefault(formKey string) bool {
-	team, err := v.services.DefaultRestriction(ticket.Request, "", formKey)
+	team, err := api.DefaultRestriction(v.services, ticket.Request, "", formKey)
 	return err == nil && team != record.ID{} // an unknown team is reported when the form is submitted
 }
