@@ -137,7 +137,8 @@ func nodeContactChecks(status *SyncStatus, others []Check) []Check {
 		return nil
 	}
 	consequence := i18n.T(
-		"api.checkNodeContact", "Your work is saved, but it is not committed, and ordinary email and webhooks are delayed.",
+		"api.checkNodeContact",
+		"Your work is saved on this device and becomes final once a sync node is reachable. Ticket emails and webhooks wait until then.",
 	)
 	return []Check{{Name: checkNodeContact, Count: status.Waiting, Sentence: i18n.Join(" ", status.Outage.Sentence, consequence)}}
 }

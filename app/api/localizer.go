@@ -101,7 +101,7 @@ func (l Localizer) Number(value float64, decimals int) string {
 func (l Localizer) Period(p metrics.Period) string {
 	last := l.Date(p.To.Add(-time.Millisecond))
 	if p.From.IsZero() {
-		return l.Text(i18n.T("api.until", "until {{.date}}", "date", last))
+		return l.Text(i18n.T("api.until", "All time up to {{.date}}", "date", last))
 	}
 	return strings.Join(slices.Compact([]string{l.Date(p.From), last}), " – ")
 }

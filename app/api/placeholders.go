@@ -104,6 +104,8 @@ func checkReadable(v *Services, op string, state *record.State) error {
 			"api.restrictedNumber", "{{.number}} is a restricted record. Only the members of its team can open it.", "number", number,
 		)
 	}
+	// A placeholder does not name its team, so a member whose device is still fetching the record cannot be told apart from an outsider.
+	message = i18n.Join(" ", message, i18n.T("api.restrictedPending", "If you are a member, try again after the next sync."))
 	return fault.Wrap(&withheldRecord{placeholderView(v, state)}, desk.Restricted, op, message)
 }
 

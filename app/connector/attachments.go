@@ -76,7 +76,8 @@ func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 	if waited < missingFileWarning || integrationservice.HasNote(s.desk.Records().Get(source.ID), warning) {
 		return nil
 	}
-	return s.commit(ctx, integrationservice.AssigneeNote(source, warning, integrationservice.FileDelayNote(s.connection, missing[0].Name)))
+	text := integrationservice.FileDelayNote(s.desk.LocaleFor(s.connection), missing[0].Name)
+	return s.commit(ctx, integrationservice.AssigneeNote(source, warning, text))
 }
 
 // split divides the notices meant for one mail into several mails, so that the attachments of each stay within entryfile.BytesMax. It
@@ -104,7 +105,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 	for _, notice := range e {
 		if entryfile.Size(notice.files) > entryfile.BytesMax {
 			tooLarge := i18n.T("connector.attachmentsTooLarge", "The attachments are larger than 25 MiB in total. Send smaller files.")
-			return &remote.Rejection{Response: desk.LocaleOf(s.connection).Text(tooLarge), Permanent: true}
+			return &remote.Rejection{Response: s.desk.LocaleFor(s.connection).Text(tooLarge), Permanent: true}
 		}
 		for _, file := range notice.files {
 			if attached[file.ID] {
@@ -113,7 +114,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 			attached[file.ID] = true
 			content, err := s.readFile(file)
 			if err != nil {
-				return &remote.Rejection{Response: desk.LocaleOf(s.connection).Text(fault.MessageOf(err))}
+				return &remote.Rejection{Response: s.desk.LocaleFor(s.connection).Text(fault.MessageOf(err))}
 			}
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.

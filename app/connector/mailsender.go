@@ -199,7 +199,7 @@ func (s *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, re
 		return s.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
 	}
 	if err == nil {
-		sender.Locale = desk.LocaleOf(s.connection)
+		sender.Locale = s.desk.LocaleFor(s.connection)
 		err = sender.Send(message)
 	}
 	if rejection, is := errors.AsType[*remote.Rejection](err); is {
@@ -239,6 +239,8 @@ func (s *mailSender) handleRejection(ctx context.Context, records *desk.RecordCa
 	}
 	return s.commit(
 		ctx,
-		integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(s.connection, bounce)),
+		integrationservice.AssigneeNote(
+			records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(s.desk.LocaleFor(s.connection), bounce),
+		),
 	)
 }

@@ -58,14 +58,16 @@ func (e envelope) find(occasion string) *pendingNotice {
 	return nil
 }
 
-// mailSubject returns the subject of a mail about one record. It names an assignment, an outcome or a survey. Any other mail that
-// continues a conversation begins with "Re:".
+// mailSubject returns the subject of a mail about one record. It names an approval, an assignment, an outcome or a survey. Any other
+// mail that continues a conversation begins with "Re:".
 func (s *mailSender) mailSubject(e envelope, continues bool) string {
 	first := &e[0]
 	number := strings.TrimPrefix("["+first.about.Text(trait.FieldNumber)+"] ", "[] ")
 	title := replyPrefixes.ReplaceAllString(strings.TrimPrefix(s.subject(first.about), number), "")
 	var event i18n.Text
 	switch {
+	case e.find(notification.Approval) != nil:
+		event = i18n.T("notification.approvalSubject", "Approval needed: {{.title}}", "title", title)
 	case e.find(notification.Assigned) != nil:
 		event = i18n.T("notification.assignedSubject", "Assigned to you: {{.title}}", "title", title)
 	case e.find(notification.Resolved) != nil:
@@ -84,11 +86,10 @@ func (s *mailSender) mailSubject(e envelope, continues bool) string {
 
 // body returns the text of one notice. The built-in text of an assignment is followed by the record's main facts.
 func (s *mailSender) body(notice *pendingNotice) string {
-	text := notice.Text
 	if notice.Occasion == notification.Approval {
-		text = s.desk.Approvals().FormOf(notice.about).Display(text, i18n.For(s.language(notice), "en"))
+		return s.approvalBody(notice)
 	}
-	text = s.renderTemplate(notice, notice.Template(), text)
+	text := s.renderTemplate(notice, notice.Template(), notice.Text)
 	if notice.Occasion != notification.Assigned || s.isCustom(notice, notification.Assigned) {
 		return text
 	}
@@ -106,6 +107,20 @@ func (s *mailSender) body(notice *pendingNotice) string {
 	}
 	add(i18n.T("notification.assignedBy", "Assigned by"), s.desk.NameOf(notice.Author))
 	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
+
+// approvalBody returns the text of a request for approval. The built-in text is followed by who is asking and how to decide.
+func (s *mailSender) approvalBody(notice *pendingNotice) string {
+	answers := s.desk.Approvals().FormOf(notice.about).Display(notice.Text, i18n.For(s.language(notice), "en"))
+	parts := []string{s.renderTemplate(notice, notice.Template(), answers)}
+	if s.isCustom(notice, notification.Approval) {
+		return parts[0]
+	}
+	if requester := s.desk.NameOf(notice.about.Ref(trait.FieldCaller)); requester != "" {
+		parts = append(parts, s.localize(notice, i18n.T("notification.requester", "Requester"))+": "+markdown.Escape(requester))
+	}
+	how := i18n.T("notification.howToDecide", "Open the record to approve or reject it. A reply to this email does not count as a decision.")
+	return strings.Join(append(parts, s.localize(notice, how)), "\n\n")
 }
 
 // withSalutations adds a greeting and the service desk's signature to the parts of a mail to a requester. Custom templates have their

@@ -38,7 +38,7 @@ func (c *Connector) issueReports(ctx context.Context) error {
 		switch file, err := reportingapi.RenderScheduledReport(ctx, c.Services, report); {
 		case fault.Is(err, fault.Invalid): // the report's settings are invalid; it is tried again once it is edited
 			m.ID, m.Note = uuid.NewSHA1(m.ID, []byte(report.Changed.Edit.String())), true
-			m.Text = desk.LocaleOf(report).Text(fault.MessageOf(err))
+			m.Text = c.desk.LocaleFor(report).Text(fault.MessageOf(err))
 		case err != nil:
 			return err
 		default:

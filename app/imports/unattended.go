@@ -10,7 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
@@ -89,7 +89,10 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	if err != nil {
 		return item, err
 	}
-	locale := desk.LocaleOf(operator)
+	locale := i18n.For("en")
+	if operator != nil {
+		locale = i18n.For(operator.Text(identity.FieldLanguage), "en")
+	}
 	heading := locale.Text(i18n.T(
 		"imports.inventoryConflict", "The inventory reports different values. The manually edited values were kept.",
 	))

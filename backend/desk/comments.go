@@ -72,19 +72,10 @@ func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutatio
 // Locale returns the language of the published configuration, for stored texts that have no particular reader.
 func (d *Desk) Locale() i18n.Locale { return d.Rulebook().Configuration.Locale() }
 
-// LocaleFor returns a person's language. It is the organisation's if the person is nil or has chosen none.
-func (d *Desk) LocaleFor(person *record.State) i18n.Locale {
-	if person == nil {
+// LocaleFor returns the language of a person, a mailbox or a report. It is the organisation's if the record is nil or has none.
+func (d *Desk) LocaleFor(state *record.State) i18n.Locale {
+	if state == nil {
 		return d.Locale()
 	}
-	return i18n.For(person.Text(identity.FieldLanguage), d.Locale().Tag())
-}
-
-// LocaleOf returns the locale for the language field of a record such as a person or a mailbox. It is English if the record is nil or has
-// no language.
-func LocaleOf(state *record.State) i18n.Locale {
-	if state == nil {
-		return i18n.For("en")
-	}
-	return i18n.For(state.Text(identity.FieldLanguage), "en")
+	return i18n.For(state.Text(identity.FieldLanguage), d.Locale().Tag())
 }

@@ -116,6 +116,23 @@ func TestMailsSayWhatAReplyDoes(t *testing.T) {
 	apptest.AssertContains(t, mailTo(t, o.Sent(t, 3), "ben@northlake.example").Text, "visible to the requester")
 }
 
+func TestAnApprovalMailSaysWhoAsksAndHowToDecide(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	o.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
+	service := o.Create(t, "service", apptest.Fields{
+		"title": "Access", "owner": o.Actor().Person.String(), "team": o.Create(t, "team", apptest.Fields{"title": "Desk"}),
+		"description": "For everybody", "sla": "standard", "continuity_class": "important",
+	})
+	o.Transition(t, service, "live")
+	o.WaitCommitted(t)
+	o.PublishFile(t, "forms/badge.yaml", "label: Badge\nservices: [Access]\ntitle: A badge\n"+
+		"questions: [{key: why, label: Why, type: text}]\napproval:\n  groups: [{label: Security, people: [Ben]}]\n")
+	order := apptest.Fields{"service": service, "answers": apptest.Fields{"why": "New"}}
+	apptest.Post[map[string]any](t, o.App, "/forms/badge/request", order)
+	asked := mailTo(t, o.Sent(t, 1), "ben@northlake.example")
+	apptest.AssertContains(t, asked.Subject+" "+asked.Text, "Approval needed: A badge", "Requester: Ana", "does not count as a decision")
+}
+
 func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	for range 12 {

@@ -22,4 +22,9 @@ func TestMailDefaultsToTheOrganisationsLanguageUnlessOnlyEnglishTextsAreCustomis
 	o.PublishFile(t, "mail/wording.yaml", "en:\n  receipt: Our own receipt\n")
 	o.Receive(t, integrationtest.Message("tom@k.example", "Subject: Scanner", "Defekt"))
 	apptest.AssertContains(t, o.Sent(t, 2)[0].Text, "Our own receipt")
+
+	tickets := o.Receive(t, integrationtest.Message("uwe@k.example", "Subject: ", "Hilfe"))
+	if title := tickets[len(tickets)-1].Text("title"); title != "E-Mail ohne Betreff" {
+		t.Errorf("a mail without a subject became %q", title)
+	}
 }

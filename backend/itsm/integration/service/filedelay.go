@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
 
-// FileDelayNote returns the text, in a mailbox's language, which says that a reply is waiting for one of its files.
-func FileDelayNote(mailbox *record.State, file string) string {
-	return desk.LocaleOf(mailbox).Text(i18n.T(
+// FileDelayNote returns the text which says that a reply is waiting for one of its files.
+func FileDelayNote(locale i18n.Locale, file string) string {
+	return locale.Text(i18n.T(
 		"integration.fileDelayNote",
 		"A reply has not been emailed yet, because its attachment {{.file}} has not reached the sync node. It will be sent once the author's device has synced.",
 		"file", file,

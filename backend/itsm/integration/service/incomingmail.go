@@ -169,7 +169,7 @@ func (r *mailRouter) markBounced(person *record.State, address string) {
 
 // title returns the mail's subject, or a placeholder in the mailbox's language if it has none.
 func (r *mailRouter) title() string {
-	return cmp.Or(r.Subject, desk.LocaleOf(r.Mailbox).Text(i18n.T("integration.noSubject", "Email without a subject")))
+	return cmp.Or(r.Subject, r.desk.LocaleFor(r.Mailbox).Text(i18n.T("integration.noSubject", "Email without a subject")))
 }
 
 // entryID returns the id of the ticket, reply or note that a received mail becomes.
@@ -207,7 +207,7 @@ func (r *mailRouter) message(t thread) *ticketservice.Message {
 func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	if r.Partial {
 		m.Files = append(m.Files, r.Original)
-		m.Text += "\n\n" + desk.LocaleOf(r.Mailbox).Text(
+		m.Text += "\n\n" + r.desk.LocaleFor(r.Mailbox).Text(
 			i18n.T("integration.partlyRead", "This email could not be read completely. The original is attached."),
 		)
 	}
@@ -245,7 +245,7 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	}
 	draft, err := ticketservice.CreationFromMessage(r.desk, c, m)
 	if r.err = cmp.Or(r.err, err); len(others) > maxMailWatchers {
-		note := desk.LocaleOf(r.Mailbox).Text(i18n.T(
+		note := r.desk.LocaleFor(r.Mailbox).Text(i18n.T(
 			"integration.tooManyRecipients", "The email had {{.recipients}} other recipients. Only the first {{.limit}} receive replies.",
 			"recipients", len(others), "limit", maxMailWatchers,
 		))
@@ -267,7 +267,7 @@ func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
 	for _, bounce := range r.Bounces {
-		lines = append(lines, BounceNote(r.Mailbox, bounce))
+		lines = append(lines, BounceNote(r.desk.LocaleFor(r.Mailbox), bounce))
 		if bounce.IsBadAddress() {
 			r.markBounced(r.Book.ByAddress(bounce.Email), bounce.Email)
 		}
@@ -277,15 +277,15 @@ func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	}
 	body, below := r.SplitReply(true)
 	heading := i18n.T("integration.automaticMail", "Automatic email from {{.address}}:", "address", markdown.Escape(r.From.Email))
-	text := desk.LocaleOf(r.Mailbox).Text(heading) + "\n\n" + body
+	text := r.desk.LocaleFor(r.Mailbox).Text(heading) + "\n\n" + body
 	return ticketservice.MessageEdits(r.desk, about, &ticketservice.Message{
 		ID: entryID(r.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: r.Stored,
 	})
 }
 
-// BounceNote returns the text, in a mailbox's language, which says that a mail was not delivered.
-func BounceNote(mailbox *record.State, bounce mail.Bounce) string {
-	return markdown.Escape(desk.LocaleOf(mailbox).Text(i18n.T(
+// BounceNote returns the text which says that a mail was not delivered.
+func BounceNote(locale i18n.Locale, bounce mail.Bounce) string {
+	return markdown.Escape(locale.Text(i18n.T(
 		"integration.bounce", "The email to {{.address}} could not be delivered: {{.reason}}",
 		"address", bounce.Email, "reason", cmp.Or(bounce.Diagnosis, bounce.Status),
 	)))

@@ -41,7 +41,8 @@ func (r *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (des
 		ID: forwardNoteID(r.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
 	}
 	note.Text = cmp.Or(
-		note.Text, desk.LocaleOf(r.Mailbox).Text(i18n.T("integration.forwardedWithoutComment", "Forwarded without a comment.")),
+		note.Text,
+		r.desk.LocaleFor(r.Mailbox).Text(i18n.T("integration.forwardedWithoutComment", "Forwarded without a comment.")),
 	)
 	for i, file := range r.Files {
 		same := func(one mail.File) bool {

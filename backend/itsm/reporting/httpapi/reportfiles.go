@@ -14,7 +14,6 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -67,7 +66,7 @@ func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.
 	return writeReport(ctx, r, &reportFileInput{
 		Name: cmp.Or(report.Text(reporting.FieldMetric), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
 		Title: report.Text(trait.FieldTitle), ReportParams: ReportParamsOf(report),
-	}, api.Localizer{Locale: desk.LocaleOf(report), Location: v.ZoneOfSite(report.Space.Site())})
+	}, api.Localizer{Locale: v.Desk.LocaleFor(report), Location: v.ZoneOfSite(report.Space.Site())})
 }
 
 // writeReport computes a metric or the service report and renders it to an in-memory PDF, CSV or XLSX file. CSV omits the service
