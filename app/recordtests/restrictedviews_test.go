@@ -136,3 +136,17 @@ func TestTheBulkPreviewSaysWhenARestrictionRemovesTheAssignee(t *testing.T) {
 		t.Errorf("the preview is %+v", preview)
 	}
 }
+
+func TestAnOutsiderFindsARestrictedNumberAfterARestart(t *testing.T) {
+	ana := apptest.New(t, apptest.Joinable())
+	id := ana.CreateIncident(t, apptest.Fields{"title": "Dismissal", "restricted_to": ana.CreateTeam(t, "HR", ana)})
+	number := waitForNumber(t, ana, id)
+	ben := ana.AddDesktop(t, "Ben")
+	ben.CatchUpWith(t, ana)
+	ben.Stop(t) // with so few records it saves no list snapshot, so the next start reads them all
+	ben = ana.OpenFolder(t, ben.DataFolder())
+	for _, path := range []string{"/search?q=" + number, "/numbers/" + number} {
+		ben.WaitForText(t, path, `"title":"Restricted record"`)
+	}
+	apptest.AssertOmits(t, ben.Body(t, "/records?kind=incident&view=all")+ben.Body(t, "/history"), id)
+}

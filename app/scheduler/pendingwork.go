@@ -132,10 +132,13 @@ type watchedStore struct {
 	queue *Queue
 }
 
-// EachView calls yield for every record, and also adds those that may have pending work to the queue.
+// EachView calls yield for every record, and also adds those that may have pending work to the queue. It yields placeholders too, because
+// the lists index their numbers.
 func (s watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
-	return s.Store.EachView(ctx, func(state *record.State) error {
-		s.queue.addAtLoad(state)
+	return s.EachViewOrPlaceholder(ctx, func(state *record.State) error {
+		if !state.IsPlaceholder() {
+			s.queue.addAtLoad(state)
+		}
 		return yield(state)
 	})
 }

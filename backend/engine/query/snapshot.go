@@ -19,7 +19,7 @@ import (
 var ErrSnapshotMismatch = errors.New("the file holds other lists")
 
 // snapshotFormat must change whenever the file layout changes, or the way in which rows are derived from records.
-const snapshotFormat = "7"
+const snapshotFormat = "8"
 
 // layoutFingerprint describes everything besides the records that the rows of a snapshot depend on.
 func (t *Tables) layoutFingerprint() string {

@@ -16,7 +16,7 @@ import (
 
 // Store is what the tables read from.
 type Store interface {
-	// EachView calls yield for every record, one at a time.
+	// EachView calls yield for every record and every placeholder of a restricted record, one at a time.
 	EachView(ctx context.Context, yield func(*record.State) error) error
 }
 

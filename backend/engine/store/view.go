@@ -117,6 +117,16 @@ const scanReadAhead = 16
 // EachView calls yield with the view of every record as of one instant, in no particular order, and stops at the first error. It leaves
 // out placeholders. Decoding runs on all cores; yield runs on the caller's goroutine.
 func (s *Store) EachView(ctx context.Context, yield func(*record.State) error) error {
+	return s.EachViewOrPlaceholder(ctx, func(state *record.State) error {
+		if state.IsPlaceholder() {
+			return nil
+		}
+		return yield(state)
+	})
+}
+
+// EachViewOrPlaceholder is like EachView, but also yields the placeholders of the restricted records that this device does not hold.
+func (s *Store) EachViewOrPlaceholder(ctx context.Context, yield func(*record.State) error) error {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
 	tentative := make(map[record.ID][]*record.Edit, len(s.pending.records))
@@ -180,9 +190,9 @@ func (s *viewScan) run(ctx context.Context, yield func(*record.State) error) err
 	return s.firstError()
 }
 
-// yieldState calls yield unless state is nil or a placeholder, or ctx is done.
+// yieldState calls yield unless state is nil or ctx is done.
 func yieldState(ctx context.Context, yield func(*record.State) error, state *record.State) error {
-	if err := ctx.Err(); err != nil || state == nil || state.IsPlaceholder() {
+	if err := ctx.Err(); err != nil || state == nil {
 		return err
 	}
 	return yield(state)
@@ -282,7 +292,7 @@ func (s *viewScan) yieldUncommitted(yield func(*record.State) error) error {
 		if s.folded[id] {
 			continue
 		}
-		if state := fold(id, nil, edits); state != nil && !state.IsPlaceholder() {
+		if state := fold(id, nil, edits); state != nil {
 			if err := yield(state); err != nil {
 				return err
 			}
