@@ -129,6 +129,9 @@ func technicalCause(err error) string {
 	if !errors.As(err, &f) {
 		return err.Error()
 	}
+	if _, restricted := errors.AsType[*restrictedRecord](err); restricted {
+		return f.Op // the cause only carries the placeholder, and adds nothing to the message
+	}
 	for f.Err != nil {
 		var inner *fault.Fault
 		if !errors.As(f.Err, &inner) {
