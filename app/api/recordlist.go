@@ -22,6 +22,8 @@ type RecordRow struct {
 	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"present if any values were requested"`
 	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, in the format that edits accept; empty fields are omitted"`
 	Display   map[string]string `json:"words" doc:"display values by field"`
+
+	OtherTeams []Ref `json:"otherTeams,omitempty" doc:"for a person: the teams that they belong to besides their primary team"`
 }
 
 // RecordList is one page of records of a kind, with facet counts.
@@ -115,7 +117,10 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		}
 		list.Records = append(list.Records, full)
 	}
-	return Respond(list, nil)
+	if kind.Name == identity.Person {
+		err = addOtherTeams(v, list.Records)
+	}
+	return Respond(list, err)
 }
 
 // BuildQuery converts a selection's kinds, filters, named view and text search to a table query, and also returns the first kind. It fails
@@ -468,4 +473,31 @@ func KeysByFormerLabel(choices []Choice, field, word string) (keys []string) {
 		}
 	}
 	return keys
+}
+
+// addOtherTeams adds to rows of people the teams that list them as members, other than their primary team. A directory group gives
+// membership without setting a primary team.
+func addOtherTeams(v *Services, people []RecordRow) error {
+	rows := make(map[string]*RecordRow, len(people))
+	for i := range people {
+		rows[people[i].ID] = &people[i]
+	}
+	for _, id := range v.Tables.For(identity.Team).Matching(nil) {
+		team, err := v.Store.View(id)
+		if err != nil {
+			return err
+		}
+		if team == nil {
+			continue
+		}
+		for _, member := range team.Refs(identity.FieldMembers) {
+			if row := rows[member.String()]; row != nil && (row.Team == nil || row.Team.ID != id.String()) {
+				row.OtherTeams = append(row.OtherTeams, *v.Ref(id))
+			}
+		}
+	}
+	for _, row := range rows {
+		slices.SortFunc(row.OtherTeams, func(a, b Ref) int { return strings.Compare(a.Title, b.Title) })
+	}
+	return nil
 }

@@ -298,6 +298,9 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 			return se.Ref(person).Label()
 		}
 	}
+	if kind == identity.Person && definition.Name == identity.FieldDirectoryGrants { // role keys, stored as text
+		return se.Label(kind, identity.FieldRoles, value.AsText())
+	}
 	switch definition.Type {
 	case record.TypeRef:
 		return se.Ref(value.AsRef()).Label()

@@ -8487,6 +8487,8 @@ export interface components {
             inactive?: boolean;
             kind: string;
             number: string | null;
+            /** @description for a person: the teams that they belong to besides their primary team */
+            otherTeams?: components["schemas"]["Ref"][];
             owner: components["schemas"]["Ref"] | null;
             /** Format: int64 */
             parked: number;

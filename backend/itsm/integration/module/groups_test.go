@@ -51,6 +51,39 @@ func waitForAccess(t *testing.T, p *apptest.App, want string) {
 	})
 }
 
+// assertGrantsAreNamed checks that the recent activity and a person's history name the members and roles that directory groups gave.
+func assertGrantsAreNamed(t *testing.T, p *apptest.App, person string) {
+	t.Helper()
+	p.Settle(t)
+	for path, want := range map[string][]string{
+		"/history?limit=200": {"Technician", "User 1", "User 5"}, "/records/" + person + "/history": {"Technician"},
+	} {
+		var shown []string
+		for _, change := range apptest.Get[api.History](t, p, path).Changes {
+			if change.Field == identity.FieldDirectoryGrants {
+				shown = append(shown, change.ToDisplay.String())
+			}
+		}
+		if slices.Sort(shown); !slices.Equal(slices.Compact(shown), want) {
+			t.Errorf("%s shows the grants %q, want %q", path, shown, want)
+		}
+	}
+}
+
+// assertListedInTeam checks that the people list names a team for the one person who is in it without it being their primary team.
+func assertListedInTeam(t *testing.T, p *apptest.App, person, team string) {
+	t.Helper()
+	var shown []string
+	for _, row := range apptest.Get[api.RecordList](t, p, "/records?kind=person&view=all&fields=-").Records {
+		for _, other := range row.OtherTeams {
+			shown = append(shown, row.Title+": "+other.Title)
+		}
+	}
+	if want := person + ": " + team; !slices.Equal(shown, []string{want}) {
+		t.Errorf("the people list shows %q, want %q", shown, want)
+	}
+}
+
 func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	apptest.Parallel(t)
 	server := remotetest.StartLDAP(t, 5,
@@ -87,6 +120,8 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 			apptest.AssertContains(t, field.Display, "User 5")
 		}
 	}
+	assertGrantsAreNamed(t, p, one)
+	assertListedInTeam(t, p, "User 5", "HR")
 	waittest.Equal(t, "the origins of the role and the team", "{true true} {true true}", func() string {
 		access := apptest.Get[peopleapi.PersonAccess](t, p, "/people/"+one+"/access")
 		return fmt.Sprint(access.Roles[0].AccessOrigin, access.Teams[0].AccessOrigin)

@@ -268,6 +268,11 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     },
   });
   const category = (r: RecordRow) => (r.categoryLabel === undefined ? (r.category ?? '') : t.term(r.categoryLabel));
+  const teams = (r: RecordRow) =>
+    [r.team ?? [], r.otherTeams ?? []]
+      .flat()
+      .map(({ title }) => title)
+      .join(', ');
   const status: Omit<RecordColumn, 'id' | 'label'> = {
     cellText: (r) => t.term(r.statusLabel ?? r.status ?? ''),
     extraWidth: iconWidth,
@@ -314,8 +319,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'team',
       label: t.tickets.team,
-      cellText: (r) => r.team?.title ?? '',
-      cell: (r) => r.team?.title ?? unset,
+      cellText: teams,
+      cell: (r) => (teams(r) === '' ? unset : teams(r)),
     },
     {
       id: 'due',

@@ -1,10 +1,11 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { RecordRow } from '@/bridge/api.gen';
 import { mockApi, renderWithProviders } from '@test/world';
 import { textsIn } from '@/lib/i18n';
 import { readRecordQuery, type RecordQuery, type ListDefaults } from '@/lib/recordQuery';
-import { computeGridLayout } from './columns';
+import { computeGridLayout, namedColumns } from './columns';
 import { parseRangeBound, formatNumberRange } from './NumberRangeFilter';
 import { RecordsScreen } from './RecordsScreen';
 
@@ -216,4 +217,12 @@ it('shows a long status in full if the list has room', () => {
 it('never truncates a date, and measures it with tabular digits', () => {
   const columns = [{ id: 'changedAt', label: 'Changed', cellText: () => 'Dec 31, 2025', cell: () => null }];
   expect(computeGridLayout(columns, [row]).template).toBe('36px minmax(113px, 113px)');
+});
+
+it('shows all of a person’s teams in the Team column, the primary team first', () => {
+  const [column] = namedColumns(textsIn('en'), 'en', ['team']);
+  const desk = { id: 't1', kind: 'team', title: 'Service desk' };
+  const otherTeams = [{ id: 't2', kind: 'team', title: 'HR' }];
+  const cell = (team: RecordRow['team']) => column?.cell({ team, otherTeams } as RecordRow, 0);
+  expect([cell(null), cell(desk)]).toEqual(['HR', 'Service desk, HR']);
 });
