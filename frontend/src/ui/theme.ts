@@ -116,6 +116,8 @@ function variablesOf(scheme: 'light' | 'dark'): Record<string, string> {
     '--mantine-color-default-hover': colors.hover[scheme],
     '--mantine-color-default-color': colors.text[scheme],
     '--mantine-color-default-border': colors.line[scheme],
+    // Mantine's own dark shade is the colour of cards and dialogs, on which a disabled button would have no shape.
+    '--mantine-color-disabled': colors.line[scheme],
     '--mantine-color-error': colors.bad[scheme],
     '--mantine-color-anchor': colors.accent[scheme],
     '--mantine-shadow-md': shadows.floating[scheme],

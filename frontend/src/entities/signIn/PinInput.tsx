@@ -11,6 +11,7 @@ export function PinInput({
     <PasswordInput
       visibilityToggleButtonProps={{ 'aria-label': t.setup.toggleVisibility }}
       size="sm"
+      labelProps={{ mb: props.description === undefined ? 4 : 0 }} // a description brings its own gap
       maxLength={256}
       autoComplete="one-time-code"
       onChange={(event) => {
