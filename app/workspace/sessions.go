@@ -144,7 +144,11 @@ func (v *visit) session() *session { return v.workspace.validSession(v.site, v.s
 func (v *visit) requireSession() *session {
 	current, expected := v.session(), v.r.Header.Get(api.UserHeader)
 	if current == nil || expected != "" && expected != current.person.String() {
-		v.refuse(http.StatusUnauthorized, "session_expired", i18n.T("workspace.sessionExpired", "Your session has ended. Sign in again."))
+		code := "session_expired"
+		if current != nil {
+			code = "other_person" // the page explains why it stays covered
+		}
+		v.refuse(http.StatusUnauthorized, code, i18n.T("workspace.sessionExpired", "Your session has ended. Sign in again."))
 		return nil
 	}
 	return current

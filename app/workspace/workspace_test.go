@@ -120,7 +120,7 @@ func TestOtherWebsitesAndOtherPeoplesPagesAreRefused(t *testing.T) {
 	}
 	b.get(me, http.StatusForbidden, "wrong_origin", "Sec-Fetch-Site", "same-site")
 	b.get("/tickets", http.StatusOK, "The interface", "Sec-Fetch-Site", "cross-site")
-	b.get(me, http.StatusUnauthorized, "", "Holdfast-User", s.Actor().Person.String())
+	b.get(me, http.StatusUnauthorized, "other_person", "Holdfast-User", s.Actor().Person.String())
 	b.get(me, http.StatusOK, agent, "Holdfast-User", agent)
 }
 

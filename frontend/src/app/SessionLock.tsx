@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
 import { useEffect, useId, useRef } from 'react';
-import { checkSession, leaveForSignIn, sessionEnded, signInAgainUrl } from '@/bridge/session';
+import { checkSession, leaveForSignIn, otherPersonSignedIn, sessionEnded, signInAgainUrl } from '@/bridge/session';
 import { useStore } from '@/lib/store';
 import { connected } from '@/state/connection';
 import { useText } from '@/state/language';
@@ -51,6 +51,7 @@ function SessionEnded() {
   const messages = useText().browserAccess;
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
+  const isOtherPerson = useStore(otherPersonSignedIn);
   useEffect(() => {
     dialog.current?.showModal();
     // Shortcuts and Escape must not reach the hidden page. Stopping a key does not prevent its default action here.
@@ -67,6 +68,11 @@ function SessionEnded() {
       <IconLock size={32} stroke={1.5} aria-hidden />
       <h2 id={title}>{messages.ended}</h2>
       <p>{messages.endedHint}</p>
+      {isOtherPerson && (
+        <p role="alert" className={classes.reason}>
+          {messages.otherPersonSignedIn}
+        </p>
+      )}
       <Group justify="center">
         <Button data-mantine-stop-propagation onClick={() => window.open(signInAgainUrl)}>
           {messages.signInAgain}

@@ -12,6 +12,9 @@ export function sessionHeader(): Record<string, string> {
 /** True from the end of the browser session until the same person has signed in again. */
 export const sessionEnded = createStore(false);
 
+/** True while this browser is signed in as somebody other than the person for whom the page was loaded. */
+export const otherPersonSignedIn = createStore(false);
+
 /** Marks the session as ended, and resolves once the person has signed in again. Closing the page asks first if `holdsInput`. */
 export function waitForSignIn(holdsInput: boolean): Promise<void> {
   sessionEnded.set(true);
@@ -33,7 +36,10 @@ export async function checkSession(active = false): Promise<void> {
   const init = { method: active ? 'POST' : 'GET', headers: sessionHeader() };
   const response = await fetch(`${signInPath}session`, init).catch(() => undefined);
   // A server that is unreachable or failing says nothing about the session. 404 means that browser access is off.
-  if (response !== undefined && response.status < 500) sessionEnded.set(!response.ok);
+  if (response === undefined || response.status >= 500) return;
+  sessionEnded.set(!response.ok);
+  const problem = (await response.json().catch(() => undefined)) as { code?: string } | undefined;
+  otherPersonSignedIn.set(problem?.code === 'other_person');
 }
 
 /** The sign-in page for a second window, which closes itself afterwards. */

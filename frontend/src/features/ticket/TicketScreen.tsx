@@ -247,6 +247,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               key={`${kind}-${String(composerKey)}`}
               id={ticket.id}
               kind={kind}
+              restrictedTo={ticket.restrictedTo}
               onKind={focusComposer}
               saveEntry={sendEntry}
               allowsFiles

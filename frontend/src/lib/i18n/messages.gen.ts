@@ -188,6 +188,7 @@ export interface Messages {
   browserAccess: {
     ended: string;
     endedHint: string;
+    otherPersonSignedIn: string;
     signInAgain: string;
     otherPerson: string;
     signOut: string;
@@ -2509,6 +2510,7 @@ export interface Messages {
   mentions: {
     people: string;
     hint: string;
+    outsiders: (values: { count: number; names: string; team: string }) => string;
     title: string;
     titleHint: string;
   };

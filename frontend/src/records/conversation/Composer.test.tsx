@@ -1,7 +1,7 @@
 import { act, renderHook, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { makeRecord, mockApi, renderWithProviders } from '@test/world';
+import { ana, makeRecord, mia, mockApi, renderWithProviders } from '@test/world';
 import { useDraftText } from '@/state/drafts';
 import { Composer, type NewEntry } from './Composer';
 
@@ -48,4 +48,20 @@ it.each([
     dropSent('One');
   });
   expect(result.current.text).toBe(rest);
+});
+
+it('warns that a mentioned person outside a restricted record’s team will not be notified', async () => {
+  const team = { id: 'hr', kind: 'team', title: 'HR' };
+  mockApi({ 'GET /people': { rows: [ana, mia] }, 'GET /teams/hr/readers': { team, members: [ana], isMember: true } });
+  await renderWithProviders(
+    <Composer id="r1" kind="note" restrictedTo={team} saveEntry={vi.fn()} allowsFiles focusSignal={0} />,
+  );
+  const box = screen.getByRole('textbox');
+  for (const { title } of [ana, mia]) {
+    await userEvent.type(box, '@');
+    await userEvent.click(await screen.findByRole('option', { name: title }));
+  }
+  expect(await screen.findByRole('note')).toHaveTextContent(/^Mia Schneider will not be notified.*restricted to HR/);
+  await userEvent.type(box, '{Backspace>3/}');
+  expect(screen.queryByRole('note')).toBeNull();
 });

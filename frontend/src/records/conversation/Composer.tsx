@@ -10,7 +10,8 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
-import { mentionMutations, useMentions } from './mentions';
+import { mentionMutations, mentionsIn, useMentions } from './mentions';
+import { MentionWarning } from './MentionWarning';
 import { Presence } from './Presence';
 import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
@@ -30,6 +31,8 @@ export interface NewEntry {
 interface ComposerProps {
   id: string;
   kind: ComposerKind;
+  /** the team to which the record is restricted, if any */
+  restrictedTo?: RecordView['restrictedTo'];
   /** omit this to hide the switch between reply and note */
   onKind?: (kind: ComposerKind) => void;
   /** saves the entry; its item ID makes a retry idempotent */
@@ -59,7 +62,16 @@ function keepInView(offers: HTMLDivElement): () => void {
  * responses and mentions. A canned response's field edits are saved with the text unless the user drops them.
  * Ctrl+Enter sends, and a sent entry cannot be undone. A change of `focusSignal` focuses the text field.
  */
-export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal, renderSuggestions }: ComposerProps) {
+export function Composer({
+  id,
+  kind,
+  restrictedTo,
+  onKind,
+  saveEntry,
+  allowsFiles,
+  focusSignal,
+  renderSuggestions,
+}: ComposerProps) {
   const t = useText();
   const draftKey = `${id}/${kind}`;
   const client = useQueryClient();
@@ -161,6 +173,7 @@ export function Composer({ id, kind, onKind, saveEntry, allowsFiles, focusSignal
       <Presence id={id} text={draft.text} />
       {cannedResponses.list}
       {mentionSuggestions.list}
+      <MentionWarning team={restrictedTo?.id ?? ''} mentions={mentionsIn(draft.text, draft.mentions ?? [])} />
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
           <span className={classes.composerHint}>{t.ticket.alsoApplies({ edits: draft.along.says.join(' · ') })}</span>

@@ -52,10 +52,14 @@ export function useMentions(text: string, onSelect: (text: string, mention: Ment
   );
 }
 
+/** Returns the mentions that are still in the text, one for each person. */
+export const mentionsIn = (text: string, mentions: readonly Mention[]): Mention[] => [
+  ...new Map(mentions.filter(({ name }) => text.includes(`@${name}`)).map((one) => [one.id, one])).values(),
+];
+
 /** Returns the mutations that record the mentions. Mentions that were deleted from the text are skipped. */
 export function mentionMutations(text: string, mentions: readonly Mention[]): Mutation[] {
-  const mentionedIds = new Set(mentions.flatMap(({ id, name }) => (text.includes(`@${name}`) ? [id] : [])));
-  return [...mentionedIds].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
+  return mentionsIn(text, mentions).map(({ id }) => ({ op: 'add', field: 'mentioned', value: id }));
 }
 
 /**

@@ -227,6 +227,7 @@ function LoadedRecordScreen({
                   key={`${writing.kind}-${String(writing.round)}`}
                   id={record.id}
                   kind={writing.kind}
+                  restrictedTo={record.restrictedTo}
                   {...(canReply ? { onKind: write } : {})}
                   saveEntry={saveEntry}
                   allowsFiles={has('attachments')}
