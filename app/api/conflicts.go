@@ -223,7 +223,7 @@ func kindsHiddenFromActivity(v *Services) []string {
 }
 
 // listRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
-// that kindsHiddenFromActivity names, and the entries of provisional approvals that have since been committed.
+// that kindsHiddenFromActivity names, and the entries that a record's own history leaves out.
 func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[RecentActivity], error) {
 	v, err := s.Services(ctx, "api.newest")
 	if err != nil {
@@ -236,7 +236,7 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 			return nil, err
 		}
 		for i := range changes {
-			if !desk.IsCommittedAdvance(&changes[i]) {
+			if isShownInHistory(&changes[i]) {
 				newest.Changes = append(newest.Changes, ActivityEntry{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
 			}
 		}

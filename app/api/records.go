@@ -509,8 +509,7 @@ type History struct {
 	Changes []HistoryEntry `json:"changes"`
 }
 
-// recordHistory responds with who changed which field of a record, when and on which device, newest last. It leaves out the entries of
-// provisional approvals that have since been committed, because the deciding vote's entries show the real transition.
+// recordHistory responds with who changed which field of a record, when and on which device, newest last.
 func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], error) {
 	v, state, err := s.LoadRecord(ctx, "api.recordHistory", in.ID)
 	if err != nil {
@@ -522,11 +521,17 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	}
 	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
 	for i := range changes {
-		if !desk.IsCommittedAdvance(&changes[i]) && !record.IsPlacementField(changes[i].Field) {
+		if isShownInHistory(&changes[i]) {
 			history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
 		}
 	}
 	return Respond(history, nil)
+}
+
+// isShownInHistory reports whether people should see a history row. It is false for the engine's bookkeeping of restricted records, and for
+// a provisional approval that has since been committed, because the deciding vote's rows show the real transition.
+func isShownInHistory(change *record.Change) bool {
+	return !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
 }
 
 // historyEntry converts one row of a record's history to its JSON form. The label and values are left out if the kind or field is

@@ -43,6 +43,7 @@ func TestMembersSeeTheTeamOfARestrictedRecord(t *testing.T) {
 		apptest.AssertOmits(t, member.Body(t, path), `"placeholder"`, `"placement"`, `"envelopes"`, `"newer"`)
 	}
 	apptest.AssertOmits(t, member.Body(t, "/kinds")+member.Body(t, "/records/"+id+"/history"), `"placement"`, `"envelopes"`)
+	apptest.AssertOmits(t, member.Body(t, "/history"), `"placement"`, `"placeholder"`)
 	apptest.AssertContains(t, member.PDFText(t, "/records/"+id+"/paper", number+" Dismissal"), "Restricted to HR")
 	apptest.AssertContains(t, member.Body(t, "/sync"), `restricted to HR"`)
 	if _, after := member.ExportTable(t, "kind=incident"); !slices.Equal(after[0], append(before[0], "Restricted to")) {
