@@ -101,6 +101,8 @@ type Services struct {
 	Bundles  Bundles
 	Files    Files
 	Presence Presence
+	// WithCompleteIndex calls read, possibly more than once, when Search has every record. That takes a while after an erasure or a crash.
+	WithCompleteIndex func(ctx context.Context, read func() error) error
 	// Unseal decrypts a connection's committed secret. It fails on a device for which it was not encrypted.
 	Unseal func(of *record.State) (string, error)
 	// Seal encrypts a connection's secret so that only nodes can read it.

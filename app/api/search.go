@@ -43,6 +43,8 @@ type searchInput struct {
 	Q     string   `query:"q"`
 	Kind  []string `query:"kind,explode" doc:"defaults to all kinds except alerts"`
 	Limit int      `query:"limit" default:"20" minimum:"1" maximum:"100"`
+
+	Complete bool `query:"complete" doc:"wait until the index has every record; by default, a search during a rebuild may miss some"`
 }
 
 func (s *Server) registerSearch(router huma.API) {
@@ -60,7 +62,16 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	if len(in.Kind) == 0 {
 		in.Kind = defaultSearchKinds(v)
 	}
-	hits, err := v.Search.Search(ctx, search.Request{Text: v.Desk.NormaliseNumberQuery(in.Q), Kinds: in.Kind, Limit: in.Limit})
+	var hits []search.Hit
+	find := func() (err error) {
+		hits, err = v.Search.Search(ctx, search.Request{Text: v.Desk.NormaliseNumberQuery(in.Q), Kinds: in.Kind, Limit: in.Limit})
+		return err
+	}
+	if in.Complete {
+		err = v.WithCompleteIndex(ctx, find)
+	} else {
+		err = find()
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -655,10 +655,7 @@ func resolveRecordID(ctx context.Context, conn *client, word, kind string) (stri
 	if id, err := uuid.Parse(word); err == nil {
 		return id.String(), nil
 	}
-	if err := conn.prepareSearch(ctx); err != nil {
-		return "", err
-	}
-	query := url.Values{"q": {word}}
+	query := url.Values{"q": {word}, "complete": {"true"}}
 	if kind != "" {
 		query.Set("kind", kind)
 	}

@@ -33,8 +33,6 @@ type client struct {
 
 	signInToken string // empty unless the command has signed in by itself
 
-	awaitIndex func(context.Context) error // waits for the search index; nil unless the command opened the folder itself
-
 	locale   i18n.Locale // of the responses
 	language i18n.Locale // in which the user types values, even with --json
 
@@ -59,18 +57,12 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	if err != nil {
 		return nil, err
 	}
-	conn := e.newClient(inProcessTransport{p.Handler()}, p.Close)
-	conn.awaitIndex = p.AwaitSearchIndex
-	return signedIn(ctx, conn)
+	return signedIn(ctx, e.newClient(inProcessTransport{p.Handler()}, p.Close))
 }
 
-// prepareSearch must precede a request that searches. Opening the folder may have started a rebuild of the search index, which misses
-// records until it is complete.
-func (c *client) prepareSearch(ctx context.Context) error {
-	if c.awaitIndex == nil {
-		return nil
-	}
-	return c.awaitIndex(ctx)
+// awaitSearchIndex waits until the search index is complete. Opening the folder or an erasure may have started a rebuild.
+func (c *client) awaitSearchIndex(ctx context.Context) error {
+	return c.call(ctx, http.MethodGet, "/search?complete=true", nil, nil)
 }
 
 // newClient returns an API client that sends a command's requests through transport and is closed with closeFunc.

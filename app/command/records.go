@@ -148,7 +148,7 @@ func checkListExport(ctx context.Context, conn *client) error {
 // fetchList fetches pages until it has all records or has reached the limit.
 func fetchList(ctx context.Context, conn *client, kinds []string, flags listFlags) (*api.RecordList, error) {
 	if flags.text != "" {
-		if err := conn.prepareSearch(ctx); err != nil {
+		if err := conn.awaitSearchIndex(ctx); err != nil {
 			return nil, err
 		}
 	}

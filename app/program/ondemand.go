@@ -24,15 +24,6 @@ func (p *Program) AwaitLists(ctx context.Context) {
 	}
 }
 
-// AwaitSearchIndex blocks until the search index has followed every edit that the store held when it was called and is not being rebuilt,
-// as it may be after a crash or an upgrade. It returns the error of ctx if that ends first.
-func (p *Program) AwaitSearchIndex(ctx context.Context) error {
-	if s := p.currentSite(); s != nil {
-		return s.feed.AwaitIndex(ctx)
-	}
-	return nil
-}
-
 // RunDueJobs runs each of the leader's scheduled jobs once, at the current time of Config.Wall. It returns when their edits are proposed,
 // which may be before they are committed. On a device that is not the Raft leader it does nothing.
 func (p *Program) RunDueJobs(ctx context.Context) error {

@@ -3,11 +3,13 @@ package program
 import (
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"sync"
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/app/broadcast"
 	"holdfast/backend/engine/search"
 )
@@ -48,7 +50,7 @@ func TestTheSearchIndexIsKept(t *testing.T) {
 	}
 }
 
-func TestAwaitSearchIndexWaitsForARebuild(t *testing.T) {
+func TestACompleteSearchWaitsForARebuild(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	made := createTicket(t, p)
@@ -70,15 +72,28 @@ func TestAwaitSearchIndexWaitsForARebuild(t *testing.T) {
 
 	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
-	if err := p.AwaitSearchIndex(ctx); !errors.Is(err, context.DeadlineExceeded) {
+	if err := p.site.feed.WithCompleteIndex(ctx, func() error { return nil }); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("during the rebuild, the wait returned %v, want the context's error", err)
 	}
-	release()
-	if err := p.AwaitSearchIndex(t.Context()); err != nil {
-		t.Fatal(err)
+	time.AfterFunc(50*time.Millisecond, release)
+	found := callAPIAndDecode[api.SearchResult](t, p, http.MethodGet, "/search?q=fussmatte&complete=true", nil)
+	if len(found.Hits) != 1 || found.Hits[0].ID != made.String() {
+		t.Errorf("found %v", found.Hits)
 	}
-	hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
-	if err != nil || len(hits) != 1 || hits[0].ID != made {
-		t.Errorf("found %v: %v", hits, err)
+}
+
+func TestACompleteSearchIsRepeatedIfARebuildOverlapsIt(t *testing.T) {
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	waitForLists(t, p)
+	reads := 0
+	err := p.site.feed.WithCompleteIndex(t.Context(), func() error {
+		if reads++; reads == 1 {
+			p.site.feed.RebuildIndex()
+		}
+		return nil
+	})
+	if err != nil || reads < 2 {
+		t.Errorf("the index was read %d times: %v", reads, err)
 	}
 }

@@ -23,6 +23,7 @@ type indexState struct {
 	unmarked   atomic.Int64 // documents indexed since the last mark
 	rebuilding atomic.Int32 // rebuilds that are running or have failed; while there are any, no mark is set
 	running    atomic.Int32 // rebuilds that have not ended yet; unlike Feed.rebuilds, it may be awaited while another one starts
+	started    atomic.Int32 // all rebuilds so far
 }
 
 // indexMark describes the index's content: the records at a store position, as indexed by one program version.
@@ -72,6 +73,7 @@ func (f *Feed) UnindexedRecords(ctx context.Context) ([]record.ID, bool, error) 
 func (f *Feed) RebuildIndex() {
 	f.indexState.rebuilding.Add(1)
 	f.indexState.running.Add(1)
+	f.indexState.started.Add(1)
 	f.log.Info("the search index is being repopulated")
 	f.rebuilds.Go(func() {
 		defer f.indexState.running.Add(-1)
@@ -109,6 +111,20 @@ func (f *Feed) AwaitIndex(ctx context.Context) error {
 		}
 	}
 	return ctx.Err()
+}
+
+// WithCompleteIndex calls read after AwaitIndex, and again if a rebuild began in the meantime, which may have hidden records from it. It
+// returns the error of read or of ctx.
+func (f *Feed) WithCompleteIndex(ctx context.Context, read func() error) error {
+	for {
+		started := f.indexState.started.Load()
+		if err := f.AwaitIndex(ctx); err != nil {
+			return err
+		}
+		if err := read(); err != nil || f.indexState.started.Load() == started {
+			return err
+		}
+	}
 }
 
 // encodeMark encodes a store position, with the feed's version and record count, as the search index's checkpoint. It returns "" on

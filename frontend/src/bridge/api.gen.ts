@@ -18354,6 +18354,8 @@ export interface operations {
                 /** @description defaults to all kinds except alerts */
                 kind?: string[];
                 limit?: number;
+                /** @description wait until the index has every record; by default, a search during a rebuild may miss some */
+                complete?: boolean;
             };
             header?: never;
             path?: never;
