@@ -356,3 +356,19 @@ func TestAnAuditPackHoldsOnlyItsScope(t *testing.T) {
 		t.Errorf("%+v, %v", report, err)
 	}
 }
+
+func TestAnAuditPackHasRestrictedRecordsOnlyOnRequest(t *testing.T) {
+	p := apptest.New(t)
+	team := p.Create(t, "team", apptest.Fields{"title": "HR", "members": []string{p.Actor().Person.String()}})
+	p.Settle(t)
+	waitForNumber(t, p, p.CreateIncident(t, apptest.Fields{"title": marker, "restricted_to": team}))
+	id := p.Create(t, "audit", apptest.Fields{
+		"title": "Year", "audited_from": p.Clock.Day(-9), "audited_until": p.Clock.Day(1), "sample_lists": []string{"Incidents"},
+		"sample_size": 5, "sample_seed": "1",
+	})
+	p.Settle(t)
+	_, pack := p.Fetch(t, "/audits/"+id+"/pack")
+	apptest.AssertOmits(t, decoded(pack), marker)
+	_, pack = p.Fetch(t, "/audits/"+id+"/pack?restricted=true")
+	apptest.AssertContains(t, decoded(pack), marker)
+}

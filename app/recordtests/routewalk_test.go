@@ -125,7 +125,7 @@ func (w *routeWalk) queriesOf(route *describedRoute, vary bool) (queries []url.V
 		case p.In != "query":
 		case p.Name == "kind":
 			kinds = w.kinds
-		case p.Name == "explain":
+		case p.Name == "explain", p.Name == "restricted": // ask for the most that a route gives
 			base.Set(p.Name, "true")
 		case p.Name == "view":
 			base.Set(p.Name, "all")

@@ -11364,6 +11364,8 @@ export interface operations {
                 zone?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
+                /** @description also include the restricted records that you may read */
+                restricted?: boolean;
             };
             header?: never;
             path: {

@@ -36,7 +36,8 @@ export const governanceApi = {
 
 /** The addresses of downloads. */
 export const governanceFiles = {
-  pack: (id: string, language: Language) => urlOf('/audits/{id}/pack', { path: { id }, query: { language } }),
+  pack: (id: string, language: Language, restricted: boolean) =>
+    urlOf('/audits/{id}/pack', { path: { id }, query: { language, restricted } }),
   person: (person: string, also: string[], language: Language) =>
     urlOf('/personal-data/file', { query: { person, also, language } }),
 };

@@ -35,11 +35,18 @@ type dossierBuilder struct {
 // by name and hash.
 const maxDossierFileBytes = 100 << 20
 
+type auditPackInput struct {
+	api.LocalizedByID
+	Restricted bool `query:"restricted" doc:"also include the restricted records that you may read"`
+}
+
 // downloadAuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The
-// page embeds the committed history of those records for verification.
-func downloadAuditPack(
-	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
-) (*huma.StreamResponse, error) {
+// page embeds the committed history of those records for verification. Its readers are outside the teams, so it has restricted records only
+// on request.
+func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *auditPackInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	if !in.Restricted {
+		r = r.WithoutRestricted().NewReadContext()
+	}
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return nil, err
@@ -88,7 +95,7 @@ func downloadAuditPack(
 		}
 	}
 	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.shown) }, r.Audit.Signer())
-	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
+	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(r.Cache.Err(), b.err, err)
 }
 
 // addControls adds a chapter with the controls of an audit, their current test results and their evidence.

@@ -1,5 +1,6 @@
-import { Button } from '@mantine/core';
+import { Button, Checkbox } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
@@ -16,9 +17,15 @@ export function AuditDetails({ record }: SectionProps) {
   const language = useLanguage();
   const mayExport = useMay('audit_pack.export');
   const audit = useQuery(governanceQueries.audit(record.id)).data;
+  const [withRestricted, setWithRestricted] = useState(false);
   const saving = useMutation({
     mutationFn: () =>
-      savePdf(t, t.governance.packFile({ title: record.title }), governanceFiles.pack(record.id, language), 'html'),
+      savePdf(
+        t,
+        t.governance.packFile({ title: record.title }),
+        governanceFiles.pack(record.id, language, withRestricted),
+        'html',
+      ),
   });
   if (audit === undefined) return null;
   return (
@@ -42,6 +49,13 @@ export function AuditDetails({ record }: SectionProps) {
           <p className="muted">
             {t.governance.packHint} <code>{verifyCommand}</code>
           </p>
+          <Checkbox
+            label={t.governance.packRestricted}
+            checked={withRestricted}
+            onChange={(event) => {
+              setWithRestricted(event.currentTarget.checked);
+            }}
+          />
         </Section>
       )}
       <Section

@@ -1573,6 +1573,7 @@ export interface Messages {
     pack: string;
     packFile: (values: { title: string }) => string;
     savePack: string;
+    packRestricted: string;
     packHint: string;
     publishedVersion: string;
     version: (values: { version: number }) => string;
