@@ -81,3 +81,29 @@ func TestNobodyClosesTheTaskOfTheirOwnAccessGrant(t *testing.T) {
 	h.MustEdit(desktest.Technician, id, desk.TransitionTo(h.States[id], task.Done))
 	h.Expect(record.Applied, "")
 }
+
+func TestGrantingAccessCompletesItsFailedTask(t *testing.T) {
+	h := desktest.New(t)
+	right := h.MustCreate(desktest.Admin, governance.KindRight, map[string]record.Value{"title": record.Text("Payroll")})
+	grant := h.MustCreate(desktest.Admin, governance.KindGrant, map[string]record.Value{
+		governance.FieldHolder: record.Ref(desktest.Ben), governance.FieldRight: record.Ref(right),
+	})
+	runJob := func() record.ID {
+		drafts, err := governanceservice.AccessEdits(h.Desk, "LYO", time.Now())
+		if err != nil || len(drafts) != 1 {
+			t.Fatalf("want one edit of the task, got %+v (%v)", drafts, err)
+		}
+		h.CommitAsLeader(drafts...)
+		return drafts[0].Mutations[0].Record
+	}
+	h.MustEdit(desktest.Admin, grant, desk.TransitionTo(h.States[grant], governance.Approved))
+	id := runJob()
+	h.MustEdit(desktest.Admin, id, desk.TransitionTo(h.States[id], task.Failed))
+	granting := desk.TransitionTo(h.States[grant], governance.Granted)
+	granting.With = []record.Pair{desktest.TextPair(governance.FieldGrantProof, "In the group")}
+	h.MustEdit(desktest.Admin, grant, granting)
+	runJob()
+	if status := h.States[id].Text("status"); status != task.Done {
+		t.Errorf("the task is %s", status)
+	}
+}

@@ -119,7 +119,7 @@ func finishObsoleteAccessTasks(s *desk.RecordCache) (drafts []record.Draft) {
 	if len(grants) == 0 {
 		return nil
 	}
-	for _, openTask := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
+	for _, openTask := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open, task.Failed}, task.FieldFor: grants}) {
 		grant := GrantOf(s, s.Get(openTask.Ref(task.FieldFor)))
 		if grant.State == nil || openTask.Created.Author != (record.ID{}) ||
 			slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == openTask.ID }) {

@@ -39,3 +39,12 @@ it.each([
   await screen.findByRole('listitem');
   expect(screen.queryByText(/The implementer’s approval is not enough/) !== null).toBe(shown);
 });
+
+it('never counts more approvals than were needed', async () => {
+  mockApi({});
+  const people = [{ person: mia }, { person: { ...mia, id: 'other' } }];
+  const groups: ApprovalView['groups'] = [{ label: 'CAB', needed: 1, yes: 2, outcome: 'approved', people }];
+  const approval: ApprovalView = { round: 'round', outcome: 'approved', open: true, may: false, late: 0, groups };
+  await renderWithProviders(<ApprovalCard id="r1" approval={approval} />);
+  expect(await screen.findByText(/2 of 2 approved/)).toBeVisible();
+});

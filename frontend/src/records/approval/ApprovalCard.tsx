@@ -67,7 +67,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
               ? t.requests.approvalCount({ approved: group.yes, needed: group.needed })
               : t.requests.approvalCountOfAsked({
                   approved: group.yes,
-                  needed: group.needed,
+                  needed: Math.max(group.needed, group.yes), // an implementer's approval comes on top of the quorum
                   asked: group.people.length,
                 })}
             {group.advisory === true && ` · ${t.requests.advice}`}
