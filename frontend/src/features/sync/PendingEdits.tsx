@@ -18,6 +18,8 @@ import classes from './sync.module.css';
 const pageSize = 100;
 const maxListed = 1000;
 const maxFieldNames = 3;
+/** Actions to which the names of the edited fields add nothing. */
+const selfExplanatory = new Set(['create', 'reply', 'note', 'transition']);
 
 /**
  * Lists the tentative edits (saved on this device but not yet committed) and explains why they are waiting. Edits whose record will never
@@ -64,7 +66,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
                     <tr key={edit.edit}>
                       <td className={classes.brief}>
                         <PendingDot /> {actionLabel(t, edit.action)}
-                        {edit.action !== 'create' && <span className="muted">{describeFields(t, edit)}</span>}
+                        {!selfExplanatory.has(edit.action) && <span className="muted">{describeFields(t, edit)}</span>}
                       </td>
                       <td>
                         <RecordLink

@@ -2773,6 +2773,20 @@ export interface Messages {
     seal: string;
     transfer: string;
     inherit_restriction: string;
+    admit_offline: string;
+    give_up: string;
+    loan_overdue: string;
+    note_clock: string;
+    note_version: string;
+    reassign: string;
+    recover: string;
+    remind: string;
+    report_approvers: string;
+    reroute: string;
+    restrict_kind: string;
+    set_may_admit: string;
+    unassign_outsider: string;
+    workaround: string;
   };
   pdf: {
     title: string;

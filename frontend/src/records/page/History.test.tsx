@@ -55,6 +55,7 @@ it.each([
 it.each<[string, Partial<HistoryEntry>[]]>([
   ['Holdfast received an email', [{ action: 'mail', by: null, field: 'title' }, { field: 'sender' }]],
   [`${ana.title} wrote by email`, [{ action: 'mail', field: 'title' }, { field: 'sender' }]],
+  ['reassigned the approval', [{ action: 'reassign', field: 'round' }, { field: 'approvers' }]],
   ['linked the alert to an incident', [{ action: 'correlate', field: 'of_incident', to: 'i1' }]],
   ['rated the article as helpful', [{ action: 'edit', field: 'helpful', from: 1, to: 2 }]],
   ['rated the article as not helpful', [{ action: 'edit', field: 'not_helpful', from: null, to: 1 }]],
