@@ -1,7 +1,6 @@
 package command
 
 import (
-	"context"
 	"io"
 	"net/http"
 	"testing"
@@ -32,16 +31,14 @@ func TestOnlySearchesWaitForTheIndex(t *testing.T) {
 		{"a list without a search", list(""), false},
 	} {
 		waited := false
-		handler := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		handler := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			waited = waited || r.URL.Query().Get("complete") == "true"
 			if c.waits && !waited {
 				t.Errorf("%s: the request was sent before the index was complete", c.name)
 			}
 			_, _ = io.WriteString(w, `{"hits": [{"title": "Carl Gauss"}], "records": []}`)
 		})
-		conn := &client{http: &http.Client{Transport: inProcessTransport{handler}}, awaitIndex: func(context.Context) error {
-			waited = true
-			return nil
-		}}
+		conn := &client{http: &http.Client{Transport: inProcessTransport{handler}}}
 		if err := c.run(conn); err != nil || waited != c.waits {
 			t.Errorf("%s: waited is %v, want %v: %v", c.name, waited, c.waits, err)
 		}
