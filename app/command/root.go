@@ -70,9 +70,11 @@ type environment struct {
 	wait     time.Duration  // how long to wait for the Raft cluster to decide a command's edits
 }
 
+// On Windows, starting from the icon must open the window. The setting is global, so it is made once and not by each command.
+func init() { cobra.MousetrapHelpText = "" }
+
 // Execute runs the command line and returns the exit code.
 func Execute(ctx context.Context, p Program, args []string) int {
-	cobra.MousetrapHelpText = "" // on Windows, starting from the icon must open the window
 	e := &environment{Program: p}
 	root := e.rootCommand()
 	root.SetArgs(args)
