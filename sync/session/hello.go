@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -43,7 +44,7 @@ func (s *Session) handleHello(ctx context.Context, m *Hello) error {
 		}
 	}
 	maps.DeleteFunc(s.shared, func(space record.Space, _ *spaceState) bool { return !offered[space] })
-	s.order = slices.Sorted(maps.Keys(s.shared))
+	s.order = slices.SortedFunc(maps.Keys(s.shared), compareSendOrder)
 	for _, space := range s.order {
 		if err := s.withdrawAbandonedSpace(ctx, s.shared[space]); err != nil {
 			return err
@@ -51,6 +52,21 @@ func (s *Session) handleHello(ctx context.Context, m *Hello) error {
 	}
 	s.stage = stageLive
 	return nil
+}
+
+// compareSendOrder puts the organisation first, then the restricted spaces, then the sites. A member thus receives a newly restricted
+// record before the commit that erases it from its site's space, and is never left with only its placeholder.
+func compareSendOrder(a, b record.Space) int {
+	rank := func(space record.Space) int {
+		switch {
+		case space == record.Organisation:
+			return 0
+		case space.IsRestricted():
+			return 1
+		}
+		return 2
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a, b))
 }
 
 // acceptInitialPosition records the frontier and tails of a space that the peer states in its Hello. It fails if the frontier cannot be

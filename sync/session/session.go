@@ -111,7 +111,7 @@ type Session struct {
 	stage   stage
 	peer    Hello // without positions
 	shared  map[record.Space]*spaceState
-	order   []record.Space // of shared, sorted
+	order   []record.Space // of shared, sorted by compareSendOrder
 	// downloading is the space whose commits this session downloads for Config.Witness; empty in an ordinary session.
 	downloading  record.Space
 	sentAlert    Alert

@@ -26,6 +26,8 @@ const (
 	// connection is still used whenever it is up.
 	longSession        = 5 * time.Second
 	productiveMessages = 4
+	// reconnectWaitMax is the longest back-off during which a peer still counts as reconnecting.
+	reconnectWaitMax = time.Second
 	// attemptsPerRound is how many dials in a row must fail before a peer moves back in the dialling order.
 	attemptsPerRound = 3
 )
@@ -45,6 +47,9 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 		if time.Since(started) > longSession || s.wasSessionProductive(l.device) {
 			wait = backoffMin
 		}
+		if err != nil || wait > reconnectWaitMax {
+			s.setReconnecting(l.device, false)
+		}
 		if misses++; connected {
 			misses = 0
 		} else if misses%attemptsPerRound == 0 {
@@ -59,6 +64,16 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 			wait = min(2*wait, backoffMax)
 		}
 		pause.Stop()
+	}
+}
+
+// setReconnecting records whether a new session with a peer is expected at once, and wakes the supervisor.
+func (s *Syncer) setReconnecting(device record.DeviceID, isReconnecting bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.peers[device]; p != nil {
+		p.isReconnecting = isReconnecting
+		s.wakeSupervisor()
 	}
 }
 

@@ -46,6 +46,7 @@ type peer struct {
 
 	restricted     []record.Space // the restricted spaces of the last session
 	hasOtherSpaces bool           // they differ from those of the session before
+	isReconnecting bool           // the last session ended normally, and the next one is expected at once
 }
 
 const (

@@ -94,6 +94,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		s.cfg.OnSessionStart(conn.Peer())
 	}
 	err = drive.Run(ctx, sessionConn, t.session, t.changes)
+	s.setReconnecting(t.peer.Device, err == nil)
 	s.savePeerProgress(t)
 	if errors.Is(err, context.Canceled) {
 		return nil

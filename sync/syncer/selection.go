@@ -60,6 +60,11 @@ func choosePeers(v topology) []record.DeviceID {
 		others := slices.DeleteFunc(nodes, func(p *peer) bool { return v.live[p.Device] })
 		return append(deviceIDs(reached, nodesMax), deviceIDs(others, nodesMax)...)
 	}
+	// A new restricted space takes a new session. In between, a desktop outside the team would pass on the erasure of the restricted
+	// record from its site's space, but not the record itself.
+	if slices.ContainsFunc(nodes[:min(len(nodes), nodesMax)], func(p *peer) bool { return p.isReconnecting }) {
+		return deviceIDs(nodes, nodesMax)
+	}
 	return append(deviceIDs(nodes, nodesMax), deviceIDs(desktops, desktopsMax)...)
 }
 

@@ -27,9 +27,12 @@ func TestChoosePeers(t *testing.T) {
 		live   []byte
 		left   []byte
 		vain   []byte
+		again  byte // the peer that is reconnecting
 		want   []byte
 	}{
 		"nobody is reached":                     {want: []byte{2, 1, 3, 4, 5, 7}},
+		"a node is reconnecting":                {again: 1, want: []byte{2, 1, 3}},
+		"a desktop is reconnecting":             {again: 4, want: []byte{2, 1, 3, 4, 5, 7}},
 		"a node of the site is reached":         {live: []byte{1}, want: []byte{1}},
 		"a node elsewhere is reached":           {live: []byte{3}, want: []byte{2, 1, 3}},
 		"two nodes are reached":                 {live: []byte{3, 2}, want: []byte{2}},
@@ -51,6 +54,9 @@ func TestChoosePeers(t *testing.T) {
 				live:      map[record.DeviceID]bool{},
 				abandoned: map[record.DeviceID]bool{},
 				stalled:   map[record.DeviceID]bool{},
+			}
+			for _, p := range all {
+				p.isReconnecting = p.Device == device(c.again)
 			}
 			for _, n := range c.vain {
 				v.stalled[device(n)] = true
