@@ -1,9 +1,11 @@
 import { CloseButton } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
 import { api } from '@/bridge/api';
 import { liveQuery } from '@/bridge/liveQuery';
 import { inBrowserSession } from '@/lib/browserSession';
+import { fetchDrafts } from '@/state/draftSync';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import classes from './frame.module.css';
@@ -12,6 +14,10 @@ import classes from './frame.module.css';
 export function TeamRemovalNotices() {
   const t = useText();
   const { data, refetch } = useQuery({ ...liveQuery('/team-removals', {}), enabled: !inBrowserSession() });
+  // The program has deleted the drafts of those records, but this page still has them in memory.
+  useEffect(() => {
+    if (data !== undefined && data.removals.length > 0) fetchDrafts().catch(toastError);
+  }, [data]);
   const dismiss = async (team: string) => {
     await api.dismissTeamRemoval(team).catch(toastError);
     await refetch();

@@ -39,6 +39,9 @@ const reported = new Set<string>();
 /** The error code of each draft whose latest save failed, by key. */
 export const draftErrors = createStore<ReadonlyMap<string, string>>(new Map());
 
+/** Counts how often the drafts were loaded from the program, so that a screen that lists them can render again. */
+export const draftLoads = createStore(0);
+
 /** Records why a draft is not saved, or with undefined that nothing is wrong. A deleted draft has no error. */
 function setDraftError(key: string, code: string | undefined): void {
   const next = localDrafts.get(key)?.value === undefined ? undefined : code;
@@ -159,6 +162,7 @@ export async function fetchDrafts(signal?: AbortSignal): Promise<void> {
     if (!isNewerLocally(key)) setDraftError(key, unsaved?.[key]);
   scheduleRecheck();
   migrateLegacyDrafts();
+  draftLoads.set((count) => count + 1);
 }
 
 /** Returns the drafts that the program held only in memory when this page loaded them, and that were not edited here since. */

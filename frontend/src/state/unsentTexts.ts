@@ -1,6 +1,8 @@
 import { placeholderIn } from '@/bridge/http';
 import { isId } from '@/lib/ids';
+import { useStore } from '@/lib/store';
 import { draftsOf } from './drafts';
+import { draftLoads } from './draftSync';
 
 /** The text of a draft, for copying. */
 export interface UnsentText {
@@ -21,7 +23,8 @@ function textsIn(value: unknown): string[] {
 }
 
 /** Returns the user's drafts of the restricted record that an error is about, newest first. */
-export function unsentTextsFor(error: unknown): UnsentText[] {
+export function useUnsentTexts(error: unknown): UnsentText[] {
+  useStore(draftLoads); // the program deletes the drafts when it erases the record
   const id = placeholderIn(error)?.id;
   if (id === undefined) return [];
   return draftsOf(`${id}/`)

@@ -2,7 +2,7 @@ import { IconLock } from '@tabler/icons-react';
 import { use, useEffect } from 'react';
 import { useText } from '@/state/language';
 import { describeError } from '@/state/toasts';
-import { unsentTextsFor } from '@/state/unsentTexts';
+import { useUnsentTexts } from '@/state/unsentTexts';
 import { WindowTitleContext } from '@/ui/page';
 import { Empty } from '@/ui/states';
 import classes from './restriction.module.css';
@@ -15,6 +15,7 @@ import { UnsentTexts } from './UnsentTexts';
 export function RestrictedScreen({ error }: { error: unknown }) {
   const t = useText();
   const setWindowTitle = use(WindowTitleContext);
+  const unsentTexts = useUnsentTexts(error);
   const title = t.restriction.placeholder;
   useEffect(() => {
     setWindowTitle(`${title} · Holdfast`); // it may still show the title of a record that has just been restricted
@@ -31,7 +32,7 @@ export function RestrictedScreen({ error }: { error: unknown }) {
         hint={`${describeError(error).message} ${t.restriction.teamNotShown}`}
         action={{ label: t.common.back, run: back }}
       />
-      <UnsentTexts texts={unsentTextsFor(error)} />
+      <UnsentTexts texts={unsentTexts} />
     </div>
   );
 }
