@@ -130,6 +130,7 @@ journey(
       await other.close();
       const lock = page.getByRole('dialog', { name: 'Your session has ended' });
       await lock.waitFor();
+      expect(await page.content()).not.toMatch(/Half a sentence|Grace Hopper/);
       const opening = page.waitForEvent('popup');
       await lock.getByRole('button', { name: 'Sign in again' }).click();
       await (await opening).getByRole('link', { name: 'Sign in with your work account' }).click();

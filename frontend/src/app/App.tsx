@@ -58,6 +58,18 @@ function ThemedApp() {
     document.documentElement.dataset['density'] = prefs.density;
     setWindowTheme(prefs.theme);
   }, [prefs, language]);
+  const page = (
+    <>
+      <SignInGate history={router.history}>
+        <SetupGate router={router} />
+      </SignInGate>
+      <Toasts
+        navigate={(path) => {
+          router.history.push(path);
+        }}
+      />
+    </>
+  );
   return (
     <MantineProvider
       theme={theme}
@@ -66,15 +78,7 @@ function ThemedApp() {
       {...(prefs.theme === 'system' ? {} : { forceColorScheme: prefs.theme })}
     >
       <LanguageContext value={language}>
-        <SignInGate history={router.history}>
-          <SetupGate router={router} />
-        </SignInGate>
-        {inBrowserSession() && <SessionLock />}
-        <Toasts
-          navigate={(path) => {
-            router.history.push(path);
-          }}
-        />
+        {inBrowserSession() ? <SessionLock>{page}</SessionLock> : page}
       </LanguageContext>
     </MantineProvider>
   );

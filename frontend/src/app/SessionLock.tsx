@@ -1,10 +1,14 @@
 import { Button, Group } from '@mantine/core';
 import { IconLock } from '@tabler/icons-react';
-import { useEffect, useId, useRef } from 'react';
+import { useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { checkSession, leaveForSignIn, otherPersonSignedIn, sessionEnded, signInAgainUrl } from '@/bridge/session';
+import { setWindowTitle } from '@/bridge/window';
 import { useStore } from '@/lib/store';
 import { connected } from '@/state/connection';
 import { useText } from '@/state/language';
+import { waitForSaving } from '@/state/signIn';
+import { rescueUnsavedText, watchTyping } from '@/state/unsavedText';
 import classes from './sessionLock.module.css';
 
 /** How often at most typing and clicking are reported, and how often an ended session is checked. */
@@ -13,9 +17,10 @@ const recheckMs = 1500;
 
 const activityEvents = ['keydown', 'pointerdown', 'wheel'] as const;
 
-/** Keeps a browser session alive while its person works, and covers the page when it has ended. */
-export function SessionLock() {
+/** Keeps a browser session alive while its person works, and replaces the application with a dialog when it has ended. */
+export function SessionLock({ children }: { children: ReactNode }) {
   const ended = useStore(sessionEnded);
+  const isPageRemoved = usePageRemoval(ended);
   const isConnected = useStore(connected);
   // The gateway closes the event stream when the session ends.
   useEffect(() => {
@@ -40,13 +45,48 @@ export function SessionLock() {
       for (const name of activityEvents) window.removeEventListener(name, report, { capture: true });
     };
   }, []);
-  return ended ? <SessionEnded /> : null;
+  return (
+    <>
+      {!isPageRemoved && children}
+      {ended && <SessionEnded />}
+    </>
+  );
 }
 
 /**
- * Hides the page and offers to sign in again in a second window. The page stays mounted, so that everything typed is still there. A native
- * dialog lies above every other overlay and makes them inert.
+ * Reports whether the application must be left out of the document, and rescues the text of unsaved forms before it is. Unlike on a locked
+ * computer, the page is not reloaded: the node accepts no drafts without a session, so the latest ones exist only in memory.
  */
+function usePageRemoval(ended: boolean): boolean {
+  const client = useQueryClient();
+  const [isRemoved, setRemoved] = useState(false);
+  useEffect(watchTyping, []);
+  useEffect(
+    () =>
+      sessionEnded.subscribe(() => {
+        if (!sessionEnded.get()) return;
+        if (document.activeElement instanceof HTMLElement) document.activeElement.blur(); // some inputs save when they lose the focus
+        rescueUnsavedText();
+        setRemoved(true);
+      }),
+    [],
+  );
+  useEffect(() => {
+    if (!isRemoved) return;
+    setWindowTitle('Holdfast');
+    client.removeQueries({ type: 'inactive' });
+  }, [isRemoved, client]);
+  // The edits that waited for the sign-in are saved first. Otherwise their forms would offer the same text again.
+  useEffect(() => {
+    if (ended || !isRemoved) return;
+    void waitForSaving(client).then(() => {
+      setRemoved(sessionEnded.get());
+    });
+  }, [ended, isRemoved, client]);
+  return isRemoved;
+}
+
+/** Offers to sign in again in a second window, so that this page keeps its drafts and the edits that it could not save. */
 function SessionEnded() {
   const messages = useText().browserAccess;
   const dialog = useRef<HTMLDialogElement>(null);
@@ -54,14 +94,6 @@ function SessionEnded() {
   const isOtherPerson = useStore(otherPersonSignedIn);
   useEffect(() => {
     dialog.current?.showModal();
-    // Shortcuts and Escape must not reach the hidden page. Stopping a key does not prevent its default action here.
-    const stop = (event: Event) => {
-      event.stopImmediatePropagation();
-    };
-    window.addEventListener('keydown', stop, { capture: true });
-    return () => {
-      window.removeEventListener('keydown', stop, { capture: true });
-    };
   }, []);
   return (
     <dialog ref={dialog} className={classes.lock} aria-labelledby={title} onClose={() => dialog.current?.showModal()}>

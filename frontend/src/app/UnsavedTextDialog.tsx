@@ -5,7 +5,7 @@ import { useText } from '@/state/language';
 import { type UnsavedText, isUnsavedTextList, unsavedTextKey } from '@/state/unsavedText';
 import { Dialog } from '@/ui/Dialog';
 
-/** Shows the text that was in an unsaved form when the computer locked. It returns at each sign-in until the user discards it. */
+/** Shows the text that was in an unsaved form when a session ended. It returns at each sign-in until the user discards it. */
 export function UnsavedTextDialog() {
   const t = useText();
   const [texts, , discard] = useDraft<UnsavedText[]>(unsavedTextKey, [], isUnsavedTextList);

@@ -1,6 +1,6 @@
 import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
 import type { Failure, FailureDetail, paths, RecordView } from './api.gen';
-import { sessionHeader, waitForSignIn } from './session';
+import { heldWrites, sessionHeader, waitForSignIn } from './session';
 import { inBrowserSession } from '@/lib/browserSession';
 
 /** A failed request. `code` is stable; `unreachable` means that the program did not respond. */
@@ -120,8 +120,14 @@ async function send(request: Request): Promise<Response> {
   }
   if (response.ok) return response;
   if (response.status === 401 && inBrowserSession()) {
-    await waitForSignIn(request.method !== 'GET');
-    return send(request);
+    const writes = request.method === 'GET' ? 0 : 1;
+    heldWrites.set((count) => count + writes);
+    try {
+      await waitForSignIn(writes > 0);
+      return await send(request);
+    } finally {
+      heldWrites.set((count) => count - writes);
+    }
   }
   throw await readError(response);
 }

@@ -15,6 +15,9 @@ export const sessionEnded = createStore(false);
 /** True while this browser is signed in as somebody other than the person for whom the page was loaded. */
 export const otherPersonSignedIn = createStore(false);
 
+/** The number of writes that were refused because the session had ended, and have not been answered since. */
+export const heldWrites = createStore(0);
+
 /** Marks the session as ended, and resolves once the person has signed in again. Closing the page asks first if `holdsInput`. */
 export function waitForSignIn(holdsInput: boolean): Promise<void> {
   sessionEnded.set(true);

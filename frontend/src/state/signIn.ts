@@ -2,6 +2,7 @@ import { type QueryClient, queryOptions, useQuery } from '@tanstack/react-query'
 import type { LocalSignIn } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
+import { heldWrites } from '@/bridge/session';
 import { createStore } from '@/lib/store';
 import { flushDrafts } from './draftSync';
 import { rescueUnsavedText } from './unsavedText';
@@ -33,9 +34,18 @@ export function hidePage(): void {
   isLocking.set(true);
 }
 
-/** How long locking waits for edits and attachments that are being saved, and how often it looks. */
+/** How long to wait for edits and attachments that are being saved, and how often to look. */
 const savingMsMax = 5000;
 const savingPollMs = 25;
+
+/** Resolves once no edit or attachment is being saved, or after five seconds. */
+export async function waitForSaving(client: QueryClient): Promise<void> {
+  const isSaving = () =>
+    client.isMutating() > 0 || heldWrites.get() > 0 || uploads.get().some(({ error }) => error === null);
+  const deadline = performance.now() + savingMsMax;
+  do await new Promise((resolve) => setTimeout(resolve, savingPollMs));
+  while (isSaving() && performance.now() < deadline);
+}
 
 /**
  * Saves what is being typed, waits up to five seconds for uploads, locks the computer and reloads the page. With `isSwitching`, the sign-in
@@ -44,10 +54,7 @@ const savingPollMs = 25;
 export async function lockComputer(client: QueryClient, isSwitching: boolean): Promise<void> {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur(); // some inputs save when they lose the focus
   hidePage();
-  const isSaving = () => client.isMutating() > 0 || uploads.get().some(({ error }) => error === null);
-  const deadline = performance.now() + savingMsMax;
-  do await new Promise((resolve) => setTimeout(resolve, savingPollMs));
-  while (isSaving() && performance.now() < deadline);
+  await waitForSaving(client);
   await flushDrafts();
   try {
     await post('/sign-in/lock', { body: { switch: isSwitching } });

@@ -1,8 +1,8 @@
 import { allDrafts, setDraft } from './draftSync';
 
 /*
- * Most forms keep their text as a draft, but small dialogs do not. An idle lock discards the page without asking, so their text is rescued
- * and handed back after the next sign-in.
+ * Most forms keep their text as a draft, but small dialogs do not. An idle lock or the end of a browser session removes the page without
+ * asking, so their text is rescued and handed back after the next sign-in.
  */
 
 /** The key of the draft that holds the rescued texts. */

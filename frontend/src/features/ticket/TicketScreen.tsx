@@ -9,7 +9,7 @@ import type { MutationRequest, TicketView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useRecordEdits } from '@/state/edits';
-import { appendToDraft } from '@/records/conversation/composerDraft';
+import { appendToDraft, initialComposer } from '@/records/conversation/composerDraft';
 import { useText } from '@/state/language';
 import { ticketReturnAddress } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
@@ -93,7 +93,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   useMarkMentionRead(ticket);
   const mayEdit = useMay('ticket.edit');
   const [writeSignal, setWriteSignal] = useState(0);
-  const [kind, setKind] = useState<ComposerKind>('reply');
+  const [kind, setKind] = useState(() => initialComposer(ticket.id));
   const [composerKey, setComposerKey] = useState(0);
   const [statusOpen, setStatusOpen] = useState(focus === 'status');
   const [titleSignal, setTitleSignal] = useState(focus === 'title' ? 1 : 0);

@@ -44,6 +44,11 @@ export function unsentDraft(key: string, sent: Draft): Draft {
   return { ...kept, item: newId(), text, files, ...(hasNewEdits ? { along } : {}) };
 }
 
+/** Returns the composer with which a record's page opens, so that an unsent note is not hidden behind an empty reply. */
+export function initialComposer(record: string): 'reply' | 'note' {
+  return readDraft(`${record}/reply`) === undefined && isDraft(readDraft(`${record}/note`)) ? 'note' : 'reply';
+}
+
 /** Adds a paragraph to a record's unsent reply or note, keeping what was typed. A composer shows it once it is mounted again. */
 export function appendToDraft(record: string, kind: 'reply' | 'note', text: string): void {
   const key = `${record}/${kind}`;
