@@ -80,6 +80,20 @@ func TestAWebhookIsCalledUntilItAnswers(t *testing.T) {
 	apptest.AssertContains(t, <-calls, `"number":"PRB-LYO-00001"`, `"changed":["title"]`)
 }
 
+func TestTokenRefusesAnUnknownRecordType(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	token := func(kinds ...string) apptest.Fields {
+		return apptest.Fields{
+			"title": "Backup", "acts_as": p.Actor().Person.String(), "token_rights": "read", "token_until": p.Clock.Now().Add(time.Hour),
+			"token_kinds": kinds,
+		}
+	}
+	p.AssertRefused(t, "/records/script_token", apptest.Fields{"fields": token("change", "incidnet")}, "“incidnet” is not a record type")
+	id := p.Create(t, "script_token", token("change", "incident"))
+	edit := apptest.EditBody(apptest.Fields{"op": "add", "field": "token_kinds", "value": "Problems"})
+	p.AssertRefused(t, "/records/"+id+"/changes", edit, "“Problems” is not a record type")
+}
+
 func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	robot := p.Create(t, "person", apptest.Fields{"title": "Backup script", "roles": []string{"technician"}})

@@ -19,7 +19,7 @@ func Module() desk.Module {
 			{Stage: desk.Authorisation, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
 			// The first stage also covers imports, and the second one records that the same edit creates.
 			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
-			{Stage: desk.Authorisation, Check: guardMappedDirectory},
+			{Stage: desk.Authorisation, Check: guardMappedDirectory}, {Stage: desk.EachMutation, Check: guardTokenKinds},
 		},
 		Jobs:    []desk.Job{mailboxTeamJob()},
 		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}},

@@ -50,3 +50,20 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, err
 		Kinds: state.Texts(connection.FieldTokenKinds), Restricted: state.Shown(connection.FieldSeesRestricted).AsFlag(),
 	}, nil
 }
+
+// guardTokenKinds refuses to add an unknown record type to an API token's scope, where it would match nothing. One that is already stored
+// can be removed.
+func guardTokenKinds(c *desk.GuardContext) (*record.Reason, error) {
+	m := c.Mutation
+	if m.Field != connection.FieldTokenKinds || m.Op != record.OpAdd {
+		return nil, nil
+	}
+	if _, known := c.Desk.Kinds().Kind(m.Value.AsText()); known {
+		return nil, nil
+	}
+	return desk.Invalid(i18n.T(
+		"integration.unknownTokenKind",
+		"“{{.name}}” is not a record type. Enter the token's record types by key, such as incident or change.",
+		"name", m.Value.AsText(),
+	)), nil
+}
