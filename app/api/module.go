@@ -73,6 +73,8 @@ type Presenter struct {
 	TemplateField string
 	// ChoiceKinds maps a choice field to the kind whose record titles are offered after the configured choices.
 	ChoiceKinds map[string]string
+	// DisplayAs maps a text field that stores the keys or ids of another field of the kind to that field, and is displayed like it.
+	DisplayAs map[string]string
 
 	// ExportedByTitle says that exports refer to the records by title although they have numbers.
 	ExportedByTitle bool

@@ -293,14 +293,7 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	if len(value) == 0 {
 		return ""
 	}
-	if kind == identity.Team && definition.Name == identity.FieldDirectoryGrants { // people's ids, stored as text
-		if person, err := ParseID(value.AsText()); err == nil && person != (record.ID{}) {
-			return se.Ref(person).Label()
-		}
-	}
-	if kind == identity.Person && definition.Name == identity.FieldDirectoryGrants { // role keys, stored as text
-		return se.Label(kind, identity.FieldRoles, value.AsText())
-	}
+	definition, value = se.displayedAs(kind, definition, value)
 	switch definition.Type {
 	case record.TypeRef:
 		return se.Ref(value.AsRef()).Label()
@@ -320,6 +313,24 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 		return se.describeLink(value).String()
 	}
 	return se.Label(kind, definition.Name, value.AsText())
+}
+
+// displayedAs applies Presenter.DisplayAs: it returns the field whose key or id a text stores, and the text as a value of that field.
+// Other values are returned unchanged.
+func (se *Services) displayedAs(kind string, definition record.Definition, value record.Value) (record.Definition, record.Value) {
+	name, isMapped := se.presenter(kind).DisplayAs[definition.Name]
+	if !isMapped {
+		return definition, value
+	}
+	described, _ := se.Kinds.Kind(kind)
+	other, _ := described.Field(name)
+	if other.Type != record.TypeRef {
+		return other, value
+	}
+	if id, err := ParseID(value.AsText()); err == nil && id != (record.ID{}) {
+		return other, record.Ref(id)
+	}
+	return definition, value
 }
 
 // displayText returns a field's value as text for people. Unlike display, it keeps the description of a link or list entry translatable.

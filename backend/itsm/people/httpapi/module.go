@@ -6,6 +6,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/people/rota"
@@ -14,9 +15,13 @@ import (
 // Module returns what the people area adds to the API.
 func Module() api.Module {
 	return api.Module{
-		Routes:            register,
-		Classes:           routeClasses,
-		Kinds:             map[string]api.Presenter{rota.Kind: {ComputedFields: []string{rota.FieldSchedule}}},
+		Routes:  register,
+		Classes: routeClasses,
+		Kinds: map[string]api.Presenter{
+			rota.Kind:       {ComputedFields: []string{rota.FieldSchedule}},
+			identity.Person: {DisplayAs: map[string]string{identity.FieldDirectoryGrants: identity.FieldRoles}},
+			identity.Team:   {DisplayAs: map[string]string{identity.FieldDirectoryGrants: identity.FieldMembers}},
+		},
 		DescribeEntry:     describeEntry,
 		IsMentionAnswered: paging.IsMentionAnswered,
 	}
