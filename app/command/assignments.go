@@ -556,6 +556,13 @@ func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word st
 
 // unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
 func unknownReferenceError(field *api.FieldMeta, word string) error {
+	if field.Target == "" { // the field accepts every record type, so there is no command to suggest
+		return fault.New(fault.NotFound, "command.value", i18n.T(
+			"command.unknownReferenceOfAnyKind",
+			"{{.field}}: there is no record called “{{.name}}”. Enter the number or the title of an existing record.",
+			"field", i18n.Term(field.Label), "name", word,
+		))
+	}
 	create := fmt.Sprintf("holdfast new %s title=%q", field.Target, word)
 	message := i18n.T(
 		"command.unknownReference", "{{.field}}: there is no record called “{{.name}}”. Create it first: {{.command}}", "field",

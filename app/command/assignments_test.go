@@ -196,3 +196,12 @@ func TestANoteOnANewRecordIsRefusedWithAdvice(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestUnknownReferenceSuggestsOnlyACompleteCommand(t *testing.T) {
+	for target, want := range map[string]string{"team": `holdfast new team title="HR"`, "": "Enter the number or the title"} {
+		got := fault.SentenceOf(unknownReferenceError(&api.FieldMeta{Label: "For", Target: target}, "HR"))
+		if !strings.Contains(got, want) {
+			t.Errorf("for the record type %q it says %q, want %q", target, got, want)
+		}
+	}
+}

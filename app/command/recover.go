@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 
@@ -188,7 +189,7 @@ func printRecovered(w printer, done *recovery.Recovered) {
 		i18n.T("command.columnDigest", "Digest"),
 	))
 	for _, s := range done.Spaces {
-		fmt.Fprintf(table, "%s\t%d\t%.16s\n", s.Space, s.Commit, s.Digest)
+		fmt.Fprintf(table, "%s\t%d\t%.16s\n", w.text(api.SpaceLabel(record.Space(s.Space), s.Team)), s.Commit, s.Digest)
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()

@@ -42,6 +42,9 @@ func TestOutputForPeopleNamesTheTeamOfARestrictedSpace(t *testing.T) {
 	p.AddDesktop(t, "Ben").Stop(t) // a bundle needs another device that can read it
 	team := p.CreateTeam(t, "Security", p)
 	p.CreateIncident(t, apptest.Fields{"restricted_to": team})
+	p.WaitCommitted(t)
+	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	must(t, err)
 	p.Stop(t)
 	file := filepath.Join(t.TempDir(), "all.bundle")
 	for _, args := range [][]string{
@@ -51,4 +54,9 @@ func TestOutputForPeopleNamesTheTeamOfARestrictedSpace(t *testing.T) {
 		apptest.AssertOmits(t, output, "team/")
 	}
 	expectOutput(t, command.ExitDone, `"team/`, "status", "--json", "--data", p.DataFolder())
+
+	backup := filepath.Join(t.TempDir(), "backup")
+	expectOutput(t, command.ExitDone, "", "backup", backup, "--data", p.DataFolder())
+	restore := []string{"restore", backup, "--recovery-key", key, "--data", filepath.Join(t.TempDir(), "restored")}
+	apptest.AssertOmits(t, expectOutput(t, command.ExitDone, "restricted to Security", restore...), "team/")
 }

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -34,6 +35,7 @@ type RecoveredSpace struct {
 	Space  string `json:"space"`
 	Commit uint64 `json:"commit"`
 	Digest string `json:"digest"`
+	Team   string `json:"-"` // the name of a restricted space's team, if it is known
 }
 
 // recovery holds the state of one call of Recover or Restore.
@@ -264,12 +266,24 @@ func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 		return 0, err
 	}
 	for _, f := range signed.Frontiers {
-		r.result.Spaces = append(r.result.Spaces, RecoveredSpace{string(f.Space), f.Commit, f.Digest.String()})
+		r.result.Spaces = append(r.result.Spaces, RecoveredSpace{string(f.Space), f.Commit, f.Digest.String(), r.teamName(f.Space)})
 	}
 	r.result.Cluster, r.result.Generation, r.result.Former = r.membership.ClusterName, generation.Name(signed.Number), signed.LeftBehind
 	r.result.Pending = r.store.PendingCount()
 	r.membership.Recovery = signed.Statement
 	return signed.Number, history.Learn(ctx, [][]byte{signed.Statement})
+}
+
+// teamName returns the name of a restricted space's team, or "". The name is only shown, so a failure must not stop the recovery.
+func (r *recovery) teamName(space record.Space) string {
+	if !space.IsRestricted() {
+		return ""
+	}
+	team, err := r.store.View(space.Team())
+	if err != nil || team == nil {
+		return ""
+	}
+	return team.Text(identity.FieldTitle)
 }
 
 // openGenerationHistory loads the history of the cluster's recoveries from the store.
