@@ -110,6 +110,15 @@ func computerOf(v *Services) pinlock.Computer {
 	return computer
 }
 
+// ownDesktop returns this device's record, or nil if the device is a sync node or its record cannot be read.
+func ownDesktop(v *Services) *record.State {
+	device, err := v.Store.View(identity.DeviceRecord(v.Device))
+	if err != nil || device == nil || device.Text(identity.FieldRole) != identity.RoleDesktop {
+		return nil
+	}
+	return device
+}
+
 // checkMaySeeSecrets refuses the recovery secrets that are not written down yet to a user of a shared computer who may not manage the
 // cluster. The recovery key would let them reset everybody's PIN.
 func (s *Server) checkMaySeeSecrets(ctx context.Context) error {

@@ -22,6 +22,8 @@ type LocalSignIn struct {
 	People      []LocalAccount `json:"people" doc:"who may sign in, the owner first"`
 	MinLength   int            `json:"minLength" doc:"of a new PIN"`
 	IdleMinutes int            `json:"idleMinutes"`
+
+	BlocksCommands bool `json:"blocksCommands,omitempty" doc:"the policy requires a PIN on this desktop; commands fail until it has one"`
 }
 
 // LocalAccount is a person who may sign in on this computer.
@@ -92,6 +94,8 @@ func (s deviceRoutes) getLocalSignIn(ctx context.Context, _ *None) (*Body[LocalS
 	if v, computer, err := s.localComputer("api.localSignIn"); err == nil && principal.Channel == Local && computer.Owner != (record.ID{}) {
 		lock := s.program.PINLock()
 		status.Enabled, status.Required = lock.IsEnabled(), computer.NeedsPINs()
+		// A node is exempt, because its backups and monitoring run unattended.
+		status.BlocksCommands = computer.Policy.Required && !status.Enabled && ownDesktop(v) != nil
 		status.MinLength, status.IdleMinutes = computer.Policy.MinLength, computer.Policy.IdleMinutes
 		user, _ := lock.Current(computer)
 		if !status.Enabled {

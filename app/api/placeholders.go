@@ -16,6 +16,12 @@ import (
 // placeholderTitle stands in for the title of a record that the reader may not see.
 var placeholderTitle = i18n.T("api.restrictedRecord", "Restricted record")
 
+// SharedComputerAdvice tells the user of a shared desktop why a restricted record is not there, and where to open it.
+var SharedComputerAdvice = i18n.T(
+	"api.sharedComputerAdvice",
+	"This computer is shared, so the record opens here only if everybody who signs in here is a member of its team. If you are a member, open it on your own computer or in a browser.",
+)
+
 type localeKey struct{}
 
 // withLocale notes the language of the Accept-Language header in the request's context. Titles are plain strings, which
@@ -65,12 +71,18 @@ func placeholderView(v *Services, state *record.State) RecordView {
 	row, space := placeholderRow(v, state), state.Space.Unrestricted()
 	view := RecordView{
 		ID: row.ID.String(), Kind: row.Kind, Space: string(space), Site: space.Site(), Provisional: row.Provisional,
-		Title: row.Title, Fields: []FieldView{}, DuplicateOf: []Ref{}, Placeholder: true,
+		Title: row.Title, Fields: []FieldView{}, DuplicateOf: []Ref{}, Placeholder: true, SharedComputer: isSharedDesktop(v),
 	}
 	if row.Number != "" {
 		view.Number = &row.Number
 	}
 	return view
+}
+
+// isSharedDesktop reports whether this device lacks a team's restricted records unless all its several users are members.
+func isSharedDesktop(v *Services) bool {
+	device := ownDesktop(v)
+	return device != nil && len(identity.PeopleOf(device)) > 1
 }
 
 // placeholderByNumber returns the placeholder of the restricted record with exactly this number, or nil if there is no such record or the
@@ -106,7 +118,22 @@ func checkReadable(v *Services, op string, state *record.State) error {
 	}
 	// A placeholder does not name its team, so a member whose device is still fetching the record cannot be told apart from an outsider.
 	message = i18n.Join(" ", message, i18n.T("api.restrictedPending", "If you are a member, try again after the next sync."))
-	return fault.Wrap(&withheldRecord{placeholderView(v, state)}, desk.Restricted, op, message)
+	view := placeholderView(v, state)
+	if view.SharedComputer {
+		message = sharedComputerRefusal(v.NumberOf(state))
+	}
+	return fault.Wrap(&withheldRecord{view}, desk.Restricted, op, message)
+}
+
+// sharedComputerRefusal explains why even a member of its team may be unable to open a record on a shared desktop. number may be empty.
+func sharedComputerRefusal(number string) i18n.Text {
+	subject := i18n.T("api.restrictedOnShared", "This record is restricted to a team.")
+	if number != "" {
+		subject = i18n.T("api.restrictedNumberOnShared", "{{.number}} is restricted to a team.", "number", number)
+	}
+	return i18n.Join(" ", subject, SharedComputerAdvice, i18n.T(
+		"api.restrictedPendingOnShared", "If everybody here is a member, try again after the next sync.",
+	))
 }
 
 // Label returns the title of the referenced record. A placeholder's number follows its title, which all placeholders have in common.

@@ -32,6 +32,8 @@ type TeamReaders struct {
 	Team     Ref   `json:"team"`
 	Members  []Ref `json:"members" doc:"its active members by name; a membership counts once it is committed"`
 	IsMember bool  `json:"isMember" doc:"the current user is one of them"`
+
+	Outsiders []Ref `json:"outsiders,omitempty" doc:"for a member on a shared desktop: its other users who are not members"`
 }
 
 // registerRestriction adds the routes that tell a client whether records can be restricted, and who could then read them.
@@ -79,7 +81,12 @@ func teamReaders(ctx context.Context, r *ReadContext, in *ByID) (TeamReaders, er
 	people = slices.DeleteFunc(people, func(person record.ID) bool { return !identity.IsMember(r.Store, person, team.ID) })
 	members := r.Refs(people)
 	slices.SortFunc(members, func(a, b Ref) int { return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
-	return TeamReaders{Team: *r.Ref(team.ID), Members: members, IsMember: slices.Contains(people, r.Actor.Person)}, nil
+	readers := TeamReaders{Team: *r.Ref(team.ID), Members: members, IsMember: slices.Contains(people, r.Actor.Person)}
+	if device := ownDesktop(r.Services); device != nil && readers.IsMember {
+		isMember := func(person record.ID) bool { return slices.Contains(people, person) }
+		readers.Outsiders = r.Refs(slices.DeleteFunc(identity.PeopleOf(device), isMember))
+	}
+	return readers, nil
 }
 
 // rowRestriction returns the team to which a listed record is restricted, or zero. It follows record.State.RestrictedTo.

@@ -64,6 +64,8 @@ type RecordView struct {
 	Newer        bool        `json:"newer,omitempty" doc:"it has data that only a newer Holdfast can show; that data is kept and synced unchanged"`
 	RestrictedTo *Ref        `json:"restrictedTo,omitempty" doc:"the team whose members alone can read the record"`
 	Placeholder  bool        `json:"placeholder,omitempty" doc:"the record is restricted, and the reader may know only its kind and number"`
+
+	SharedComputer bool `json:"sharedComputer,omitempty" doc:"for a placeholder: all users of this desktop must be in the team"`
 }
 
 // HistoryEntry is one row of a record's history.

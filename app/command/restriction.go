@@ -16,8 +16,8 @@ type restrictedRecord struct{ placeholder api.RecordView }
 // Error names the record by its id.
 func (r *restrictedRecord) Error() string { return "the record " + r.placeholder.ID + " is restricted" }
 
-// printPlaceholder confirms an edit whose record the user cannot open, because it is restricted to a team that they are not in. A
-// confirmation, if not empty, comes first.
+// printPlaceholder confirms an edit whose record the user cannot open, because they or another user of the computer are not in the
+// team to which it is restricted. A confirmation, if not empty, comes first.
 func printPlaceholder(e *environment, placeholder *api.RecordView, confirmation i18n.Text) error {
 	number := placeholder.Provisional
 	if placeholder.Number != nil {
@@ -28,7 +28,11 @@ func printPlaceholder(e *environment, placeholder *api.RecordView, confirmation 
 			w.println(confirmation)
 		}
 		fmt.Fprintln(w, strings.TrimSpace(number+"  "+placeholder.Title))
-		w.printIndented(i18n.T("command.savedRestricted", "The record was saved. Only the members of its team can open it."))
+		saved := i18n.T("command.savedRestricted", "The record was saved. Only the members of its team can open it.")
+		if placeholder.SharedComputer {
+			saved = i18n.Join(" ", i18n.T("command.savedOnShared", "The record was saved."), api.SharedComputerAdvice)
+		}
+		w.printIndented(saved)
 	})
 }
 

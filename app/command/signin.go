@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"holdfast/app/api"
+	"holdfast/app/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
@@ -19,13 +20,24 @@ const (
 	pinVariable  = "HOLDFAST_PIN"
 )
 
-// signedIn returns conn, signed in with HOLDFAST_USER and HOLDFAST_PIN if either is set. It closes conn if that fails.
+// signedIn returns conn, signed in with HOLDFAST_USER and HOLDFAST_PIN if either is set. It closes conn if that fails, or if the policy
+// requires a PIN that has not been chosen yet.
 func signedIn(ctx context.Context, conn *client) (*client, error) {
 	user, pin := os.Getenv(userVariable), os.Getenv(pinVariable)
-	if user == "" && pin == "" {
-		return conn, nil
+	var status api.LocalSignIn
+	err := conn.call(ctx, http.MethodGet, "/sign-in", nil, &status)
+	switch {
+	case status.BlocksCommands:
+		err = fault.New(pinlock.Locked, "command.signIn", i18n.T(
+			"command.pinNotChosen",
+			"Your organisation requires a sign-in, and this computer has no PIN yet. Choose one in the Holdfast window, or in a browser with holdfast serve. Then run the command again while you are signed in, or set HOLDFAST_PIN.",
+		))
+	case user == "" && pin == "":
+		return conn, nil // a running Holdfast of an earlier release has no sign-in status
+	case err == nil:
+		err = conn.signIn(ctx, &status, user, pin)
 	}
-	if err := conn.signIn(ctx, user, pin); err != nil {
+	if err != nil {
 		return nil, errors.Join(err, conn.close())
 	}
 	return conn, nil
@@ -33,11 +45,7 @@ func signedIn(ctx context.Context, conn *client) (*client, error) {
 
 // signIn makes the client's further requests act as a person of this computer, given by name or id. user may be empty only if the computer
 // is not shared. The owner of a computer without PINs needs no PIN.
-func (c *client) signIn(ctx context.Context, user, pin string) error {
-	var status api.LocalSignIn
-	if err := c.call(ctx, http.MethodGet, "/sign-in", nil, &status); err != nil {
-		return err
-	}
+func (c *client) signIn(ctx context.Context, status *api.LocalSignIn, user, pin string) error {
 	people := slices.DeleteFunc(status.People, func(person api.LocalAccount) bool {
 		return user != "" && person.ID != user && !strings.EqualFold(person.Name, user)
 	})

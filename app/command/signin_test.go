@@ -3,6 +3,7 @@ package command_test
 import (
 	"testing"
 
+	"holdfast/app/apptest"
 	"holdfast/app/command"
 	"holdfast/app/pinlock"
 	"holdfast/backend/engine/config"
@@ -31,4 +32,22 @@ func TestCommandOnALockedComputerNeedsAPIN(t *testing.T) {
 	if _, signedIn := p.PINLock().Current(computer); signedIn {
 		t.Error("the command has unlocked the window")
 	}
+}
+
+func TestRequiredSignInBlocksADesktopsCommandsUntilItHasAPIN(t *testing.T) {
+	node := apptest.New(t, apptest.Joinable())
+	desktop := node.AddDesktop(t, "Ben")
+	serveControl(t, node.DataFolder(), node.Handler())
+	serveControl(t, desktop.DataFolder(), desktop.Handler())
+	list := []string{"list", "person", "--data", desktop.DataFolder()}
+	expectOutput(t, command.ExitDone, "Ben", list...)
+
+	node.PublishFile(t, "computers/sign-in.yaml", "required: true\n")
+	node.WaitForText(t, "/sign-in", `"required":true`)
+	desktop.WaitForText(t, "/sign-in", `"required":true`)
+	expectOutput(t, command.ExitDone, "Ben", "list", "person", "--data", node.DataFolder())
+	expectOutput(t, command.ExitFailed, "has no PIN yet", list...)
+
+	apptest.Post[struct{}](t, desktop, "/sign-in/pin", apptest.Fields{"person": desktop.Actor().Person.String(), "pin": "ben 0815"})
+	expectOutput(t, command.ExitDone, "Ben", list...)
 }

@@ -148,6 +148,17 @@ func TestADeviceThatLosesItsEntitlementErasesRestrictedRecords(t *testing.T) {
 					got, []drafts.TeamRemoval{{Team: team, Reason: drafts.SharedWithOutsider}, {Team: team, Reason: drafts.NotAMember}},
 				)
 			})
+			o.awaitErased(t, o.ben)
+			o.ben.WaitForText(t, "/teams/"+o.team+"/readers", `"outsiders":[{"id":"`+o.cem.Actor().Person.String())
+			created := apptest.Post[api.RecordView](t, o.ben, "/records/incident", apptest.Fields{"fields": apptest.Fields{
+				"title": "Dismissal", "channel": "phone", "caller_name": "Eva", record.FieldRestrictedTo: o.team,
+			}})
+			if !created.Placeholder || !created.SharedComputer {
+				t.Errorf("the member's new record is %+v, want the placeholder of a shared computer", created)
+			}
+			refusal := o.ben.Body(t, "/records/"+created.ID)
+			apptest.AssertContains(t, refusal, "This computer is shared", "on your own computer")
+			apptest.AssertOmits(t, refusal, "Only the members")
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -4983,6 +4983,8 @@ export interface components {
             restrictedTo?: components["schemas"]["Ref"];
             /** @description the article is due for review */
             reviewDue: boolean;
+            /** @description for a placeholder: all users of this desktop must be in the team */
+            sharedComputer?: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
@@ -7493,6 +7495,8 @@ export interface components {
             waitSeconds: number;
         };
         LocalSignIn: {
+            /** @description the policy requires a PIN on this desktop; commands fail until it has one */
+            blocksCommands?: boolean;
             /** @description somebody has a PIN here, so the computer can be locked */
             enabled: boolean;
             /** Format: int64 */
@@ -8432,6 +8436,8 @@ export interface components {
             provisional: string;
             /** @description the team whose members alone can read the record */
             restrictedTo?: components["schemas"]["Ref"];
+            /** @description for a placeholder: all users of this desktop must be in the team */
+            sharedComputer?: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what changed after the last decision on it */
@@ -8557,6 +8563,8 @@ export interface components {
             provisional: string;
             /** @description the team whose members alone can read the record */
             restrictedTo?: components["schemas"]["Ref"];
+            /** @description for a placeholder: all users of this desktop must be in the team */
+            sharedComputer?: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
@@ -9416,6 +9424,8 @@ export interface components {
             provisional: string;
             /** @description the team whose members alone can read the record */
             restrictedTo?: components["schemas"]["Ref"];
+            /** @description for a placeholder: all users of this desktop must be in the team */
+            sharedComputer?: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
@@ -9890,6 +9900,8 @@ export interface components {
             isMember: boolean;
             /** @description its active members by name; a membership counts once it is committed */
             members: components["schemas"]["Ref"][];
+            /** @description for a member on a shared desktop: its other users who are not members */
+            outsiders?: components["schemas"]["Ref"][];
             team: components["schemas"]["Ref"];
         };
         TeamRemoval: {
@@ -9998,6 +10010,8 @@ export interface components {
             provisional: string;
             /** @description the team whose members alone can read the record */
             restrictedTo?: components["schemas"]["Ref"];
+            /** @description for a placeholder: all users of this desktop must be in the team */
+            sharedComputer?: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what was changed since somebody approved or rejected it */

@@ -191,7 +191,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   );
   const text = (name: string) => (typeof values[name] === 'string' ? values[name] : '');
   const restriction = { facts: { kind, category: text('category') }, chosen: text(restrictionField) };
-  const isOutsider = useOutsiderCheck(restriction);
+  const findOutsider = useOutsiderCheck(restriction);
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
 
   // True for a restored draft that has not been edited. Its title is selected, and typing over it starts a new ticket.
@@ -249,12 +249,14 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
     }
     if (busy) return;
     setBusy(true);
-    dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError);
+    dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError, t.restriction.removeOnShared);
     try {
       // Files and the link are added once the ticket exists, which only the members of its team can do.
       const hasLaterEdits = files.length > 0 || (draft.behind ?? '') !== '';
-      if (hasLaterEdits && (await isOutsider())) {
-        toast({ tone: 'bad', message: files.length > 0 ? t.restriction.removeFiles : t.restriction.removeKnownError });
+      const outsider = hasLaterEdits ? await findOutsider() : undefined;
+      if (outsider !== undefined) {
+        const membersOnly = files.length > 0 ? t.restriction.removeFiles : t.restriction.removeKnownError;
+        toast({ tone: 'bad', message: outsider === 'colleague' ? t.restriction.removeOnShared : membersOnly });
         setBusy(false);
         return;
       }

@@ -3383,6 +3383,9 @@ export interface Messages {
     wholeType: (values: { team: string }) => string;
     createdFor: (values: { number: string; team: string }) => string;
     teamNotShown: string;
+    sharedWith: (values: { count: number; names: string }) => string;
+    createdOnShared: (values: { number: string; team: string }) => string;
+    removeOnShared: string;
   };
   revocation: {
     title: (values: { name: string }) => string;

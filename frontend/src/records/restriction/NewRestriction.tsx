@@ -6,7 +6,7 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { describeError } from '@/state/toasts';
 import { RefInput, useTitles } from '../fields/RefInput';
-import { type NewRecordFacts, optionsQuery, readersQuery, restrictionField } from './restriction';
+import { type NewRecordFacts, optionsQuery, readersQuery, restrictionField, useReaders } from './restriction';
 import classes from './restriction.module.css';
 import { RestrictionWarning, TeamReaders } from './TeamReaders';
 
@@ -25,16 +25,19 @@ function useIsRestrictable(kind: string | undefined): boolean {
 }
 
 /**
- * Returns a function that finds out whether the user will be unable to open a new record, because it is restricted, by their choice or by
- * default, to a team that they are not in.
+ * Returns a function that finds out who keeps the user from opening a new record by not being in the team to which it is restricted, by
+ * choice or by default: the user, a colleague who shares the computer, or nobody.
  */
 export function useOutsiderCheck({ facts, chosen }: Pick<NewRestrictionProps, 'facts' | 'chosen'>) {
   const client = useQueryClient();
   const isRestrictable = useIsRestrictable(facts.kind);
-  return async (): Promise<boolean> => {
-    if (!isRestrictable) return false;
+  return async (): Promise<'user' | 'colleague' | undefined> => {
+    if (!isRestrictable) return undefined;
     const team = chosen === '' ? (await client.fetchQuery(optionsQuery(facts))).default?.id : chosen;
-    return team !== undefined && !(await client.fetchQuery(readersQuery(team))).isMember;
+    if (team === undefined) return undefined;
+    const { isMember, outsiders = [] } = await client.fetchQuery(readersQuery(team));
+    if (!isMember) return 'user';
+    return outsiders.length > 0 ? 'colleague' : undefined;
   };
 }
 
@@ -44,8 +47,11 @@ export function useOutsiderConfirmation({ facts, chosen }: Pick<NewRestrictionPr
   const byDefault = useQuery({ ...optionsQuery(facts), enabled: useIsRestrictable(facts.kind) }).data?.default;
   const chosenName = useTitles(chosen === '' ? [] : [chosen]).get(chosen);
   const team = chosen === '' ? byDefault?.title : chosenName;
-  return ({ number }: { number: string }): string =>
-    team === undefined ? t.restriction.created({ number }) : t.restriction.createdFor({ number, team });
+  const readers = useReaders(chosen === '' ? (byDefault?.id ?? '') : chosen);
+  return ({ number }: { number: string }): string => {
+    if (readers?.outsiders !== undefined) return t.restriction.createdOnShared({ number, team: readers.team.title });
+    return team === undefined ? t.restriction.created({ number }) : t.restriction.createdFor({ number, team });
+  };
 }
 
 /**

@@ -24,12 +24,12 @@ interface TeamReadersProps {
   byDefault: boolean;
 }
 
-/** Names the people who can read a team's restricted records. It warns if there are none, or if the user is not among them. */
+/** Names the people who can read a team's restricted records. It warns if there are none, or if the user cannot read them here. */
 export function TeamReaders({ team, outsiderWarning, byDefault }: TeamReadersProps) {
   const t = useText();
   const readers = useReaders(team);
   if (readers === undefined) return null;
-  const { members, isMember } = readers;
+  const { members, isMember, outsiders = [] } = readers;
   const noMembers = byDefault ? t.restriction.noMembersYet : t.restriction.noMembers;
   if (members.length === 0) return <RestrictionWarning>{noMembers({ team: readers.team.title })}</RestrictionWarning>;
   const names = members
@@ -44,6 +44,11 @@ export function TeamReaders({ team, outsiderWarning, byDefault }: TeamReadersPro
           : t.restriction.members({ names })}
       </p>
       {!isMember && <RestrictionWarning>{outsiderWarning}</RestrictionWarning>}
+      {outsiders.length > 0 && (
+        <RestrictionWarning>
+          {t.restriction.sharedWith({ names: outsiders.map(({ title }) => title).join(', '), count: outsiders.length })}
+        </RestrictionWarning>
+      )}
     </>
   );
 }

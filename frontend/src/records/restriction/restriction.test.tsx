@@ -29,6 +29,18 @@ describe('the form of a new record', () => {
     expect(screen.getByRole('note')).toHaveTextContent('you cannot attach files');
   });
 
+  it('warns a member who shares the computer with an outsider', async () => {
+    mockApi({
+      'GET /meta': meta,
+      'GET /restriction': { available: true, default: hr },
+      'GET /teams/t-hr/readers': { team: hr, members: [ana], isMember: true, outsiders: [mia] },
+    });
+    await renderWithProviders(<NewRestriction facts={{ kind: 'incident' }} chosen="" onChange={() => undefined} />);
+    expect(await screen.findByRole('note')).toHaveTextContent(
+      'You share this computer with Mia Schneider, who is not a member',
+    );
+  });
+
   it('says that a default team without members reads the record later', async () => {
     mockApi({
       'GET /meta': meta,
