@@ -87,6 +87,10 @@ func (s *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgo
 		headed = append(headed, "**"+s.subject(notice.about)+"**", parts[len(parts)-1])
 	}
 	if len(subjects) > 1 {
+		headed = append(headed, s.localize(first, i18n.T(
+			"notification.digestFooter",
+			"To respond, open the record in Holdfast. A reply to this email is not added to any of these records.",
+		)))
 		digest := s.newMail(
 			s.connection, to, s.renderTemplate(first, notification.Digest, strconv.Itoa(len(subjects))), strings.Join(headed, "\n\n"),
 		)

@@ -15,6 +15,8 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/peopleconfig"
+	peopleservice "holdfast/backend/itsm/people/service"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // The texts in this file are not templates, because earlier releases reject a configuration with a template that they do not know.
@@ -58,18 +60,27 @@ func (e envelope) find(occasion string) *pendingNotice {
 	return nil
 }
 
-// mailSubject returns the subject of a mail about one record. It names an approval, an assignment, an outcome or a survey. Any other
-// mail that continues a conversation begins with "Re:".
+// mailSubject returns the subject of a mail about one record. It names a page, an approval, an assignment, an SLA warning or breach, a
+// mention, an outcome or a survey. Any other mail that continues a conversation begins with "Re:".
 func (s *mailSender) mailSubject(e envelope, continues bool) string {
 	first := &e[0]
 	number := strings.TrimPrefix("["+first.about.Text(trait.FieldNumber)+"] ", "[] ")
 	title := replyPrefixes.ReplaceAllString(strings.TrimPrefix(s.subject(first.about), number), "")
 	var event i18n.Text
+	warning := e.find(notification.SLAWarning)
 	switch {
+	case e.find(notification.Page) != nil:
+		event = i18n.T("notification.pageSubject", "You are being paged: {{.title}}", "title", title)
 	case e.find(notification.Approval) != nil:
 		event = i18n.T("notification.approvalSubject", "Approval needed: {{.title}}", "title", title)
 	case e.find(notification.Assigned) != nil:
 		event = i18n.T("notification.assignedSubject", "Assigned to you: {{.title}}", "title", title)
+	case warning != nil && s.isBreached(warning):
+		event = i18n.T("notification.slaBreachSubject", "SLA breached: {{.title}}", "title", title)
+	case warning != nil:
+		event = i18n.T("notification.slaWarningSubject", "SLA at risk: {{.title}}", "title", title)
+	case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notice.Category() == notification.Mention }):
+		event = i18n.T("notification.mentionSubject", "You were mentioned: {{.title}}", "title", title)
 	case e.find(notification.Resolved) != nil:
 		event = i18n.T("notification.resolvedSubject", "Resolved: {{.title}}", "title", title)
 	case e.find(notification.Rejected) != nil:
@@ -84,16 +95,29 @@ func (s *mailSender) mailSubject(e envelope, continues bool) string {
 	return number + s.localize(first, event)
 }
 
-// body returns the text of one notice. The built-in text of an assignment is followed by the record's main facts.
+// isBreached reports whether the SLA target of a warning is already overdue, as it is for a reminder at or after the due time.
+func (s *mailSender) isBreached(warning *pendingNotice) bool {
+	now := s.Services.Now()
+	c, running := peopleservice.WarnedClock(s.desk, warning.about, &warning.Notice, now)
+	return running && !now.Before(c.Deadline.Due)
+}
+
+// body returns the text of one notice. The built-in text of an assignment or an SLA warning is followed by the record's main facts.
 func (s *mailSender) body(notice *pendingNotice) string {
 	if notice.Occasion == notification.Approval {
 		return s.approvalBody(notice)
 	}
 	text := s.renderTemplate(notice, notice.Template(), notice.Text)
-	if notice.Occasion != notification.Assigned || s.isCustom(notice, notification.Assigned) {
+	isWarning := notice.Occasion == notification.SLAWarning
+	if notice.Occasion != notification.Assigned && !isWarning || s.isCustom(notice, notice.Occasion) {
 		return text
 	}
-	lines, about := []string{text, ""}, notice.about
+	about := notice.about
+	if isWarning && s.isBreached(notice) {
+		number := cmp.Or(about.Text(trait.FieldNumber), s.subject(about))
+		text = s.localize(notice, i18n.T("notification.slaBreach", "{{.number}} has breached its SLA.", "number", number))
+	}
+	lines := []string{text, ""}
 	add := func(label i18n.Text, value string) {
 		if value != "" {
 			lines = append(lines, "- "+s.localize(notice, label)+": "+markdown.Escape(value))
@@ -105,7 +129,15 @@ func (s *mailSender) body(notice *pendingNotice) string {
 		label := i18n.Term(s.Services.Label(about.Kind, trait.FieldPriority, priority))
 		add(i18n.T("notification.priority", "Priority"), s.localize(notice, label))
 	}
-	add(i18n.T("notification.assignedBy", "Assigned by"), s.desk.NameOf(notice.Author))
+	if !isWarning {
+		add(i18n.T("notification.assignedBy", "Assigned by"), s.desk.NameOf(notice.Author))
+	} else if c, running := peopleservice.WarnedClock(s.desk, about, &notice.Notice, s.Services.Now()); running {
+		target := i18n.Join(" · ", ticketservice.ClockLabels[string(c.Metric)], i18n.Verbatim(c.PartyName))
+		add(i18n.T("notification.slaTarget", "SLA target"), s.localize(notice, target))
+		zone := s.Services.ZoneOfSite(cmp.Or(notice.to.Text(identity.FieldSite), s.Services.Actor.Site))
+		due := i18n.T("notification.timeInZone", "{{.time}} ({{.zone}})", "time", c.Deadline.Due.In(zone), "zone", zone.String())
+		add(i18n.T("notification.due", "Due"), s.localize(notice, due))
+	}
 	return strings.TrimSpace(strings.Join(lines, "\n"))
 }
 

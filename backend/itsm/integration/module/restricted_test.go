@@ -213,6 +213,8 @@ func TestADigestLeavesOutRestrictedRecords(t *testing.T) {
 	if len(mails) != 2 {
 		t.Fatalf("want a digest and a separate mail, got %d", len(mails))
 	}
+	apptest.AssertContains(t, mails[0].Subject+mails[1].Subject, "Notification digest: updates to 4 records")
+	apptest.AssertContains(t, mails[0].Text+mails[1].Text, "not added to any of these records")
 	for _, m := range mails {
 		if text := m.Subject + m.Text; strings.Contains(text, marker) == strings.Contains(text, "No connection") {
 			t.Errorf("want either the restricted ticket or the others in %q", text)

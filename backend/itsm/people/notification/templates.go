@@ -53,12 +53,12 @@ func defaultTemplates(p Placeholders) map[string]i18n.Text {
 		SLAWarning: i18n.T("notification.slaWarning", "{{.number}} is at risk of breaching its SLA.", "number", p.Number),
 		Shifts: i18n.T(
 			"notification.shifts",
-			"Your on-call shifts in “{{.title}}” change from {{.text}}. See Monitoring → On-call in Holdfast for the new schedule.",
+			"Your on-call shifts in “{{.title}}” change as of {{.text}}. See Monitoring → On-call in Holdfast for the new schedule.",
 			"title", p.Title, "text", p.Text,
 		),
 		Page: i18n.T(
 			"notification.page",
-			"You are being paged because {{.number}} is unassigned. Assign it to yourself in Holdfast or by replying to this email. Otherwise the next person will be paged.\n\n{{.text}}",
+			"You are being paged because {{.number}} is unassigned. To acknowledge the page, assign the incident to yourself in Holdfast or reply to this email, which assigns it to you. Otherwise, the next person will be paged.\n\n{{.text}}",
 			"number", p.Number, "text", p.Text,
 		),
 		answerInNote: i18n.T(
@@ -78,7 +78,7 @@ func defaultTemplates(p Placeholders) map[string]i18n.Text {
 		major.FieldScribe: i18n.T("notification.roleScribe", "You are now the scribe of major incident {{.number}}.", "number", p.Number),
 		Footer:            i18n.T("notification.footer", "To add a comment, simply reply to this email."),
 		Link:              i18n.T("notification.link", "View in the self-service portal: {{.text}}", "text", p.Text),
-		Digest:            i18n.T("notification.digest", "Updates on {{.text}} records", "text", p.Text),
+		Digest:            i18n.T("notification.digest", "Notification digest: updates to {{.text}} records", "text", p.Text),
 	}
 }
 

@@ -45,15 +45,27 @@ func mayReceive(s *desk.RecordCache, about *record.State, n *notification.Notice
 
 // isWarningStale reports whether the SLA clock of a warning is no longer running, or has passed the deadline that it warns of.
 func isWarningStale(d *desk.Desk, state *record.State, warning *notification.Notice, now time.Time) bool {
+	c, running := WarnedClock(d, state, warning, now)
+	if !running {
+		return true
+	}
+	deadline := c.Deadline.Due.Truncate(time.Millisecond)
+	return warning.When().Time().Before(deadline) && now.After(deadline)
+}
+
+// WarnedClock returns the SLA clock that a warning is about, and whether it is still running.
+func WarnedClock(d *desk.Desk, state *record.State, warning *notification.Notice, now time.Time) (sla.Clock, bool) {
 	items := state.Fields[trait.FieldReminders].Items
 	at := slices.IndexFunc(items, func(item record.Item) bool { return item.ID == warning.Item })
+	if at < 0 {
+		return sla.Clock{}, false
+	}
 	reminder, _ := ticket.ParseReminder(items[at].Value)
 	for _, c := range ticketservice.Clocks(d, state, now) {
 		if string(c.Metric) == reminder.Metric && c.Party == reminder.Party && c.Start.UnixMilli() == reminder.Start.UnixMilli() &&
 			c.Status == sla.Running {
-			deadline := c.Deadline.Due.Truncate(time.Millisecond)
-			return warning.When().Time().Before(deadline) && now.After(deadline)
+			return c, true
 		}
 	}
-	return true
+	return sla.Clock{}, false
 }

@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/finance/financeconfig"
 	"holdfast/backend/itsm/ticket"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
 )
 
@@ -228,8 +228,8 @@ func (b *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 		return b.localizer.Text(i18n.T("reporting.none", "None"))
 	case kindByDimension[d] != "":
 		return b.Ref(id).TitleOrEmpty()
-	case d == metrics.Clock && !ticketapi.ClockLabels[key].IsZero():
-		return b.localizer.Text(ticketapi.ClockLabels[key])
+	case d == metrics.Clock && !ticketservice.ClockLabels[key].IsZero():
+		return b.localizer.Text(ticketservice.ClockLabels[key])
 	case d == metrics.Age && key == metrics.OldestAgeBand:
 		return b.localizer.Text(i18n.T("reporting.overNinety", "over 90"))
 	case d == metrics.Category && b.q.Event == metrics.Spent && !costSourceLabels[key].IsZero():

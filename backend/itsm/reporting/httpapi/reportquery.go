@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/itsm/catalog/customer"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
-	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/metrics"
 )
 
@@ -161,7 +161,7 @@ func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	}
 	known := slices.Concat(b.Choices(ticket.Incident, d.Name()), b.Choices(ticket.Request, d.Name()))
 	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) ||
-		d == metrics.Clock && !ticketapi.ClockLabels[word].IsZero() {
+		d == metrics.Clock && !ticketservice.ClockLabels[word].IsZero() {
 		return []string{word}, nil
 	}
 	for _, key := range b.q.Keys(facts, d) {

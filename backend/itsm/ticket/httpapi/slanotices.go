@@ -111,7 +111,8 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 		note := func(item *record.Item, step string) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
 				newest = &SLANotice{
-					ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step,
+					ID: item.ID.String(), Clock: string(c.Metric), Label: ticketservice.ClockLabels[string(c.Metric)],
+					Party: c.PartyName, Step: step,
 					At: at,
 				}
 			}
@@ -192,7 +193,7 @@ func describeSLAEntry(_ *api.Services, _ string, value record.Value) (i18n.Text,
 
 // clockLabel returns the name of the party to an OLA or underpinning contract, or else the label of an SLA timer.
 func clockLabel(metric, party string) i18n.Text {
-	if label, known := ClockLabels[metric]; known && party == "" {
+	if label, known := ticketservice.ClockLabels[metric]; known && party == "" {
 		return label
 	}
 	return i18n.Verbatim(cmp.Or(party, metric))

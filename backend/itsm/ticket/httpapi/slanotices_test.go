@@ -1,6 +1,10 @@
 package httpapi
 
-import "testing"
+import (
+	"testing"
+
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
 
 func TestSLANoticeSummary(t *testing.T) {
 	for step, want := range map[string]string{
@@ -10,7 +14,7 @@ func TestSLANoticeSummary(t *testing.T) {
 		"100%":              "Resolution: overdue",
 		"":                  "Resolution: overdue",
 	} {
-		notice := SLANotice{Clock: "resolution", Label: ClockLabels["resolution"], Step: step}
+		notice := SLANotice{Clock: "resolution", Label: ticketservice.ClockLabels["resolution"], Step: step}
 		if got := notice.summary().String(); got != want {
 			t.Errorf("step %q: got %q, want %q", step, got, want)
 		}

@@ -252,7 +252,7 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 	clocks := []SLAClock{}
 	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		view := SLAClock{
-			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status),
+			Name: string(clock.Metric), Label: ticketservice.ClockLabels[string(clock.Metric)], State: string(clock.Status),
 			Explain: clock.Deadline.Explanation.Text(),
 		}
 		if due := clock.Deadline.Due; !due.IsZero() {
@@ -267,10 +267,4 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 		clocks = append(clocks, view)
 	}
 	return clocks
-}
-
-// ClockLabels maps each SLA clock to its label.
-var ClockLabels = map[string]i18n.Text{
-	"first_response": i18n.T("ticket.slaFirstResponse", "First response"), "next_update": i18n.T("ticket.slaNextUpdate", "Next update"),
-	"resolution": i18n.T("ticket.slaResolution", "Resolution"), "approval": i18n.T("ticket.slaApproval", "Approval"),
 }

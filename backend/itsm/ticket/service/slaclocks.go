@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -182,4 +183,10 @@ func phaseChangeEvents(from, to workflow.Phase) (all []sla.EventType) {
 		all = append(all, sla.Reopened)
 	}
 	return all
+}
+
+// ClockLabels maps each SLA clock to its label.
+var ClockLabels = map[string]i18n.Text{
+	"first_response": i18n.T("ticket.slaFirstResponse", "First response"), "next_update": i18n.T("ticket.slaNextUpdate", "Next update"),
+	"resolution": i18n.T("ticket.slaResolution", "Resolution"), "approval": i18n.T("ticket.slaApproval", "Approval"),
 }
