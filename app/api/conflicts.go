@@ -189,8 +189,9 @@ func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
 		Texts: typedTexts(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
-	if parked.Outcome.Reason != nil {
-		view.Reason = ReasonView{parked.Outcome.Reason.Code, parked.Outcome.Reason.Message()}
+	if reason := parked.Outcome.Reason; reason != nil {
+		label := func(transition *record.Mutation) string { return v.targetLabel(parked.Edit, transition) }
+		view.Reason = ReasonView{reason.Code, desk.ParkedMessage(parked.Edit, reason, label)}
 	}
 	return view
 }

@@ -57,6 +57,9 @@ func (se *Services) Conversation(state *record.State) []ConversationEntry {
 				continue
 			}
 			text, quoted := trait.SplitComment(item.Value)
+			if list.field == trait.FieldNotes {
+				text = se.noteText(state.ID, &item, text)
+			}
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
 				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: se.RenderMarkdown(text), By: se.Ref(item.Author),

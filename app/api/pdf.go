@@ -242,7 +242,9 @@ var markdownEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", 
 // printConversation adds the replies of a record and its merged tickets. If notes is true, it includes internal notes and retracted
 // entries.
 func printConversation(v *Services, p *pdf.Document, state *record.State, merged []*record.State, localizer Localizer, notes bool) {
-	entries := append(v.Conversation(state), v.MergedConversation(merged)...)
+	printing := *v
+	printing.locale = localizer.Locale
+	entries := append(printing.Conversation(state), printing.MergedConversation(merged)...)
 	slices.SortStableFunc(entries, CompareEntryTimes)
 	hasHeading := false
 	for _, entry := range entries {

@@ -20,6 +20,7 @@ type PendingEdit struct {
 	By             *Ref        `json:"by"`
 	Device         string      `json:"device"`
 	Texts          []TypedText `json:"texts" doc:"the text that the user entered"`
+	Status         string      `json:"status,omitempty" doc:"the label of the status to which the edit changes its record"`
 	Newer          bool        `json:"newer" doc:"made by a newer version of Holdfast; it is kept, and takes effect after an update"`
 	MissingRecords []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
 	BlockedBy      string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
@@ -76,6 +77,11 @@ func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 	}
 	if len(edit.Mutations) > 0 {
 		view.Record = *v.Ref(edit.Mutations[0].Record)
+	}
+	for i := range edit.Mutations {
+		if m := &edit.Mutations[i]; m.Op == record.OpTransition && m.Record == edit.Mutations[0].Record {
+			view.Status = v.targetLabel(edit, m) // the last one, because those before it are intermediate
+		}
 	}
 	missing, err := missingRecords(v, edit)
 	for _, id := range missing {

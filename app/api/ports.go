@@ -123,7 +123,7 @@ type Services struct {
 	Markdown   *markdown.Renderer
 	Refresh    *RefreshTimer
 
-	locale i18n.Locale // the language of placeholders' titles
+	locale i18n.Locale // the language of placeholders' titles and of the labels in kept notes
 
 	unfiltered *Services // what these services were filtered from; nil if they are unfiltered themselves
 }

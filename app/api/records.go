@@ -556,7 +556,23 @@ func historyEntry(v *Services, kindName string, change *record.Change) HistoryEn
 			view.To, view.ToDisplay = jsonValue(definition.Type, change.To), v.displayText(kindName, definition, change.To)
 		}
 	}
+	if change.Field == record.FieldNotes && change.Result == record.Parked {
+		view.ToDisplay = keptNoteText(change.To.AsNamed()[trait.ItemText].AsText())
+	}
+	if change.Action == desk.ActionAdmit && change.Field == "" {
+		view.Joined = joinedBy(v, change.Edit)
+	}
 	return view
+}
+
+// joinedBy returns the device that an edit enrolled and its person, or nil if the edit created no device.
+func joinedBy(v *Services, edit record.EditID) *JoinedDevice {
+	for _, device := range v.Desk.Records().Find(identity.Device, nil) {
+		if device.Created.Edit == edit {
+			return &JoinedDevice{Device: device.Text(identity.FieldTitle), Person: v.Ref(device.Ref(identity.FieldPerson))}
+		}
+	}
+	return nil
 }
 
 // Edit saves mutations of a record as one edit by the current user, and responds with the updated record. action names the operation

@@ -104,3 +104,12 @@ func (se *Services) FormField(kind string, definition record.Definition, require
 		Choices: se.Choices(kind, definition.Name), ShownWhen: visibilityConditions(definition),
 	}
 }
+
+// targetLabel returns the label of the state to which one of an edit's transitions leads.
+func (se *Services) targetLabel(edit *record.Edit, transition *record.Mutation) string {
+	kind := se.mutationKind(edit, transition)
+	if kind == nil {
+		return transition.Value.AsText()
+	}
+	return se.Label(kind.Name, transition.Field, transition.Value.AsText())
+}

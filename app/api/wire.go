@@ -85,6 +85,14 @@ type HistoryEntry struct {
 	ToDisplay   i18n.Text `json:"toDisplay,omitzero"`
 	Day         bool      `json:"day,omitempty" doc:"the values are dates without a time"`
 	Result      *string   `json:"result" enum:"applied,merged,conflict,parked,poison"`
+	// Joined is set only on the row that creates a record.
+	Joined *JoinedDevice `json:"joined,omitempty" doc:"the device that the edit enrolled"`
+}
+
+// JoinedDevice names a device that has joined, and its person.
+type JoinedDevice struct {
+	Device string `json:"device"`
+	Person *Ref   `json:"person,omitempty" doc:"absent if the device belongs to nobody"`
 }
 
 // NamedID is an id with its name.

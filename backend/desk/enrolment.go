@@ -135,8 +135,8 @@ func deviceCreation(f DeviceInfo) Creation {
 	}
 }
 
-// actionAdmit is the action of an edit that enrols a new device.
-const actionAdmit = "admit"
+// ActionAdmit is the action of an edit that enrols a new device.
+const ActionAdmit = "admit"
 
 // Admit enrols a device. A new person is created with personName (or else the device's name) as a technician or, if first is set, as the
 // administrator. A known person without a role, such as an imported one, becomes a technician. The enrolling edit uses up the invite, and
@@ -183,7 +183,7 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 	}
 	var admission record.EditID
 	if len(creations) > 0 {
-		if admission, err = d.appendCreations(ctx, actionAdmit, creations); err != nil {
+		if admission, err = d.appendCreations(ctx, ActionAdmit, creations); err != nil {
 			return record.EditID{}, err
 		}
 	}
@@ -196,7 +196,7 @@ func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) err
 		len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
-	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: actionAdmit, Mutations: []record.Mutation{
+	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Record: person.ID, Field: identity.FieldRoles, Value: record.Text(RoleTechnician)},
 	}})
 	return err

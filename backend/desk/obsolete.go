@@ -18,7 +18,7 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return false, err
 	}
 	switch e.Action {
-	case actionAdmit:
+	case ActionAdmit:
 		return isInviteUsed(r, e)
 	case ActionAutoClose:
 		if state == nil {

@@ -45,7 +45,7 @@ func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (re
 		return id, err
 	}
 	retried := []record.Mutation{}
-	for _, m := range parked.Mutations {
+	for _, m := range withoutIntermediateTransitions(parked) { // the path led from a state that the record may have left
 		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
 		}

@@ -74,3 +74,23 @@ func TestAParkedClaimIsRetriedOnlyWhenUnassigned(t *testing.T) {
 		t.Errorf("it is %s's", got)
 	}
 }
+
+func TestARetrySkipsTheIntermediateTransitionsOfAParkedEdit(t *testing.T) {
+	h := desktest.New(t)
+	id := h.NewIncident().ID
+	h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
+		Field: "assignee", Value: record.Ref(desktest.Ben),
+	})
+	h.ForceTransition(id, "assigned", "in_progress")
+	start := record.Mutation{Op: record.OpTransition, Record: id, Field: "status", From: "assigned", Value: record.Text("in_progress")}
+	late := h.Seal(record.Draft{
+		Space: h.States[id].Space, Author: desktest.Ana, Action: "transition",
+		Mutations: []record.Mutation{start, parkedTransition(h, id).Mutations[0]},
+	})
+	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); err != nil {
+		t.Fatal(err)
+	}
+	if status := h.States[id].Text("status"); status != "resolved" {
+		t.Errorf("the ticket is %s", status)
+	}
+}

@@ -96,6 +96,30 @@ func staleTransitionRefusal(current, wanted string) *record.Reason {
 	return record.NewReason("transition_refused", message, nil)
 }
 
+// ParkedMessage returns the message that tells people why edit e was parked. The leader names the first transition that it refuses, which
+// may be an intermediate one that the author never saw, so this names the status that the author chose instead. label returns the label
+// of a transition's target.
+func ParkedMessage(e *record.Edit, reason *record.Reason, label func(transition *record.Mutation) string) i18n.Text {
+	message := reason.Message()
+	if message.ID() != "desk.staleTransition" {
+		return message
+	}
+	var refused, chosen *record.Mutation
+	for i := range e.Mutations {
+		switch m := &e.Mutations[i]; {
+		case m.Op != record.OpTransition:
+		case refused == nil && label(m) == message.Argument("wanted").String():
+			refused = m
+		case refused != nil && m.Record == refused.Record && m.Field == refused.Field:
+			chosen = m
+		}
+	}
+	if chosen == nil {
+		return message
+	}
+	return staleTransitionRefusal(message.Argument("current").String(), label(chosen)).Message()
+}
+
 // checkTransitionRoles refuses a transition that is restricted to roles which the author does not have. The system may take every
 // transition.
 func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machine, e *record.Edit, from, to string) *record.Reason {

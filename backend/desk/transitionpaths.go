@@ -35,6 +35,25 @@ func (d Transitions) withIntermediateTransitions(state *record.State, mutations 
 	return all
 }
 
+// withoutIntermediateTransitions returns the mutations of an edit with each path of transitions reduced to its last one, which takes over
+// the fields that the others set.
+func withoutIntermediateTransitions(e *record.Edit) []record.Mutation {
+	var all []record.Mutation
+	var carried []record.Pair
+	for i := range e.Mutations {
+		m := e.Mutations[i]
+		if m.Op == record.OpTransition {
+			if isIntermediateTransition(e, &e.Mutations[i]) {
+				carried = append(carried, m.With...)
+				continue
+			}
+			m.With, carried = slices.Concat(carried, m.With), nil
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
 // checkTransitionsAllowed refuses a transition that the workflow does not allow from the record's state. The leader would only park it.
 func (d Transitions) checkTransitionsAllowed(state *record.State, mutations []record.Mutation) error {
 	machine, ok := d.WorkflowOf(state)

@@ -138,6 +138,16 @@ func (t Text) IsZero() bool { return t.text == "" && (t.kind == verbatim || t.ki
 // ID returns the id of a message, or "" for any other text.
 func (t Text) ID() string { return t.id }
 
+// Argument returns the value of a message's placeholder, or the empty text if it has none of that name.
+func (t Text) Argument(name string) Text {
+	for _, a := range t.arguments {
+		if a.name == name {
+			return a.value
+		}
+	}
+	return Text{}
+}
+
 // String returns the text in English. Labels stay as they are.
 func (t Text) String() string { return Locale{}.Text(t) }
 

@@ -4773,6 +4773,8 @@ export interface components {
             field?: string;
             from: unknown;
             fromDisplay?: string;
+            /** @description the device that the edit enrolled */
+            joined?: components["schemas"]["JoinedDevice"];
             label?: string;
             record: components["schemas"]["Ref"];
             /** @enum {string|null} */
@@ -6915,6 +6917,8 @@ export interface components {
             field?: string;
             from: unknown;
             fromDisplay?: string;
+            /** @description the device that the edit enrolled */
+            joined?: components["schemas"]["JoinedDevice"];
             label?: string;
             /** @enum {string|null} */
             result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
@@ -7334,6 +7338,11 @@ export interface components {
             /** @description unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters */
             passphrase?: string;
             person?: string;
+        };
+        JoinedDevice: {
+            device: string;
+            /** @description absent if the device belongs to nobody */
+            person?: components["schemas"]["Ref"];
         };
         KindDetail: {
             /** @description fields that a new record needs */
@@ -8048,6 +8057,8 @@ export interface components {
             /** @description made by a newer version of Holdfast; it is kept, and takes effect after an update */
             newer: boolean;
             record: components["schemas"]["Ref"];
+            /** @description the label of the status to which the edit changes its record */
+            status?: string;
             /** @description the text that the user entered */
             texts: components["schemas"]["TypedText"][];
         };
@@ -10503,6 +10514,7 @@ export type IssuedSignInCode = components['schemas']['IssuedSignInCode'];
 export type JobView = components['schemas']['JobView'];
 export type JobVisits = components['schemas']['JobVisits'];
 export type JoinInputBody = components['schemas']['JoinInputBody'];
+export type JoinedDevice = components['schemas']['JoinedDevice'];
 export type KindDetail = components['schemas']['KindDetail'];
 export type KindList = components['schemas']['KindList'];
 export type KindPermissions = components['schemas']['KindPermissions'];
