@@ -22,7 +22,7 @@ async function choosePin(page: Page, person: string): Promise<void> {
 
 /** Submits a PIN on the sign-in screen. */
 async function enterPin(page: Page, pin: string | undefined): Promise<void> {
-  await page.getByLabel('PIN or passphrase', { exact: true }).fill(pin ?? '');
+  await page.getByLabel('Your personal PIN', { exact: true }).fill(pin ?? '');
   await page.keyboard.press('Enter');
 }
 

@@ -81,7 +81,9 @@ export function SecretInput(props: SectionProps) {
  * confirmation. Renders nothing without permission.
  */
 export function GeneratedSecret(props: SectionProps) {
-  const messages = useText().connections;
+  const { connections } = useText();
+  const isToken = props.record.kind === 'script_token';
+  const messages = isToken ? connections.token : connections;
   const { setting, has, may } = useSecret(props);
   const generate = () => {
     setting.mutate('');
@@ -90,7 +92,7 @@ export function GeneratedSecret(props: SectionProps) {
   return (
     <Section title={messages.secret}>
       <p>
-        {props.record.kind === 'webhook' ? messages.signs : messages.bearer} {setting.isSuccess && messages.shownOnce}
+        {isToken ? connections.bearer : connections.signs} {setting.isSuccess && messages.shownOnce}
       </p>
       {setting.isSuccess ? (
         <Secret label={messages.secret} value={setting.data.secret ?? ''} />

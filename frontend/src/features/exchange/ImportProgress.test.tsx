@@ -144,5 +144,5 @@ it('keeps the mapping editable after a failure, so that the file need not be upl
 
 it('lists the fields of a kind whose name contains an underscore', () => {
   renderStage({ state: 'planned', plan, mapping: 'kind: exchange_rate', columns: ['Rate'] });
-  expect(screen.getByText('unit_worth')).toBeInTheDocument();
+  expect(screen.getByText('unit_worth').closest('tr')).toHaveTextContent('Rateunit_worth');
 });

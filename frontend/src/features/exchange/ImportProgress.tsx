@@ -4,10 +4,10 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Import, ImportPlan } from '@/bridge/api.gen';
+import type { FieldMeta, Import, ImportPlan } from '@/bridge/api.gen';
 import { ApiError } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
-import { errorMessage } from '@/lib/i18n';
+import { errorMessage, fieldLabel } from '@/lib/i18n';
 import { useDraftText } from '@/state/drafts';
 import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
@@ -290,9 +290,9 @@ function MappingEditor({
   }, [changed, onTouched]);
   if (mapping.text === '' && (job.mapping ?? '') === '') return null;
   const kind = /^kind: *(\w+)/m.exec(mapping.text)?.[1];
-  const fields = (meta?.kinds.find((definition) => definition.name === kind)?.fields ?? [])
-    .filter((field) => field.rule !== 'number' && field.rule !== 'list')
-    .map((field) => field.name);
+  const fields = (meta?.kinds.find((definition) => definition.name === kind)?.fields ?? []).filter(
+    (field) => field.rule !== 'number' && field.rule !== 'list',
+  );
   const check = () => {
     run(async () => {
       const planned = await api.planImport(job.id, mapping.text);
@@ -310,7 +310,7 @@ function MappingEditor({
     <details open={open} className={classes.mapping}>
       <summary>{t.importExport.mapping}</summary>
       <NameList label={t.importExport.columns} names={job.columns ?? []} />
-      {(job.columns ?? []).length > 0 && <NameList label={t.importExport.fields} names={fields} />}
+      {(job.columns ?? []).length > 0 && <FieldKeys fields={fields} />}
       <Textarea
         aria-label={t.importExport.mapping}
         description={t.importExport.mappingHint}
@@ -349,5 +349,34 @@ function NameList({ label, names }: { label: string; names: readonly string[] })
         <code key={name}>{name}</code>
       ))}
     </p>
+  );
+}
+
+/** Lists fields by their labels, each with the key by which a mapping refers to it. Renders nothing if there are none. */
+function FieldKeys({ fields }: { fields: readonly FieldMeta[] }) {
+  const t = useText();
+  if (fields.length === 0) return null;
+  return (
+    <div className={classes.layoutRows}>
+      <table>
+        <caption>{t.importExport.fields}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{t.importExport.targetField}</th>
+            <th scope="col">{t.importExport.fieldKey}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {fields.map((field) => (
+            <tr key={field.name}>
+              <th scope="row">{fieldLabel(t, field.label)}</th>
+              <td>
+                <code>{field.name}</code>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
   );
 }

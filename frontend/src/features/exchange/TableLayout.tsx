@@ -257,7 +257,7 @@ function ValueMappings({
           .map((kind) => ({ value: kind.kind, label: kind.texts(t).singular }))
       : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
           value: choice.key,
-          label: choice.label,
+          label: t.term(choice.label),
         }));
   const unmappedPlaceholder = (word: ImportTable['words'][number]) => {
     if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.texts(t).singular;

@@ -19,7 +19,7 @@ const pageSize = 100;
 const maxListed = 1000;
 const maxFieldNames = 3;
 /** Actions to which the names of the edited fields add nothing. */
-const selfExplanatory = new Set(['create', 'reply', 'note', 'transition']);
+const selfExplanatory = new Set(['create', 'reply', 'note', 'transition', 'resolve']);
 
 /**
  * Lists the tentative edits (saved on this device but not yet committed) and explains why they are waiting. Edits whose record will never
@@ -66,7 +66,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
                     <tr key={edit.edit}>
                       <td className={classes.brief}>
                         <PendingDot /> {actionLabel(t, edit.action)}
-                        {!selfExplanatory.has(edit.action) && <span className="muted">{describeFields(t, edit)}</span>}
+                        <span className="muted">{describeContent(t, edit)}</span>
                       </td>
                       <td>
                         <RecordLink
@@ -102,9 +102,15 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
   );
 }
 
-/** Names up to three fields that an edit set, as a suffix such as ": Title, Status". Returns "" if the edit holds no text. */
-function describeFields(t: Catalogue, edit: PendingEdit): string {
-  const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.label)))];
+/**
+ * Names the new status and up to three fields that an edit set, as a suffix such as ": Title, Description". Returns "" if that adds nothing
+ * to the action's name.
+ */
+function describeContent(t: Catalogue, edit: PendingEdit): string {
+  const status = edit.status === undefined || edit.action === 'create' ? undefined : t.term(edit.status);
+  if (status !== undefined && edit.action === 'transition') return `: ${status}`;
+  const fields = selfExplanatory.has(edit.action) ? [] : edit.texts.map((entry) => fieldLabel(t, entry.label));
+  const names = [...(status === undefined ? [] : [`${t.fields.status} → ${status}`]), ...new Set(fields)];
   return names.length === 0
     ? ''
     : `: ${names.slice(0, maxFieldNames).join(', ')}${names.length > maxFieldNames ? '…' : ''}`;

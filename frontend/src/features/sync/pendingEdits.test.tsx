@@ -25,6 +25,18 @@ afterEach(() => {
 });
 
 describe('pending edits', () => {
+  it('names the new status', async () => {
+    const edits = [
+      edit('a', { action: 'transition', status: 'Resolved' }),
+      edit('b', { action: 'macro', status: 'Closed' }),
+    ];
+    mockApi({ 'GET /sync/waiting': { edits, total: 2 } });
+    await renderWithProviders(<PendingEdits status={status} />, { language: 'de' });
+    const table = await screen.findByRole('table');
+    expect(table).toHaveTextContent('Status ändern: Gelöst');
+    expect(table).toHaveTextContent(': Status → Geschlossen');
+  });
+
   it('explains orphaned edits, shows their text and discards them', async () => {
     const orphaned = { record: { id: 'g', kind: '', title: '' } as unknown as PendingEdit['record'], lacks: ['g'] };
     const requests = mockApi({

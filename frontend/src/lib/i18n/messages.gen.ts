@@ -640,6 +640,7 @@ export interface Messages {
     quoted: (values: { text: string }) => string;
     controlKey: string;
     clearSelection: string;
+    pemHint: string;
   };
   composerFiles: {
     addToReply: string;
@@ -846,6 +847,13 @@ export interface Messages {
       address: string;
     };
     stale: string;
+    token: {
+      secret: string;
+      generate: string;
+      regenerate: string;
+      regenerateWarning: string;
+      shownOnce: string;
+    };
   };
   continuity: {
     title: string;
@@ -1847,6 +1855,7 @@ export interface Messages {
     requirePermission: string;
     requirePermissionHint: string;
     exportNotAllowed: string;
+    fieldKey: string;
   };
   kinds: {
     asset: {
@@ -3029,6 +3038,14 @@ export interface Messages {
     notes: string;
     createdBy: (values: { person: string }) => string;
     createdElsewhere: string;
+    submittedEdit: string;
+    submittedAction: (values: { action: string }) => string;
+    textSavedAsNote: string;
+    keptInConflict: (values: { field: string }) => string;
+    leftUnchanged: (values: { field: string }) => string;
+    valueKept: string;
+    personJoined: (values: { device: string; person: string }) => string;
+    deviceJoined: (values: { device: string }) => string;
   };
   records: {
     resultCount: (values: { count: number }) => string;

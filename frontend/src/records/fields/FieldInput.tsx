@@ -2,6 +2,7 @@ import { Switch, TagsInput, Textarea, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
+import { queries } from '@/bridge/queries';
 import { reportQueries } from '@/bridge/reports';
 import { isMinutesField } from '@/lib/minutes';
 import { rateField } from '@/lib/numbers';
@@ -15,7 +16,7 @@ import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inp
 import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
 import { filterOptions, withSelectedOptions } from '@/ui/inputs/pickerOptions';
 import { RefInput, RefsInput } from './RefInput';
-import { sampleSourceOptions, sampleSourcesField } from './sampleSources';
+import { auditableKinds, sampleSourceOptions, sampleSourcesField } from './sampleSources';
 import type { FieldSpec } from './spec';
 import { CreatableRefInput } from './CreatableRefInput';
 
@@ -227,7 +228,8 @@ function SampleSourcesInput(field: MultiPickerProps) {
   const t = useText();
   const meta = useMeta();
   const [typed, setTyped] = useState('');
-  const options = sampleSourceOptions(t, meta, field.value, typed);
+  const kinds = auditableKinds(useQuery(queries.kinds()).data ?? []);
+  const options = sampleSourceOptions(t, meta, kinds, field.value, typed);
   return <MultiPicker {...field} typed={typed} onTyped={setTyped} options={options} />;
 }
 

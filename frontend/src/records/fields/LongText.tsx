@@ -6,6 +6,7 @@ import { isErased } from '@/lib/erased';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { Html } from '../Html';
+import { CertificateEditor, certificateField } from './CertificateEditor';
 import { DraftHint } from './DraftHint';
 import { MarkdownEditor, MarkdownPreview } from './MarkdownEditor';
 import { PendingDot } from '@/ui/PendingDot';
@@ -67,6 +68,8 @@ export function LongText({
     }
   };
   const readOnly = field.readOnly === true;
+  const isCertificate = field.name === certificateField;
+  const Editor = isCertificate ? CertificateEditor : MarkdownEditor;
   return (
     <section className={classes.section} aria-label={label} data-field={field.name}>
       <div className={classes.head}>
@@ -91,7 +94,7 @@ export function LongText({
       </div>
       {edit.editing !== null ? (
         <>
-          <MarkdownEditor
+          <Editor
             label={label}
             value={typeof edit.editing.value === 'string' ? edit.editing.value : ''}
             onChange={edit.change}
@@ -118,6 +121,8 @@ export function LongText({
         )
       ) : isErased(text) ? (
         <span className="faint">{t.erasure.erased}</span>
+      ) : isCertificate ? (
+        <pre className={classes.certificate}>{text}</pre>
       ) : html === undefined || field.pending ? (
         <MarkdownPreview text={toDisplayed?.(text) ?? text} />
       ) : (

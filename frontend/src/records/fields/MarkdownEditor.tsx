@@ -8,7 +8,7 @@ import { Html } from '../Html';
 import classes from './MarkdownEditor.module.css';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 
-interface MarkdownEditorProps {
+export interface MarkdownEditorProps {
   label: string;
   value: string;
   onChange: (text: string) => void;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Meta } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
-import { describeSampleSource, sampleSourceOptions } from './sampleSources';
+import { auditableKinds, describeSampleSource, sampleSourceOptions } from './sampleSources';
 
 const t = textsIn('en');
 const meta: Meta = {
@@ -29,7 +29,17 @@ it.each([
 });
 
 it('offers record types, or the typed filter with the name of its record type', () => {
-  const values = (typed: string) => sampleSourceOptions(t, meta, ['risk'], typed).map(({ value }) => value);
+  const values = (typed: string) =>
+    sampleSourceOptions(t, meta, ['risk', 'change'], ['risk'], typed).map(({ value }) => value);
   expect(values('')).toEqual(['change', 'risk']);
   expect(values('Changes status:closed')).toEqual(['risk', 'change status:closed']);
+});
+
+it('leaves out the record types that the program keeps for itself', () => {
+  const kinds = [
+    { name: 'change', traits: ['numbered'] },
+    { name: 'delivery', traits: ['operating', 'clerical'] },
+    { name: 'repository', traits: [] },
+  ];
+  expect(auditableKinds(kinds)).toEqual(['change']);
 });

@@ -1,4 +1,4 @@
-import type { KindView, Meta } from '@/bridge/api.gen';
+import type { KindDetail, KindView, Meta } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { filterOptions, type Option, withSelectedOptions } from '@/ui/inputs/pickerOptions';
 
@@ -36,16 +36,26 @@ export function describeSampleSource(t: Catalogue, meta: Meta | undefined, sourc
   return [t.term(kind.many), ...filters.map((filter) => describeFilter(t, kind, filter))].join(' · ');
 }
 
-/** Returns the selected sources, followed by the typed source if it has filters, or else by the record types that match the text. */
+/** Kinds that hold the program's own state, although they lack the trait for bookkeeping. */
+const technicalKinds = ['repository', 'invite', 'cluster', 'view'];
+
+/** Returns the names of the kinds that people work with. The others are the program's own bookkeeping, which no audit samples. */
+export const auditableKinds = (kinds: readonly Pick<KindDetail, 'name' | 'traits'>[]): string[] =>
+  kinds
+    .filter(({ name, traits }) => !traits.includes('clerical') && !technicalKinds.includes(name))
+    .map(({ name }) => name);
+
+/** Returns the selected sources, followed by the typed source if it has filters, or else by those of `kindNames` that match the text. */
 export function sampleSourceOptions(
   t: Catalogue,
   meta: Meta | undefined,
+  kindNames: readonly string[],
   selected: readonly string[],
   typed: string,
 ): Option[] {
   const toOption = (value: string) => ({ value, label: describeSampleSource(t, meta, value) });
   const { kind, filters } = parseSource(t, meta, typed);
-  const kinds = (meta?.kinds ?? []).map(({ name }) => toOption(name)).sort((a, b) => a.label.localeCompare(b.label));
+  const kinds = kindNames.map(toOption).sort((a, b) => a.label.localeCompare(b.label));
   const offered =
     filters.length === 0
       ? filterOptions(kinds, typed)

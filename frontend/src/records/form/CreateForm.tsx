@@ -20,6 +20,7 @@ import { FieldInput } from '../fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
 import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useKind } from '../kinds';
+import { CertificateEditor, certificateField } from '../fields/CertificateEditor';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
 import { numberOf } from '../links';
 import { NewRestriction, useOutsiderConfirmation } from '../restriction/NewRestriction';
@@ -219,9 +220,10 @@ export function CreateForm({
       {specs.map((spec, i) => {
         const value = { ...initial, ...draft.values }[spec.name] ?? (spec.rule === 'set' ? [] : null);
         if (spec.type === 'markdown') {
+          const Editor = spec.name === certificateField ? CertificateEditor : MarkdownEditor;
           return (
             <div key={spec.name} className={classes.wide}>
-              <MarkdownEditor
+              <Editor
                 label={spec.label}
                 showLabel
                 sideBySide={wideText}

@@ -69,3 +69,43 @@ it('leaves out the keys by which alerts are deduplicated and correlated', async 
   await renderWithProviders(<EditLine rows={keys} />);
   expect(screen.getByRole('listitem')).not.toHaveTextContent('be24b11c');
 });
+
+it('says that a rejected edit was submitted, and that its text was saved as a note', async () => {
+  const rejected = row({ action: 'transition', field: '', toDisplay: '', result: 'parked' });
+  await renderWithProviders(
+    <EditLine rows={[rejected, { ...rejected, field: 'notes', toDisplay: 'Resolution: Restarted' }]} />,
+  );
+  expect(screen.getByRole('listitem')).toHaveTextContent(
+    /submitted the edit “change status”not applied.*Text saved as a noteResolution: Restarted$/,
+  );
+});
+
+it('says that the current value was kept in a conflict', async () => {
+  const kept = row({
+    action: 'settle',
+    field: 'urgency',
+    label: 'Urgency',
+    from: '2',
+    to: '2',
+    fromDisplay: 'Medium',
+    toDisplay: 'Medium',
+  });
+  await renderWithProviders(
+    <ul>
+      <EditLine rows={[kept]} />
+      <EditLine rows={[kept, { ...kept, field: 'priority', label: 'Priority', to: '1', toDisplay: 'High' }]} />
+    </ul>,
+  );
+  const [alone, amongOthers] = screen.getAllByRole('listitem');
+  expect(alone).toHaveTextContent('resolved a conflict and kept the current value of “Urgency”');
+  expect(alone?.textContent.match(/Medium|→/g)).toEqual(['Medium']);
+  expect(amongOthers).toHaveTextContent('UrgencyMedium(kept)PriorityMedium→High');
+});
+
+it.each([
+  [{ device: 'Counter', person: ana }, `recorded that ${ana.title} joined with the device “Counter”`],
+  [{ device: 'Node 2' }, 'recorded that the device “Node 2” joined'],
+])('names who joined: %j', async (joined, sentence) => {
+  await renderWithProviders(<EditLine rows={[row({ action: 'admit', by: null, field: '', joined })]} />);
+  expect(screen.getByRole('listitem')).toHaveTextContent(sentence);
+});

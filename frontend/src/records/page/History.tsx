@@ -2,7 +2,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import type { HistoryEntry, ActivityEntry, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
-import { type Catalogue, fieldLabel, labelFromKey, pastActionLabel } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey, lookUp, pastActionLabel } from '@/lib/i18n';
 import { isErased } from '@/lib/erased';
 import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
 import { trimToFirstDifference, truncate } from '@/lib/truncate';
@@ -43,6 +43,33 @@ const internalFields = new Set([
 /** Reports whether an edit raised a counter. */
 const isIncrease = (row: HistoryEntry): boolean => Number(row.to) > Number(row.from);
 
+/** Reports whether the leader rejected the edit of a row. Its comments are applied all the same, so their rows are not rejected. */
+const isRejected = (row: HistoryEntry): boolean => row.result === 'parked' || row.result === 'poison';
+
+/** Reports whether an edit set a field to the value that it already had, as keeping the current value in a sync conflict does. */
+const keepsValue = (row: HistoryEntry): boolean =>
+  row.type !== 'entry' &&
+  row.from !== null &&
+  row.from !== undefined &&
+  row.fromDisplay === row.toDisplay &&
+  JSON.stringify(row.from) === JSON.stringify(row.to);
+
+/** Says what the author of a rejected edit attempted, without claiming that it happened. */
+function describeRejected(t: Catalogue, row: HistoryEntry): string {
+  const action = row.action === 'edit' ? undefined : lookUp(t.actions, row.action);
+  return action === undefined ? t.record.submittedEdit : t.record.submittedAction({ action });
+}
+
+/** Names the device that an edit enrolled and its person. Returns undefined for any other edit. */
+function describeJoin(t: Catalogue, rows: readonly HistoryEntry[]): string | undefined {
+  const joined = rows.find((row) => row.joined !== undefined)?.joined;
+  if (joined === undefined) return undefined;
+  const { device, person } = joined;
+  return person === undefined
+    ? t.record.deviceJoined({ device })
+    : t.record.personJoined({ person: person.title, device });
+}
+
 /** Says what the author of an edit did. Without an author, a message is one that Holdfast received, not one that it wrote. */
 function describeAction(t: Catalogue, row: HistoryEntry): string {
   if (row.by === null && row.action === 'mail') return t.record.mailReceived;
@@ -60,8 +87,10 @@ function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'helpful' && isIncrease(row)) return t.record.ratedHelpful;
   if (row.field === 'not_helpful' && isIncrease(row)) return t.record.ratedNotHelpful;
   if (row.action === 'inherit_restriction') return t.pastActions.inherit_restriction;
-  if (row.field === restrictionField) return row.to === null ? t.restriction.liftedIt : t.restriction.restrictedIt;
   const field = fieldLabel(t, row.label ?? '');
+  if (keepsValue(row))
+    return row.action === 'settle' ? t.record.keptInConflict({ field }) : t.record.leftUnchanged({ field });
+  if (row.field === restrictionField) return row.to === null ? t.restriction.liftedIt : t.restriction.restrictedIt;
   return row.field === 'work' ? t.ticket.addedTo({ field }) : t.ticket.changedField({ field });
 }
 
@@ -191,17 +220,18 @@ export function EditLine({ rows, withRecord = false, meta, historyOf }: EditLine
   const parts = partsOf(rows);
   const isCreation = createsRecord(first);
   const listed = listedParts(rows, withRecord);
-  const vote = describeVote(t, rows);
-  const only = !isCreation && vote === undefined && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
+  const rejected = rows.find(isRejected);
+  const summary =
+    rejected === undefined ? (describeVote(t, rows) ?? describeJoin(t, rows)) : describeRejected(t, rejected);
+  const only =
+    !isCreation && summary === undefined && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const isErasure = first.action === 'redact'; // the value of an erasure is its reason
-  const nameOf = (row: HistoryEntry) =>
-    isErasure
-      ? t.erasure.reason
-      : isVote(row)
-        ? t.ticket.reason
-        : only === undefined
-          ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? ''))
-          : '';
+  const nameOf = (row: HistoryEntry) => {
+    if (isErasure) return t.erasure.reason;
+    if (isVote(row)) return t.ticket.reason;
+    if (rejected !== undefined && row.field === 'notes') return t.record.textSavedAsNote;
+    return only === undefined ? fieldLabel(t, row.label ?? labelFromKey(t, row.field ?? '')) : '';
+  };
   const lines = listed.map((row) => (
     <FieldChange
       key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`}
@@ -219,14 +249,14 @@ export function EditLine({ rows, withRecord = false, meta, historyOf }: EditLine
           <span className={classes.who}>{actorOf(t, first)}</span>{' '}
           <span className={classes.what}>
             {only === undefined
-              ? (vote ?? describeAction(t, first))
+              ? (summary ?? describeAction(t, first))
               : isErasure
                 ? t.erasure.historyEntry({ name: fieldLabel(t, only.label ?? '') })
                 : describeFieldEdit(t, only)}
           </span>
         </span>
         <span className={classes.meta}>
-          <ResultNote row={first} />
+          <ResultNote row={rejected ?? first} />
           <span title={`${t.ticket.device}: ${first.device.name}`}>
             <RelativeTime at={first.at} timed />
           </span>
@@ -302,11 +332,17 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
     if (row.type === 'markdown' || markdownFields.has(row.field ?? '')) return markdownToPlainText(text);
     return decimalFields.has(row.field ?? '') ? formatTypedDecimal(text, language) : translate(text);
   };
-  const [before, after] = trimToFirstDifference(
-    format(row.fromDisplay, row.from, currencies?.before),
-    format(row.toDisplay, row.to, currencies?.after),
-    shownMax,
-  );
+  const oldValue = format(row.fromDisplay, row.from, currencies?.before);
+  const newValue = format(row.toDisplay, row.to, currencies?.after);
+  if (keepsValue(row) && oldValue === newValue)
+    return (
+      <div className={classes.part}>
+        {name !== '' && <span className={classes.what}>{name}</span>}
+        <span className={classes.to}>{formatShort(newValue, language)}</span>
+        {name !== '' && <span className={classes.what}>{t.record.valueKept}</span>}
+      </div>
+    );
+  const [before, after] = trimToFirstDifference(oldValue, newValue, shownMax);
   const from = formatShort(before, language);
   const to = formatShort(after, language);
   return (

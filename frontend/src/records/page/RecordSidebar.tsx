@@ -16,6 +16,7 @@ import { RecordLink } from '../links';
 import { PendingDot } from '@/ui/PendingDot';
 import { Priority } from '../workflow/Priority';
 import { StatusControl } from '../workflow/StatusControl';
+import { useStateLabel } from '../workflow/useStateLabel';
 import { isEmpty } from './groupFields';
 import classes from './record.module.css';
 
@@ -112,7 +113,7 @@ interface StateProps {
 function State({ record, field, phase, edits, open, setOpen }: StateProps) {
   const t = useText();
   const key = rawText(field.value);
-  const label = field.display === undefined || field.display === '' ? key : field.display;
+  const label = useStateLabel(record.kind, field);
   return (
     <div>
       <div className={classes.state}>

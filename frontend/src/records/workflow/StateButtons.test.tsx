@@ -78,3 +78,21 @@ it('makes one transition for a double click in the transition form', async () =>
   });
   expect(transitionCount()).toBe(1);
 });
+
+it('shows a label instead of the key of a state that is still being saved', async () => {
+  mockApi({});
+  const saving = makeField('status', { rule: 'state', value: 'terminated', display: '', pending: true });
+  function Contract() {
+    return (
+      <StateButtons
+        record={makeRecord([saving])}
+        field={saving}
+        next={[]}
+        edits={useRecordEdits('r1')}
+        label={(to) => to}
+      />
+    );
+  }
+  await renderWithProviders(<Contract />, { language: 'de' });
+  expect(screen.getByText('Beendet')).toBeVisible();
+});

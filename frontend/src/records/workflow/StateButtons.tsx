@@ -10,6 +10,7 @@ import { StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './StateButtons.module.css';
 import { needsTransitionForm, TransitionForm } from './TransitionForm';
+import { useStateLabel } from './useStateLabel';
 import { isRepeatedClick, useTransitions } from './useTransitions';
 
 /** Retiring takes a record out of use, so it needs confirmation and is never the primary button. */
@@ -34,7 +35,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
   const [chosen, setChosen] = useState<Transition | null>(null);
   const transitions = useTransitions(record.id);
   const currentState = typeof field.value === 'string' ? field.value : '';
-  const shown = field.display !== undefined && field.display !== '' ? field.display : currentState;
+  const shown = useStateLabel(record.kind, field);
   const move = (step: Transition) => {
     if (needsTransitionForm(step)) setChosen(step);
     else

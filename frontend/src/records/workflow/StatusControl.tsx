@@ -31,11 +31,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
   const move = (next: Transition) => {
     if (needsTransitionForm(next)) setChosen(next);
     else
-      transitions.run(() =>
-        edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
-          display: t.term(next.label),
-        }),
-      );
+      transitions.run(() => edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }]));
   };
   const usable = transitions.busy ? [] : available.filter((next) => next.allowed);
   const resolving = usable.find((next) => next.phase === 'resolved');
