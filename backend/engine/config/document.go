@@ -60,7 +60,7 @@ func readDocument(path, content string, offset int, shape Shape, target any) *Do
 		}
 		return d
 	}
-	if err := decode(content, target); err != nil {
+	if err := decodeNode(root, target); err != nil {
 		d.addYAMLError(err)
 		d.unreadable = true
 	}
@@ -79,21 +79,26 @@ func quoteHours(content string) string {
 
 // decode unmarshals YAML into target. A panic in the third-party parser is returned as an error.
 func decode(content string, target any) (err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			err = fmt.Errorf("unreadable: %v", r)
-		}
-	}()
+	defer recoverParser(&err)
 	return yaml.UnmarshalWithOptions([]byte(content), target)
+}
+
+// decodeNode is like decode for YAML that has been parsed already.
+func decodeNode(root ast.Node, target any) (err error) {
+	defer recoverParser(&err)
+	return yaml.NodeToValue(root, target)
+}
+
+// recoverParser turns a panic into an error. It must be deferred directly.
+func recoverParser(err *error) {
+	if r := recover(); r != nil {
+		*err = fmt.Errorf("unreadable: %v", r)
+	}
 }
 
 // parseFile parses YAML into a syntax tree. A panic in the parser is returned as an error.
 func parseFile(content string) (file *ast.File, err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			file, err = nil, fmt.Errorf("unreadable: %v", r)
-		}
-	}()
+	defer recoverParser(&err)
 	return parser.ParseBytes([]byte(content), 0)
 }
 

@@ -24,8 +24,11 @@ func (s *Schema) Load(tree Tree) (*Configuration, []Problem) {
 }
 
 // Check parses and validates a tree of configuration files. It returns the configuration, or nil and the problems if there are any. Unlike
-// Load, it also returns the notices in both cases.
+// Load, it also returns the notices in both cases. Equal trees may share their results, which must not be modified.
 func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Problem) {
+	if known := s.recent.find(tree); known != nil {
+		return known, nil, known.Notices
+	}
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
 		schema: s, sections: map[string]any{}, SignIn: DefaultSignInPolicy(),
 		Workflows: map[string]*workflow.Machine{}, Lists: map[string][]Choice{},
@@ -75,6 +78,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Pr
 	}
 	files := maps.Clone(tree) // the caller may go on editing its tree
 	l.config.locale = sync.OnceValue(func() i18n.Locale { return languageOf(files) })
+	s.recent.add(files, l.config)
 	return l.config, nil, l.config.Notices
 }
 

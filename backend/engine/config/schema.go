@@ -33,6 +33,7 @@ type Schema struct {
 
 	describeOnce sync.Once
 	files        []FileShape
+	recent       loadCache
 }
 
 // KindNames returns the names of all kinds, in the order of Kinds.
