@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/sync/backup"
+	"holdfast/sync/syncer"
 )
 
 // lastBackupKey is the metadata key of this device's newest verified backup.
@@ -56,6 +57,7 @@ func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		Head: backup.Header{
 			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
 			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Generations.Statements(),
+			NodeAddresses: syncer.NodeAddresses(replica.Store),
 		},
 	})
 	if err != nil {

@@ -17,7 +17,10 @@ import (
 // a backup.
 func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	t.Parallel()
-	p := foundSite(t, t.TempDir())
+	// The restart gives the node another port than its device record names, as when "holdfast init" is followed by "holdfast node".
+	nodeFolder := t.TempDir()
+	closeProgram(t, foundSite(t, nodeFolder))
+	p := openAt(t, nodeFolder)
 	defer closeProgram(t, p)
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
 	if err != nil {

@@ -41,8 +41,8 @@ type candidate struct {
 }
 
 // checkNoNodeAnswers fails with NodesAnswer if other nodes are running, unless anyway is set. They would have to stand down, and a
-// cluster that has its quorum needs no recovery.
-func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
+// cluster that has its quorum needs no recovery. It tries the given addresses as well as those in the device records.
+func (r *recovery) checkNoNodeAnswers(ctx context.Context, addresses []string, anyway bool) error {
 	const op = "program.Recover"
 	if anyway {
 		return nil
@@ -55,6 +55,11 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 	others, nodes, own, err := r.listCandidates(ctx, former)
 	if err != nil {
 		return err
+	}
+	for _, address := range addresses {
+		if !slices.ContainsFunc(others, func(c candidate) bool { return c.address == address }) {
+			others = append(others, candidate{address: address})
+		}
 	}
 	names := r.runningNodes(ctx, others, nodes, former)
 	if len(names) == 0 {

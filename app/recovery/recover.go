@@ -16,6 +16,7 @@ import (
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 	"holdfast/sync/node"
+	"holdfast/sync/syncer"
 )
 
 // Recovered is the result of Recover or Restore.
@@ -90,7 +91,7 @@ func (r *recovery) recover(ctx context.Context, options RecoverOptions) (Recover
 		err = r.checkHoldsRestricted(ctx, options)
 	}
 	if err == nil {
-		err = r.checkNoNodeAnswers(ctx, options.Anyway)
+		err = r.checkNoNodeAnswers(ctx, syncer.NodeAddresses(r.store), options.Anyway)
 	}
 	if err == nil {
 		err = r.refound(ctx, options.Key)

@@ -185,7 +185,7 @@ func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key e
 	if err := r.enrolNewDevice(ctx, &head, key, cmp.Or(options.Device, cluster.DefaultDeviceName())); err != nil {
 		return err
 	}
-	return r.checkNoNodeAnswers(ctx, options.Anyway)
+	return r.checkNoNodeAnswers(ctx, head.NodeAddresses, options.Anyway)
 }
 
 // enrolNewDevice issues the new device a node certificate of the backup's cluster, and saves the backup's recovery statements.

@@ -39,6 +39,8 @@ type Header struct {
 	Statements  [][]byte          `cbor:"8,keyasint"` // signed, of the cluster's recoveries
 	Frontiers   []record.Frontier `cbor:"9,keyasint"`
 	Pending     uint64            `cbor:"10,keyasint"`
+	// NodeAddresses are where the device last knew nodes to run, itself included. Earlier releases do not write them.
+	NodeAddresses []string `cbor:"11,keyasint,omitempty"`
 }
 
 const format = 1
