@@ -190,7 +190,7 @@ func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
 	if reason := parked.Outcome.Reason; reason != nil {
-		label := func(transition *record.Mutation) string { return v.targetLabel(parked.Edit, transition) }
+		label := func(transition *record.Mutation) string { return targetLabel(v, parked.Edit, transition) }
 		view.Reason = ReasonView{reason.Code, desk.ParkedMessage(parked.Edit, reason, label)}
 	}
 	return view
@@ -237,7 +237,8 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 			return nil, err
 		}
 		for i := range changes {
-			if isShownInHistory(&changes[i]) {
+			// The moment at which a team got its first restricted record would tell outsiders whose record that is.
+			if isShownInHistory(&changes[i]) && changes[i].Field != identity.FieldHoldsRestricted {
 				newest.Changes = append(newest.Changes, ActivityEntry{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
 			}
 		}

@@ -85,6 +85,7 @@ func TestARestrictedSpaceReachesOnlyTheDevicesOfMembers(t *testing.T) {
 	if found := foldertest.FilesWith(t, o.cem.DataFolder(), foldertest.Marker); len(found) > 0 {
 		t.Fatalf("the outsider has the marker in %v", found)
 	}
+	apptest.AssertOmits(t, o.cem.Body(t, "/history?limit=200"), identity.FieldHoldsRestricted)
 	o.setMember(t, "add", o.cem)
 	o.cem.WaitForField(t, o.ticket, "title", foldertest.Marker)
 }
