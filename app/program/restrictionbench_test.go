@@ -14,23 +14,21 @@ import (
 	"holdfast/backend/itsm/ticket/tickettest"
 )
 
-// BenchmarkRestriction runs the same queries on 100,000 tickets for a member of a team, from whom nothing is hidden, and for an outsider,
-// from whom every tenth ticket is. x-unrestricted is the ratio of the median times.
-func BenchmarkRestriction(b *testing.B) {
-	const count = 100_000
-	p := foundSite(b, b.TempDir())
-	defer closeProgram(b, p)
+const restrictionBenchTickets = 100_000
+
+// fillRestricted fills a site with tickets, of which a percentage is restricted, and returns a member of their team and an outsider.
+func fillRestricted(b *testing.B, p *Program, percent int) (member, outsider record.ID) {
 	create := func(kind string, fields map[string]any) record.ID {
 		id, _ := api.ParseID(callAPIAndDecode[api.RecordView](b, p, http.MethodPost, "/records/"+kind, map[string]any{"fields": fields}).ID)
 		return id
 	}
-	outsider := create("person", map[string]any{"title": "Olga", "active": true, "roles": []string{"technician"}})
-	member := p.site.actor().Person
-	team := create("team", map[string]any{"title": "HR", "members": []string{member.String()}})
+	outsider = create("person", map[string]any{"title": "Olga", "active": true, "roles": []string{"technician"}})
+	member = create("person", map[string]any{"title": "Hanna", "active": true, "roles": []string{"technician"}})
+	team := create("team", map[string]any{"title": "HR", "members": []string{member.String(), p.site.actor().Person.String()}})
 	waitCommitted(b, p)
-	fillWith(b, p, 0, count, func(b testing.TB, from, count int, author record.ID) []record.Draft {
+	fillWith(b, p, 0, restrictionBenchTickets, func(b testing.TB, from, count int, author record.ID) []record.Draft {
 		drafts := realisticTickets(b, from, count, author)
-		for i := range drafts[:count/10] {
+		for i := range drafts[:count*percent/100] {
 			drafts[i].Mutations = append(drafts[i].Mutations, record.Mutation{
 				Op: record.OpSet, Record: drafts[i].Mutations[0].Record, Field: record.FieldRestrictedTo, Value: record.Ref(team),
 			})
@@ -40,10 +38,22 @@ func BenchmarkRestriction(b *testing.B) {
 	p.site.feed.CatchUp(b.Context())
 	p.site.feed.FlushIndex(b.Context())
 	listed := func(person record.ID) int { return p.Services().As(person).Tables.For("incident").Len() }
-	if all, visible := listed(member), listed(outsider); all != count || visible > count*91/100 {
+	if all, visible := listed(member), listed(outsider); all != restrictionBenchTickets || visible > all*(101-percent)/100 {
 		b.Fatalf("the member lists %d tickets and the outsider %d", all, visible)
 	}
-	queries := tickettest.Queries(count, 100)
+	return member, outsider
+}
+
+// BenchmarkRestriction runs the same queries on two sites with the same tickets: one without restrictions, and one on which every tenth
+// ticket is restricted. x-member and x-outsider are the ratios of the median times to that of the unrestricted site.
+func BenchmarkRestriction(b *testing.B) {
+	unrestricted, restricted := foundSite(b, b.TempDir()), foundSite(b, b.TempDir())
+	defer closeProgram(b, unrestricted)
+	defer closeProgram(b, restricted)
+	anybody, _ := fillRestricted(b, unrestricted, 0)
+	member, outsider := fillRestricted(b, restricted, 10)
+	readers := []http.Handler{unrestricted.HandlerAs(anybody), restricted.HandlerAs(member), restricted.HandlerAs(outsider)}
+	queries := tickettest.Queries(restrictionBenchTickets, 100)
 	for _, work := range []struct{ name, path string }{
 		{"page", "/records?kind=incident&limit=50&fields=-&sort=-changedAt"},
 		{"filtered", "/records?kind=incident&limit=50&fields=-&sort=title&filter=priority:3&filter=status:closed"},
@@ -52,25 +62,28 @@ func BenchmarkRestriction(b *testing.B) {
 		{"searchedList", "/records?kind=incident&limit=50&fields=-&q=WORDS"},
 	} {
 		b.Run(work.name, func(b *testing.B) {
-			took, readers := map[record.ID][]time.Duration{}, []record.ID{member, outsider}
+			took := make([][]time.Duration, len(readers))
 			for round := 0; b.Loop(); round++ {
-				path := strings.Replace(work.path, "WORDS", url.QueryEscape(strings.Join(queries[round%len(queries)].Words, " ")), 1)
-				slices.Reverse(readers) // the second reader finds warm caches
-				for _, reader := range readers {
-					response, start := httptest.NewRecorder(), time.Now()
-					p.HandlerAs(reader).ServeHTTP(response, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
-					if took[reader] = append(took[reader], time.Since(start)); response.Code != http.StatusOK {
-						b.Fatalf("%s: %d %s", path, response.Code, response.Body)
-					}
+				// The readers take turns at different queries, so that none finds caches that another has just warmed.
+				reader := round % len(readers)
+				query := queries[(round/len(readers)+reader*len(queries)/len(readers))%len(queries)]
+				path := strings.Replace(work.path, "WORDS", url.QueryEscape(strings.Join(query.Words, " ")), 1)
+				response, start := httptest.NewRecorder(), time.Now()
+				readers[reader].ServeHTTP(response, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
+				if took[reader] = append(took[reader], time.Since(start)); response.Code != http.StatusOK {
+					b.Fatalf("%s: %d %s", path, response.Code, response.Body)
 				}
 			}
-			median := func(reader record.ID) float64 {
+			if len(took[2]) < len(queries) {
+				b.Skip("too few rounds to compare the readers; use -benchtime 1500x")
+			}
+			median := func(reader int) float64 {
 				slices.Sort(took[reader])
 				return float64(took[reader][len(took[reader])/2].Microseconds()) / 1000
 			}
-			b.ReportMetric(median(member), "unrestricted-ms")
-			b.ReportMetric(median(outsider), "restricted-ms")
-			b.ReportMetric(median(outsider)/median(member), "x-unrestricted")
+			b.ReportMetric(median(0), "unrestricted-ms")
+			b.ReportMetric(median(1)/median(0), "x-member")
+			b.ReportMetric(median(2)/median(0), "x-outsider")
 		})
 	}
 }
