@@ -58,7 +58,7 @@ func (se *Services) Conversation(state *record.State) []ConversationEntry {
 			}
 			text, quoted := trait.SplitComment(item.Value)
 			if list.field == trait.FieldNotes {
-				text = se.noteText(state.ID, &item, text)
+				text = noteText(se, state.ID, &item, text)
 			}
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),

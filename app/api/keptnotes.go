@@ -48,8 +48,8 @@ func keptNoteText(stored string) i18n.Text {
 
 // noteText returns the text of a note on the record with that id for display. That is the stored text, except that the label of a kept
 // note is in the request's language.
-func (se *Services) noteText(id record.ID, note *record.Item, stored string) string {
-	if translated := se.locale.Text(keptNoteText(stored)); translated != stored && isKeptNote(id, note) {
+func noteText(v *Services, id record.ID, note *record.Item, stored string) string {
+	if translated := v.locale.Text(keptNoteText(stored)); translated != stored && isKeptNote(id, note) {
 		return translated
 	}
 	return stored

@@ -80,7 +80,7 @@ func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 	}
 	for i := range edit.Mutations {
 		if m := &edit.Mutations[i]; m.Op == record.OpTransition && m.Record == edit.Mutations[0].Record {
-			view.Status = v.targetLabel(edit, m) // the last one, because those before it are intermediate
+			view.Status = targetLabel(v, edit, m) // the last one, because those before it are intermediate
 		}
 	}
 	missing, err := missingRecords(v, edit)

@@ -293,7 +293,7 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 	if len(value) == 0 {
 		return ""
 	}
-	definition, value = se.displayedAs(kind, definition, value)
+	definition, value = displayedAs(se, kind, definition, value)
 	switch definition.Type {
 	case record.TypeRef:
 		return se.Ref(value.AsRef()).Label()
@@ -317,12 +317,12 @@ func (se *Services) display(kind string, definition record.Definition, value rec
 
 // displayedAs applies Presenter.DisplayAs: it returns the field whose key or id a text stores, and the text as a value of that field.
 // Other values are returned unchanged.
-func (se *Services) displayedAs(kind string, definition record.Definition, value record.Value) (record.Definition, record.Value) {
-	name, isMapped := se.presenter(kind).DisplayAs[definition.Name]
+func displayedAs(v *Services, kind string, definition record.Definition, value record.Value) (record.Definition, record.Value) {
+	name, isMapped := v.presenter(kind).DisplayAs[definition.Name]
 	if !isMapped {
 		return definition, value
 	}
-	described, _ := se.Kinds.Kind(kind)
+	described, _ := v.Kinds.Kind(kind)
 	other, _ := described.Field(name)
 	if other.Type != record.TypeRef {
 		return other, value

@@ -106,10 +106,10 @@ func (se *Services) FormField(kind string, definition record.Definition, require
 }
 
 // targetLabel returns the label of the state to which one of an edit's transitions leads.
-func (se *Services) targetLabel(edit *record.Edit, transition *record.Mutation) string {
-	kind := se.mutationKind(edit, transition)
+func targetLabel(v *Services, edit *record.Edit, transition *record.Mutation) string {
+	kind := v.mutationKind(edit, transition)
 	if kind == nil {
 		return transition.Value.AsText()
 	}
-	return se.Label(kind.Name, transition.Field, transition.Value.AsText())
+	return v.Label(kind.Name, transition.Field, transition.Value.AsText())
 }

@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -70,11 +71,12 @@ type environment struct {
 	wait     time.Duration  // how long to wait for the Raft cluster to decide a command's edits
 }
 
-// On Windows, starting from the icon must open the window. The setting is global, so it is made once and not by each command.
-func init() { cobra.MousetrapHelpText = "" }
+// allowStartFromIcon lets a double click on Windows open the window. Cobra's setting is global, so it is written only once.
+var allowStartFromIcon = sync.OnceFunc(func() { cobra.MousetrapHelpText = "" })
 
 // Execute runs the command line and returns the exit code.
 func Execute(ctx context.Context, p Program, args []string) int {
+	allowStartFromIcon()
 	e := &environment{Program: p}
 	root := e.rootCommand()
 	root.SetArgs(args)

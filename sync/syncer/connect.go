@@ -52,7 +52,7 @@ func (s *Syncer) connectTo(ctx context.Context, address string) error {
 	s.running.Go(func() {
 		err := s.runSession(s.lifetime, conn, address)
 		if s.lifetime.Err() == nil {
-			s.recordFailure(conn.Peer().Device, err)
+			s.recordFailure(conn.Peer().Device, err, 0)
 		}
 	})
 	return nil

@@ -43,13 +43,10 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 		if ctx.Err() != nil {
 			return
 		}
-		s.recordFailure(l.device, err)
 		if time.Since(started) > longSession || s.wasSessionProductive(l.device) {
 			wait = backoffMin
 		}
-		if err != nil || wait > reconnectWaitMax {
-			s.setReconnecting(l.device, false)
-		}
+		s.recordFailure(l.device, err, wait)
 		if misses++; connected {
 			misses = 0
 		} else if misses%attemptsPerRound == 0 {
@@ -64,16 +61,6 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 			wait = min(2*wait, backoffMax)
 		}
 		pause.Stop()
-	}
-}
-
-// setReconnecting records whether a new session with a peer is expected at once, and wakes the supervisor.
-func (s *Syncer) setReconnecting(device record.DeviceID, isReconnecting bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if p := s.peers[device]; p != nil {
-		p.isReconnecting = isReconnecting
-		s.wakeSupervisor()
 	}
 }
 
@@ -165,8 +152,9 @@ func (s *Syncer) dialReplacement(ctx context.Context, address string, firstErr e
 }
 
 // recordFailure marks a peer as tried and wakes the supervisor. It also remembers err for the status display, unless that is nil, a
-// cancellation or a duplicate session, or another session with the peer runs.
-func (s *Syncer) recordFailure(device record.DeviceID, err error) {
+// cancellation or a duplicate session, or another session with the peer runs. After an error, or if the back-off is long, the
+// peer no longer counts as reconnecting.
+func (s *Syncer) recordFailure(device record.DeviceID, err error, backoff time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	p := s.peers[device]
@@ -174,6 +162,7 @@ func (s *Syncer) recordFailure(device record.DeviceID, err error) {
 		return
 	}
 	p.tried = true
+	p.isReconnecting = p.isReconnecting && err == nil && backoff <= reconnectWaitMax
 	// While a session is running, the failure of another connection is not worth showing.
 	if err != nil && s.sessions[device] == nil && !errors.Is(err, errDuplicateSession) && !errors.Is(err, context.Canceled) {
 		p.lastError = &PeerError{fault.CodeOf(err), fault.MessageOf(err)}
@@ -197,7 +186,7 @@ func (s *Syncer) acceptLoop() {
 		s.running.Go(func() {
 			err := s.runSession(s.lifetime, conn, "")
 			if s.lifetime.Err() == nil {
-				s.recordFailure(conn.Peer().Device, err)
+				s.recordFailure(conn.Peer().Device, err, 0)
 			}
 		})
 	}

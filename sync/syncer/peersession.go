@@ -32,6 +32,7 @@ type peerSession struct {
 	done       chan struct{} // closed when nothing is sent or received any more
 
 	lastAnnouncement uint64 // the number of the last one that the peer was told; used only by the session's goroutine
+	endedNormally    bool   // used only by the session's goroutine
 
 	uploadsOnly bool // the peer's user is inactive, so this device sends nothing
 	withheld    bool // this device's user is inactive, so the peer sends nothing
@@ -94,7 +95,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		s.cfg.OnSessionStart(conn.Peer())
 	}
 	err = drive.Run(ctx, sessionConn, t.session, t.changes)
-	s.setReconnecting(t.peer.Device, err == nil)
+	t.endedNormally = err == nil
 	s.savePeerProgress(t)
 	if errors.Is(err, context.Canceled) {
 		return nil
@@ -195,6 +196,9 @@ func (s *Syncer) unregisterSession(t *peerSession) {
 	if s.sessions[t.peer.Device] == t {
 		s.recordSessionStatus(t)
 		delete(s.sessions, t.peer.Device)
+		if p := s.peers[t.peer.Device]; p != nil {
+			p.isReconnecting = t.endedNormally
+		}
 	}
 	s.unsaved = true
 	s.wakeSupervisor()
