@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -133,6 +134,8 @@ func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 		state.reportedGeneration, state.reportedCommit = frontier.Generation, frontier.Commit
 		clear(state.toReport)
 	}
+	// The protocol requires positions sorted by space name, which is not the order in which spaces are sent.
+	slices.SortFunc(m.Positions, func(a, b Position) int { return cmp.Compare(a.Frontier.Space, b.Frontier.Space) })
 	if s.cfg.NextPeerUpdate != nil {
 		m.PeerUpdate = s.cfg.NextPeerUpdate()
 	}
