@@ -2,17 +2,27 @@ import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, vi } from 'vitest';
 import { draftsOf, dropDraft } from '@/state/drafts';
+import { flushDrafts } from '@/state/draftSync';
 import { recentlyOpened } from '@/state/recent';
 import { toasts } from '@/state/toasts';
 import { undoStack } from '@/state/undo';
 
 configure({ asyncUtilTimeout: 8000 });
 
+/** Deletes all drafts and sends the deletions. An unsent deletion would hide a draft that the next test loads under the same key. */
+async function clearDrafts(): Promise<void> {
+  for (const { key } of draftsOf('')) dropDraft(key);
+  const fetchOfTest = globalThis.fetch;
+  globalThis.fetch = () => Promise.resolve(new Response('{}'));
+  await flushDrafts();
+  globalThis.fetch = fetchOfTest;
+}
+
 // Test files share modules, so these stores must be reset.
-afterEach(() => {
+afterEach(async () => {
   cleanup();
   localStorage.clear();
-  for (const { key } of draftsOf('')) dropDraft(key);
+  await clearDrafts();
   recentlyOpened.set([]);
   toasts.set([]);
   undoStack.set([]);
