@@ -2,6 +2,7 @@ package api
 
 import (
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 )
 
@@ -32,4 +33,9 @@ func ParseFileList(items []string) (ids []record.ID, err error) {
 		}
 	}
 	return ids, nil
+}
+
+// DescriptionFiles returns the files that arrived with a record's description, such as the attachments of its first email.
+func DescriptionFiles(state *record.State) []EntryFile {
+	return entryFiles(entryfile.Of(state).Files(state.ID))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -201,8 +202,9 @@ type ShownWhen struct {
 
 // Meta is what a client needs to know to show and edit records.
 type Meta struct {
-	Kinds []KindView `json:"kinds"`
-	Sites []SiteName `json:"sites"`
+	Kinds      []KindView `json:"kinds"`
+	Sites      []SiteName `json:"sites"`
+	AgentRoles []string   `json:"agentRoles,omitempty" doc:"the keys of the roles that may edit tickets"`
 	// Currency is the organisation's currency, which applies to amounts that have none of their own.
 	Currency string `json:"currency,omitempty"`
 }
@@ -219,6 +221,12 @@ func (s *Server) meta(ctx context.Context, _ *None) (*Body[Meta], error) {
 	}
 	if v.Currency != nil {
 		meta.Currency = v.Currency(v.Config.Published().Configuration())
+	}
+	permissions := v.Desk.Rulebook().Policy
+	for _, role := range permissions.Roles() {
+		if permissions.May([]string{role.Key}, policy.TicketEdit).Allowed {
+			meta.AgentRoles = append(meta.AgentRoles, role.Key)
+		}
 	}
 	meta.Sites, err = listSiteNames(v)
 	return Respond(meta, err)

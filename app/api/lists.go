@@ -125,7 +125,25 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.pageView(table, kind, q, page), nil)
+	view := v.pageView(table, kind, q, page)
+	if kind == identity.Person {
+		err = addEmails(v, page.Rows, view.Rows)
+	}
+	return Respond(view, err)
+}
+
+// addEmails copies the email address of each of the people to the row at the same position. The list's table does not hold addresses.
+func addEmails(v *Services, people []query.Row, rows []Row) error {
+	for i := range people {
+		person, err := v.Store.View(people[i].ID)
+		if err != nil {
+			return err
+		}
+		if person != nil {
+			rows[i].Email = person.Shown(identity.FieldEmail).AsText()
+		}
+	}
+	return nil
 }
 
 // searchIDs returns all records that match a search, so that lists can count and filter them. A record matches if it contains the text

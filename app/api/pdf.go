@@ -14,7 +14,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -98,7 +97,7 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 	return v, state, localizer, pdf.New(letterhead), nil
 }
 
-// recordPDF responds with a record as a PDF: its fields, tasks, conversation and file names, including those of merged tickets.
+// recordPDF responds with a record as a PDF: its fields, tasks, conversation, pictures and file names, including those of merged tickets.
 // Internal notes and their files appear only with in.Notes. A kind's presenter can add a section or replace the document.
 func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
@@ -126,6 +125,12 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		}
 		p.Markdown(text.Value, true)
 	}
+	merged, err := v.Desk.MergedFrom(state)
+	if err != nil {
+		return nil, ProblemFrom(err)
+	}
+	files := newPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
+	files.printPictures(DescriptionFiles(state))
 	if presenter.PDFSection != nil {
 		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
 			return nil, ProblemFrom(err)
@@ -134,24 +139,10 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 	if err := v.PrintTasks(p, state, localizer); err != nil {
 		return nil, ProblemFrom(err)
 	}
-	merged, err := v.Desk.MergedFrom(state)
-	if err != nil {
-		return nil, ProblemFrom(err)
-	}
-	printConversation(v, p, state, merged, localizer, in.Notes)
-	var files []attachment.File
-	for _, source := range append([]*record.State{state}, merged...) {
-		if in.Notes {
-			files = append(files, attachment.Of(source)...)
-		} else {
-			files = append(files, entryfile.Of(source).WithoutNotes()...)
-		}
-	}
-	if len(files) > 0 {
-		p.Heading(localizer.Text(i18n.T("api.attachments", "Attachments")))
-		for _, file := range files {
-			p.Note(file.Name)
-		}
+	printConversation(v, p, state, merged, localizer, in.Notes, files)
+	files.printNames()
+	if in.Notes { // a picture that belongs to no entry has never been shown to the requester
+		files.printPictures(entryFiles(files.files))
 	}
 	return DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
 }
@@ -240,8 +231,10 @@ func (se *Services) PrintTasks(p *pdf.Document, state *record.State, localizer L
 var markdownEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
 // printConversation adds the replies of a record and its merged tickets. If notes is true, it includes internal notes and retracted
-// entries.
-func printConversation(v *Services, p *pdf.Document, state *record.State, merged []*record.State, localizer Localizer, notes bool) {
+// entries. Each is followed by its pictures.
+func printConversation(
+	v *Services, p *pdf.Document, state *record.State, merged []*record.State, localizer Localizer, notes bool, files *pdfFiles,
+) {
 	printing := *v
 	printing.locale = localizer.Locale
 	entries := append(printing.Conversation(state), printing.MergedConversation(merged)...)
@@ -270,6 +263,7 @@ func printConversation(v *Services, p *pdf.Document, state *record.State, merged
 		}
 		p.Byline(who, localizer.DateTime(entry.At))
 		p.Markdown(entry.Text, true)
+		files.printPictures(entry.Files)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -23,7 +24,8 @@ type RecordRow struct {
 	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, in the format that edits accept; empty fields are omitted"`
 	Display   map[string]string `json:"words" doc:"display values by field"`
 
-	OtherTeams []Ref `json:"otherTeams,omitempty" doc:"for a person: the teams that they belong to besides their primary team"`
+	LastReply  *LastReply `json:"lastReply,omitempty" doc:"present if the field replies was requested and somebody has replied"`
+	OtherTeams []Ref      `json:"otherTeams,omitempty" doc:"for a person: the teams that they belong to besides their primary team"`
 }
 
 // RecordList is one page of records of a kind, with facet counts.
@@ -254,7 +256,7 @@ func parseCursor(op, cursor string) (int, error) {
 
 // rowWithValues adds to a row the record's creator and the values of the named fields and link counts, leaving out lists and empty fields.
 // An empty fields argument selects them all, and query.None alone selects none, without reading the record. A record that has disappeared
-// or is of an unknown kind gets no values.
+// or is of an unknown kind gets no values. Naming the replies adds the last one.
 func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
 	full := RecordRow{Row: row, Values: map[string]any{}, Display: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {
@@ -265,6 +267,9 @@ func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 		return full, err
 	}
 	full.CreatedBy = v.Ref(state.Created.Author)
+	if slices.Contains(fields, trait.FieldReplies) {
+		full.LastReply = lastReplyOf(v, state)
+	}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return full, nil

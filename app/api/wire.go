@@ -139,6 +139,7 @@ type Row struct {
 	CategoryLabel string     `json:"categoryLabel,omitempty" doc:"set if the category is a choice, and not free text"`
 	Tags          []string   `json:"tags"`
 	Roles         []string   `json:"roles,omitempty" doc:"the labels of a person's roles"`
+	Email         string     `json:"email,omitempty" doc:"in the list of people: the person's email address"`
 	Inactive      bool       `json:"inactive,omitempty" doc:"the person is inactive"`
 	CreatedAt     time.Time  `json:"createdAt"`
 	ChangedAt     time.Time  `json:"changedAt"`

@@ -4718,6 +4718,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tickets/{id}/start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Move a new ticket to the status in which it is worked on; any other ticket stays as it is */
+        post: operations["start-ticket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tickets/{id}/survey": {
         parameters: {
             query?: never;
@@ -5470,6 +5487,8 @@ export interface components {
             createdAt: string;
             /** Format: date-time */
             due: string | null;
+            /** @description in the list of people: the person's email address */
+            email?: string;
             id: string;
             /** @description the person is inactive */
             inactive?: boolean;
@@ -7410,6 +7429,12 @@ export interface components {
         KnownErrorList: {
             errors: components["schemas"]["KnownError"][];
         };
+        LastReply: {
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+            byRequester: boolean;
+        };
         LicencePart: {
             /** @description the licence is valid today */
             counts: boolean;
@@ -7708,6 +7733,8 @@ export interface components {
             watchers?: string[];
         };
         Meta: {
+            /** @description the keys of the roles that may edit tickets */
+            agentRoles?: string[];
             currency?: string;
             kinds: components["schemas"]["KindView"][];
             sites: components["schemas"]["SiteName"][];
@@ -8499,10 +8526,14 @@ export interface components {
             createdBy?: components["schemas"]["Ref"];
             /** Format: date-time */
             due: string | null;
+            /** @description in the list of people: the person's email address */
+            email?: string;
             id: string;
             /** @description the person is inactive */
             inactive?: boolean;
             kind: string;
+            /** @description present if the field replies was requested and somebody has replied */
+            lastReply?: components["schemas"]["LastReply"];
             number: string | null;
             /** @description for a person: the teams that they belong to besides their primary team */
             otherTeams?: components["schemas"]["Ref"][];
@@ -9077,6 +9108,8 @@ export interface components {
             createdAt: string;
             /** Format: date-time */
             due: string | null;
+            /** @description in the list of people: the person's email address */
+            email?: string;
             id: string;
             /** @description the person is inactive */
             inactive?: boolean;
@@ -9991,6 +10024,8 @@ export interface components {
             /** Format: date-time */
             createdAt: string;
             createdBy: components["schemas"]["Ref"] | null;
+            /** @description the files that arrived with the description */
+            descriptionFiles?: components["schemas"]["EntryFile"][];
             /** @description it has no configured approvers, and its approval or rejection is not committed yet */
             directDecisionProvisional?: boolean;
             duplicateOf: components["schemas"]["Ref"][];
@@ -10521,6 +10556,7 @@ export type KindPermissions = components['schemas']['KindPermissions'];
 export type KindView = components['schemas']['KindView'];
 export type KnownError = components['schemas']['KnownError'];
 export type KnownErrorList = components['schemas']['KnownErrorList'];
+export type LastReply = components['schemas']['LastReply'];
 export type LicencePart = components['schemas']['LicencePart'];
 export type LicencePosition = components['schemas']['LicencePosition'];
 export type LicencePositions = components['schemas']['LicencePositions'];
@@ -20731,6 +20767,37 @@ export interface operations {
                 "application/json": components["schemas"]["EntryInputBody"];
             };
         };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "start-ticket": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {

@@ -53,8 +53,8 @@ func register(router huma.API, server *api.Server) {
 var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
 		"answer-parts", "answer-survey", "config-effects", "list-attention", "list-clock-notices", "list-handovers", "list-jobs",
-		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "survey", "take-ticket",
-		"visit-report",
+		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "start-ticket", "survey",
+		"take-ticket", "visit-report",
 	},
 	api.ForToken: {"get-ticket", "list-tickets", "ticket-form"},
 }

@@ -34,6 +34,7 @@ type TicketView struct {
 	Next         []api.Transition        `json:"next"`
 	Priority     api.PriorityView        `json:"priority"`
 	Conversation []api.ConversationEntry `json:"conversation"`
+	Files        []api.EntryFile         `json:"descriptionFiles,omitempty" doc:"the files that arrived with the description"`
 	Parked       []api.ParkedEdit        `json:"parked"`
 	Clocks       []SLAClock              `json:"clocks"`
 	MovedTo      *TicketMove             `json:"movedTo,omitempty" doc:"the site to which the ticket was moved; this record is the stub left behind"`
@@ -90,6 +91,10 @@ func (s routes) registerTickets(router huma.API) {
 		router, http.MethodPost, "/tickets/{id}/take", "take-ticket",
 		"Assign a ticket to the user; the first assignment to be committed wins", s.takeTicket,
 	)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/start", "start-ticket",
+		"Move a new ticket to the status in which it is worked on; any other ticket stays as it is", s.startTicket,
+	)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Reply to the requester",
 		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
 			return s.addEntry(ctx, trait.FieldReplies, in)
@@ -103,6 +108,18 @@ func (s routes) registerTickets(router huma.API) {
 func (s routes) getTicket(ctx context.Context, in *api.ByID) (*api.Body[TicketView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.getTicket", in.ID)
 	if err != nil {
+		return nil, err
+	}
+	return api.Respond(BuildTicketView(ctx, v, state))
+}
+
+// startTicket moves a ticket out of its initial status, if its workflow allows that without further input.
+func (s routes) startTicket(ctx context.Context, in *api.ByID) (*api.Body[TicketView], error) {
+	v, state, err := s.LoadRecord(ctx, "api.startTicket", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if state, err = ticketservice.StartWork(ctx, v.Desk, v.Actor, state); err != nil {
 		return nil, err
 	}
 	return api.Respond(BuildTicketView(ctx, v, state))
@@ -174,7 +191,7 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 	view.Next = v.TransitionViews(state.Kind, steps)
 	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
 	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)
-	view.Conversation = v.Conversation(state)
+	view.Conversation, view.Files = v.Conversation(state), api.DescriptionFiles(state)
 	if err := addMergeInfo(v, state, &view); err != nil {
 		return view, err
 	}

@@ -1,6 +1,11 @@
 package module_test
 
 import (
+	"bytes"
+	"image"
+	"image/png"
+	"regexp"
+	"slices"
 	"testing"
 
 	"holdfast/app/api"
@@ -29,4 +34,26 @@ func TestThePDFWithoutNotesRevealsNothingOfThem(t *testing.T) {
 	apptest.AssertContainsVerbatim(
 		t, p.PDFText(t, "/records/"+id+"/paper?notes=true", "internal"), "Mentioned", "Lena Lawyer", "pasted.png",
 	)
+}
+
+func TestThePDFShowsThePicturesThatItsReaderMaySee(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	id := p.ReportIncident(t).String()
+	attach := func(name string, width int) string {
+		var file bytes.Buffer
+		if err := png.Encode(&file, image.NewGray(image.Rect(0, 0, width, 10))); err != nil {
+			t.Fatal(err)
+		}
+		return p.AttachItem(t, id, name, "image/png", file.Bytes())
+	}
+	p.Comment(t, id, "replies", "Click here: "+apptest.ImageMarkdown(id, attach("reply.png", 11)))
+	p.Comment(t, id, "notes", "The log: "+apptest.ImageMarkdown(id, attach("note.png", 12)))
+	attach("unsent.png", 13)
+	for query, want := range map[string][]string{"": {"/Width 11"}, "?notes=true": {"/Width 11", "/Width 12", "/Width 13"}} {
+		_, file := p.Fetch(t, "/records/"+id+"/paper"+query)
+		widths := regexp.MustCompile(`/Width \d+`).FindAllString(string(file), -1)
+		if slices.Sort(widths); !slices.Equal(widths, want) {
+			t.Errorf("the PDF for %q has pictures of %v, want %v", query, widths, want)
+		}
+	}
 }
