@@ -20,7 +20,6 @@ journey('a kind without its own screens is listed, created, found, linked and im
   await device.incident({ title: 'Nothing on the wall' });
 
   // Form and page.
-  await page.getByRole('button', { name: 'More records' }).click();
   await frame.goTo('Loans');
   await page.getByRole('main').getByRole('button', { name: /^New/ }).first().click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Projector');

@@ -103,7 +103,7 @@ journey(
     await b.page.goto(new URL('/my-work', b.page.url()).href);
     await expect(waiting).toContainText('High-performance laptop', soon);
     await waiting.getByRole('link', { name: /^High-performance laptop/ }).focus();
-    await b.page.keyboard.press('d');
+    await b.page.keyboard.press('x');
     await b.page.getByLabel('Reason for rejection').fill('The one in room 12 is free');
     await b.page.keyboard.press('Enter');
     await expect(waiting).toHaveCount(0);

@@ -12,9 +12,11 @@ export class Frame {
     this.sidebar = page.getByRole('navigation', { name: 'Main navigation' });
   }
 
-  /** Navigates with the sidebar and waits for the new screen. */
+  /** Navigates with the sidebar, opening the entry's group if necessary, and waits for the new screen. */
   async goTo(place: string): Promise<void> {
-    const link = this.sidebar.getByRole('link', { name: place });
+    const link = this.sidebar.getByRole('link', { name: place, includeHidden: true });
+    await link.waitFor({ state: 'attached' });
+    await link.evaluate((target) => target.closest('details:not([open])')?.querySelector('summary')?.click());
     const heading = this.page.getByRole('heading', { level: 1 });
     const leaves = await link.evaluate((target: HTMLAnchorElement) => target.pathname !== location.pathname);
     // A heading need not repeat the link's label, but every path has a heading element of its own.

@@ -1,7 +1,7 @@
-import { ActionIcon, Button, Kbd, Menu, UnstyledButton } from '@mantine/core';
+import { Button, Kbd, Menu, UnstyledButton } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
-import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPlus, IconSearch } from '@tabler/icons-react';
-import { Link, Outlet, useNavigate } from '@tanstack/react-router';
+import { IconPlus, IconSearch } from '@tabler/icons-react';
+import { Outlet, useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { onWindowEvent } from '@/bridge/window';
 import { readStored, writeStored } from '@/lib/storage';
@@ -19,9 +19,8 @@ import { EmergencyBanner } from './EmergencyBanner';
 import { Notices } from './Notices';
 import { PageBanner } from './PageBanner';
 import { OutageBanner } from './OutageBanner';
-import { OtherKindsNav } from './OtherKindsNav';
 import { Palette } from './Palette';
-import { NavItem } from './NavItem';
+import { Sidebar } from './Sidebar';
 import { navEntries } from './features';
 import { ShortcutSheet } from './ShortcutSheet';
 import { SyncChip } from './SyncChip';
@@ -188,50 +187,6 @@ function useNativeMenu(open: (overlay: Overlay) => void): void {
         else if (action === 'toggle-offline') toggleOffline();
       }),
     [navigate, open, toggleOffline],
-  );
-}
-
-/** The main navigation: feature entries, other kinds and administrative entries. Without `toggle` it has no collapse button. */
-function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => void) | undefined }) {
-  const t = useText();
-  const Fold = collapsed ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;
-  return (
-    <nav className={classes.sidebar} aria-label={t.frame.navigation}>
-      <Link to="/my-work" className={classes.brand ?? ''}>
-        <img src="/holdfast.svg" alt="" width={24} height={24} />
-        {!collapsed && <span>{t.frame.product}</span>}
-      </Link>
-      <ul>
-        {navEntries
-          .filter((entry) => entry.administrative !== true)
-          .map((entry) => (
-            <li key={entry.to}>
-              <NavItem entry={entry} collapsed={collapsed} />
-            </li>
-          ))}
-        <li>
-          <OtherKindsNav collapsed={collapsed} />
-        </li>
-      </ul>
-      <ul className={classes.lower}>
-        {navEntries
-          .filter((entry) => entry.administrative === true)
-          .map((entry) => (
-            <li key={entry.to}>
-              <NavItem entry={entry} collapsed={collapsed} />
-            </li>
-          ))}
-      </ul>
-      {toggle !== undefined && (
-        <ActionIcon
-          className={classes.fold ?? ''}
-          onClick={toggle}
-          aria-label={collapsed ? t.frame.expand : t.frame.collapse}
-        >
-          <Fold size={18} stroke={1.5} />
-        </ActionIcon>
-      )}
-    </nav>
   );
 }
 

@@ -1,13 +1,21 @@
 import { Tooltip } from '@mantine/core';
-import { Link, useRouterState } from '@tanstack/react-router';
+import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
 import type { NavEntry } from '@/records/feature';
 import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
+interface NavItemProps {
+  entry: NavEntry;
+  collapsed: boolean;
+  /** the entry's screen is the current one */
+  active: boolean;
+  /** shown after the label */
+  children: ReactNode;
+}
+
 /** A sidebar link. In a collapsed sidebar it shows only the icon. */
-export function NavItem({ entry, collapsed }: { entry: NavEntry; collapsed: boolean }) {
-  const path = useRouterState({ select: (state) => state.location.pathname });
-  const active = path === entry.to || path.startsWith(`${entry.to}/`);
+export function NavItem({ entry, collapsed, active, children }: NavItemProps) {
   const label = entry.label(useText());
   const { icon: EntryIcon, badge: Badge } = entry;
   return (
@@ -16,6 +24,7 @@ export function NavItem({ entry, collapsed }: { entry: NavEntry; collapsed: bool
         to={entry.to}
         search={entry.search ?? {}}
         className={classes.place ?? ''}
+        activeOptions={{ exact: true }}
         data-active={active}
         aria-current={active ? 'page' : undefined}
         {...(collapsed ? { 'aria-label': label } : {})}
@@ -23,6 +32,7 @@ export function NavItem({ entry, collapsed }: { entry: NavEntry; collapsed: bool
         <EntryIcon size={18} stroke={1.5} aria-hidden />
         {!collapsed && <span className="ellipsis">{label}</span>}
         {!collapsed && Badge !== undefined && <Badge />}
+        {!collapsed && children}
       </Link>
     </Tooltip>
   );

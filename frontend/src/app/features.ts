@@ -70,6 +70,7 @@ export const features: readonly Feature[] = [
 ];
 
 export const navEntries = features.flatMap((feature) => feature.navEntries ?? []);
+export const queues = features.flatMap((feature) => feature.queues ?? []);
 export const secondaryNavEntries = features.flatMap((feature) => feature.paletteEntries ?? []);
 export const kindConfigs = features.flatMap((feature) => feature.kinds ?? []);
 export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...genericScreens];

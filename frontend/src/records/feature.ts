@@ -14,6 +14,8 @@ export interface Feature {
   kinds?: readonly KindConfig[];
   /** the entries of the sidebar */
   navEntries?: readonly NavEntry[];
+  /** ticket queues, which the sidebar lists first under Service desk */
+  queues?: readonly NavEntry[];
   /** secondary destinations, which the command palette offers when the user searches for them */
   paletteEntries?: readonly NavEntry[];
   screens?: readonly ScreenRoute[];
@@ -24,6 +26,10 @@ export interface RouteTarget {
   search?: Record<string, string>;
 }
 
+/** The parts of the sidebar. `top` and `bottom` have no heading and are always visible. */
+export type NavGroup =
+  'top' | 'serviceDesk' | 'changes' | 'assets' | 'operations' | 'organisation' | 'administration' | 'more' | 'bottom';
+
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
 export interface NavEntry extends RouteTarget {
   label: Message;
@@ -32,8 +38,10 @@ export interface NavEntry extends RouteTarget {
   icon: Icon;
   /** the letter after "g" */
   key?: string;
-  /** shown below the divider, among the administrative entries */
-  administrative?: boolean;
+  /** its place in the sidebar; without one it is listed under More */
+  group?: NavGroup;
+  /** the permissions of those who use the screen; for somebody with none of them, it is listed under More */
+  usedWith?: readonly string[];
   /** a count shown next to the label */
   badge?: ComponentType;
 }
@@ -117,7 +125,7 @@ export interface KindConfig {
   sections?: readonly ComponentType<SectionProps>[];
   /** the fields that the sections display, which are omitted from the rest of the page and from forms */
   sectionFields?: readonly string[];
-  /** lists the kind under the sidebar's other records, because it has no entry of its own */
+  /** lists the kind under More in the sidebar, because it has no entry of its own */
   inOtherKinds?: true;
   /** records of this kind can be imported from a spreadsheet */
   imported?: boolean;

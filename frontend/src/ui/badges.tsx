@@ -10,12 +10,11 @@ import {
   IconChevronUp,
   IconCircle,
   IconCircleCheck,
-  IconCircleDashed,
-  IconCircleDotted,
+  IconCircleHalf2,
   IconCircleX,
   IconEqual,
   IconEye,
-  IconLoader2,
+  IconPencil,
   IconPlayerPause,
   type Icon,
 } from '@tabler/icons-react';
@@ -66,8 +65,8 @@ const phaseStyles: Record<string, [Tone, Icon]> = {
 
 /** Styles for states that describe whether something is in use or was rejected, as opposed to the progress of work. */
 const usageStyles: Record<string, [Tone, Icon]> = {
-  pipeline: ['idle', IconCircleDashed],
-  draft: ['idle', IconCircleDashed],
+  pipeline: ['idle', IconPencil],
+  draft: ['idle', IconPencil],
   review: ['busy', IconEye],
   live: ['good', IconBolt],
   published: ['good', IconBolt],
@@ -76,7 +75,7 @@ const usageStyles: Record<string, [Tone, Icon]> = {
 };
 
 /**
- * Shows a record's status. New work has an empty circle and work in progress a spinner icon. For a record that was
+ * Shows a record's status. New work has an empty circle and work in progress a half-filled one. For a record that was
  * merged or moved to another site, the badge says so instead of showing `label`.
  */
 export function StatusBadge({
@@ -91,13 +90,13 @@ export function StatusBadge({
   filled?: boolean;
 }) {
   const usageStyle = usageStyles[status];
-  const [tone, icon] = usageStyle ?? phaseStyles[phase] ?? ['idle', IconCircleDotted];
+  const [tone, icon] = usageStyle ?? phaseStyles[phase] ?? ['idle', IconCircle];
   const t = useText();
   const isNew = phase === 'open' && status === 'new';
   return (
     <ToneBadge
       tone={isNew ? 'idle' : tone}
-      icon={phase === 'open' && !isNew && usageStyle === undefined ? IconLoader2 : icon}
+      icon={phase === 'open' && !isNew && usageStyle === undefined ? IconCircleHalf2 : icon}
       label={phase === 'moved' ? t.siteTransfer.phase : phase === 'merged' ? t.ticketMerge.phase : t.term(label)}
       {...(filled === undefined ? {} : { filled })}
     />

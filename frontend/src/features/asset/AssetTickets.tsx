@@ -2,10 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { numberOf, RecordLink } from '@/records/links';
-import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import classes from './asset.module.css';
+import { StatusLines } from './StatusLines';
 
 const ticketKinds: readonly string[] = ['incident', 'request', 'problem'];
 
@@ -23,19 +21,7 @@ export function AssetTickets({ record }: SectionProps) {
       {sorted.length === 0 ? (
         <p className="faint">{t.assets.noTickets}</p>
       ) : (
-        <ul className={classes.lines} aria-label={t.assets.tickets}>
-          {sorted.map((ticket) => (
-            <li key={ticket.id}>
-              <span className="num muted">{numberOf(ticket)}</span>
-              <RecordLink record={ticket} className="ellipsis" />
-              <StatusBadge
-                status={ticket.status ?? ''}
-                label={ticket.statusLabel ?? ''}
-                phase={ticket.statusPhase ?? ''}
-              />
-            </li>
-          ))}
-        </ul>
+        <StatusLines records={sorted} label={t.assets.tickets} />
       )}
     </Section>
   );

@@ -2,6 +2,7 @@ import { IconDevices } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { InstalledSoftware } from './InstalledSoftware';
+import { AssetChanges } from './AssetChanges';
 import { AssetTickets } from './AssetTickets';
 import { BookValuesLink, BookValuesScreen } from './BookValuesScreen';
 import { BookValue } from './BookValue';
@@ -19,7 +20,7 @@ const assets: KindConfig = {
   filters: ['status', 'class', 'location', 'user'],
   listActions: AssetListLinks,
   bulkActions: PrintLabelsButton,
-  sections: [Assignment, AssetTickets, BookValue, InstalledSoftware],
+  sections: [Assignment, AssetTickets, AssetChanges, BookValue, InstalledSoftware],
   sectionFields: ['software'],
   imported: true,
 };
@@ -32,6 +33,8 @@ export const asset: Feature = {
       label: (t) => t.navigation.assets,
       synonyms: (t) => t.synonyms.screens.assets,
       icon: IconDevices,
+      group: 'assets',
+      usedWith: ['asset.edit'],
       key: 'a',
     },
   ],

@@ -44,8 +44,16 @@ export function RequestFormLinks({ service }: { service: string }) {
   );
 }
 
-/** Loads and shows one request form of a service. */
-export function RequestScreen({ service, form }: { service: string; form: string }) {
+/** Loads and shows one request form of a service. `requester` is the id of the preselected requester; without it, that is the user. */
+export function RequestScreen({
+  service,
+  form,
+  requester = '',
+}: {
+  service: string;
+  form: string;
+  requester?: string;
+}) {
   const t = useText();
   return (
     <Loaded query={useQuery(queries.forms(service))} screen>
@@ -56,7 +64,7 @@ export function RequestScreen({ service, form }: { service: string; form: string
             <Empty title={t.requests.gone} hint={t.requests.goneHint} />
           </Page>
         ) : (
-          <RequestFormPage service={service} form={chosen} />
+          <RequestFormPage service={service} form={chosen} requesterId={requester} />
         );
       }}
     </Loaded>
@@ -80,7 +88,7 @@ function isDraft(value: unknown): value is Draft {
  * Asks a request form's applicable questions and shows the price and approvers. Submitting validates the answers, creates the request and
  * opens it; until then they are kept as a draft.
  */
-function RequestFormPage({ service, form }: { service: string; form: RequestForm }) {
+function RequestFormPage({ service, form, requesterId }: { service: string; form: RequestForm; requesterId: string }) {
   const t = useText();
   const me = useMyself();
   const meta = useMeta();
@@ -96,7 +104,8 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
   const formatCost = useCostFormat();
   const noCost = check === undefined || check.costPending === true ? t.requests.costPending : t.requests.free;
-  const requester = draft.caller ?? me;
+  const preselected = useQuery({ ...queries.basicRecord(requesterId), enabled: requesterId !== '' }).data;
+  const requester = draft.caller ?? (requesterId === '' ? me : { id: requesterId, title: preselected?.title ?? '' });
   const approvers = check?.approvers ?? form.approvers;
   const back = () => void navigate({ to: '/catalogue/$id', params: { id: service } });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);

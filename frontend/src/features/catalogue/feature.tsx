@@ -1,4 +1,5 @@
 import { IconLayoutGrid } from '@tabler/icons-react';
+import { firstParam } from '@/lib/search';
 import type { Catalogue } from '@/lib/i18n';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
@@ -28,6 +29,7 @@ export const catalogue: Feature = {
       label: catalogueLabel,
       synonyms: (t) => t.synonyms.screens.catalogue,
       icon: IconLayoutGrid,
+      group: 'serviceDesk',
       key: 'c',
     },
   ],
@@ -35,7 +37,13 @@ export const catalogue: Feature = {
     ...recordScreens(services, { title: catalogueLabel, page: ServiceScreen, form: NewServiceScreen }),
     {
       path: '/catalogue/$id/request/$form',
-      show: ({ params }) => <RequestScreen service={params['id'] ?? ''} form={params['form'] ?? ''} />,
+      show: ({ params, search }) => (
+        <RequestScreen
+          requester={firstParam(search['caller'])}
+          service={params['id'] ?? ''}
+          form={params['form'] ?? ''}
+        />
+      ),
     },
   ],
 };

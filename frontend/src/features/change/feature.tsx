@@ -50,6 +50,8 @@ export const change: Feature = {
       label: (t) => t.navigation.changes,
       synonyms: (t) => t.synonyms.screens.changes,
       icon: IconReplace,
+      group: 'changes',
+      usedWith: ['change.edit'],
       key: 'h',
     },
   ],

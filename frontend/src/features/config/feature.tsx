@@ -23,8 +23,9 @@ export const config: Feature = {
       label: configurationLabel,
       synonyms: (t) => t.synonyms.screens.configuration,
       icon: IconTool,
+      group: 'administration',
+      usedWith: ['config.publish'],
       key: 'f',
-      administrative: true,
     },
   ],
   paletteEntries: [

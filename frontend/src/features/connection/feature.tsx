@@ -180,7 +180,14 @@ const internalKinds = ['connection_secret', 'connection_progress', 'delivery', '
 export const connection: Feature = {
   kinds: [...connectionKinds, tokens, mails, ...internalKinds],
   navEntries: [
-    { ...list, label, synonyms: (t) => t.synonyms.screens.integrations, icon: IconPlugConnected, administrative: true },
+    {
+      ...list,
+      label,
+      synonyms: (t) => t.synonyms.screens.integrations,
+      icon: IconPlugConnected,
+      group: 'administration',
+      usedWith: ['config.publish', 'cluster.manage'],
+    },
   ],
   paletteEntries: [tokens, mails].map(listEntry),
   screens: [

@@ -85,6 +85,8 @@ export const contract: Feature = {
       label: (t) => t.navigation.contracts,
       synonyms: (t) => t.synonyms.screens.contracts,
       icon: IconFileText,
+      group: 'assets',
+      usedWith: ['contract.edit', 'licence.edit'],
       key: 'v',
     },
   ],

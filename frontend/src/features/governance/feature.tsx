@@ -225,6 +225,8 @@ export const governance: Feature = {
       label: (t) => t.navigation.governance,
       synonyms: (t) => t.synonyms.screens.governance,
       icon: IconScale,
+      group: 'organisation',
+      usedWith: ['risk.edit', 'control.edit', 'audit.edit', 'personal_data.search'],
       key: 'o',
     },
   ],

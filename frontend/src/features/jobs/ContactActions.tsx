@@ -1,10 +1,8 @@
 import { Button } from '@mantine/core';
 import { IconMapPin, IconPhone } from '@tabler/icons-react';
-import type { MouseEvent } from 'react';
 import type { JobView } from '@/bridge/api.gen';
-import { inWindow, openLink } from '@/bridge/window';
+import { followExternalLink, phoneLink } from '@/records/externalLinks';
 import { useText } from '@/state/language';
-import { toastError } from '@/state/toasts';
 import classes from './jobs.module.css';
 
 const mapSearchUrl = 'https://www.openstreetmap.org/search?query=';
@@ -18,17 +16,12 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
   const t = useText();
   const { contact, address } = job;
   const phone = contact?.phone ?? '';
-  const openExternally = (href: string) => (event: MouseEvent) => {
-    if (!inWindow()) return; // A browser follows the link itself.
-    event.preventDefault();
-    openLink(href).catch(toastError);
-  };
   const actions = [
     ...(phone === ''
       ? []
       : [
           {
-            href: `tel:${phone.replace(/[^+\d]/g, '')}`,
+            href: phoneLink(phone),
             label: t.visits.call({ name: contact?.name ?? '' }),
             words: phone,
             icon: IconPhone,
@@ -54,7 +47,7 @@ export function ContactActions({ job, short = false }: { job: JobView; /** Shows
       variant="default"
       className={(short ? classes.sign : classes.way) ?? ''}
       aria-label={label}
-      onClick={openExternally(href)}
+      onClick={followExternalLink}
       {...(short ? {} : { justify: 'flex-start', leftSection: <Picture size={20} stroke={1.5} aria-hidden /> })}
     >
       {short ? <Picture size={20} stroke={1.5} aria-hidden /> : words}

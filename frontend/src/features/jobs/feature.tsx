@@ -24,6 +24,8 @@ export const jobs: Feature = {
       label: (t) => t.navigation.todaysJobs,
       synonyms: (t) => t.synonyms.screens.todaysJobs,
       icon: IconRoute,
+      group: 'top',
+      usedWith: ['visit.edit'],
       key: 'd',
       badge: JobsToday,
     },

@@ -25,6 +25,7 @@ export const knowledge: Feature = {
       label: knowledgeLabel,
       synonyms: (t) => t.synonyms.screens.knowledge,
       icon: IconBook2,
+      group: 'serviceDesk',
       key: 'k',
     },
   ],

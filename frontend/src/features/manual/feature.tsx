@@ -10,7 +10,7 @@ export const manual: Feature = {
       label: (t) => t.navigation.manual,
       synonyms: (t) => t.synonyms.screens.manual,
       icon: IconHelp,
-      administrative: true,
+      group: 'bottom',
     },
   ],
   screens: [

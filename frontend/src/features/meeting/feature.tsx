@@ -1,6 +1,6 @@
 import { IconGavel } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { listEntry, standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { Agenda } from './Agenda';
 
@@ -13,7 +13,10 @@ const meetings: KindConfig = {
   formFields: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
   topSections: [Agenda],
   listHeader: ChangeNav,
-  inOtherKinds: true,
 };
 
-export const meeting: Feature = { kinds: [meetings], screens: recordScreens(meetings) };
+export const meeting: Feature = {
+  kinds: [meetings],
+  navEntries: [{ ...listEntry(meetings), group: 'changes', usedWith: ['meeting.edit'] }],
+  screens: recordScreens(meetings),
+};

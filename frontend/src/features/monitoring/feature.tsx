@@ -80,6 +80,8 @@ export const monitoring: Feature = {
       label: (t) => t.navigation.monitoring,
       synonyms: (t) => t.synonyms.screens.monitoring,
       icon: alerts.icon,
+      group: 'operations',
+      usedWith: ['alert.edit', 'rota.edit'],
       key: 'u',
     },
   ],

@@ -34,6 +34,7 @@ import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { RequesterField } from './RequesterField';
 import classes from './newticket.module.css';
+import { ServiceForms } from './ServiceForms';
 import { SimilarRecords } from './SimilarRecords';
 
 interface Draft {
@@ -445,6 +446,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           ),
         )}
       </div>
+      {kind === 'request' && (
+        <ServiceForms
+          service={text('service')}
+          requester={text('caller') === draft.newcomer?.id ? '' : text('caller')}
+        />
+      )}
       <Group gap={8} className={classes.actions ?? ''}>
         <Button type="submit" size="sm" loading={busy}>
           {t.newTicket.create}

@@ -43,7 +43,14 @@ export const people: Feature = {
     },
   ],
   navEntries: [
-    { to: '/people', label: peopleLabel, synonyms: (t) => t.synonyms.screens.people, icon: IconUsers, key: 'p' },
+    {
+      to: '/people',
+      label: peopleLabel,
+      synonyms: (t) => t.synonyms.screens.people,
+      icon: IconUsers,
+      group: 'organisation',
+      key: 'p',
+    },
   ],
   screens: [
     { path: '/people', show: PeopleList },

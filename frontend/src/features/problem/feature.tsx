@@ -24,6 +24,8 @@ export const problem: Feature = {
       label: (t) => t.navigation.problems,
       synonyms: (t) => t.synonyms.screens.problems,
       icon: IconZoomExclamation,
+      group: 'serviceDesk',
+      usedWith: ['problem.edit'],
       key: 'b',
     },
   ],

@@ -1,6 +1,6 @@
 import { IconPackages } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
-import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { listEntry, standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { GenerateReleaseNotes } from './GenerateReleaseNotes';
 
@@ -16,8 +16,11 @@ const releases: KindConfig = {
   checklistIn: 'deploy',
   sections: [GenerateReleaseNotes],
   listHeader: ChangeNav,
-  inOtherKinds: true,
   imported: true,
 };
 
-export const release: Feature = { kinds: [releases], screens: recordScreens(releases) };
+export const release: Feature = {
+  kinds: [releases],
+  navEntries: [{ ...listEntry(releases), group: 'changes', usedWith: ['release.edit'] }],
+  screens: recordScreens(releases),
+};

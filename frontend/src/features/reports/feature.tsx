@@ -147,6 +147,7 @@ export const reporting: Feature = {
       label: (t) => t.navigation.reports,
       synonyms: (t) => t.synonyms.screens.reports,
       icon: IconChartBar,
+      group: 'organisation',
       key: 'z',
     },
   ],

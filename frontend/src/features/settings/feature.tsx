@@ -10,8 +10,8 @@ export const settings: Feature = {
       label: (t) => t.navigation.settings,
       synonyms: (t) => t.synonyms.screens.settings,
       icon: IconSettings,
+      group: 'bottom',
       key: 'e',
-      administrative: true,
     },
   ],
   screens: [

@@ -46,6 +46,8 @@ export const stock: Feature = {
       label: (t) => t.navigation.stock,
       synonyms: (t) => t.synonyms.screens.stock,
       icon: IconBuildingWarehouse,
+      group: 'assets',
+      usedWith: ['supply.edit', 'stocktake.edit'],
       key: 'l',
     },
   ],

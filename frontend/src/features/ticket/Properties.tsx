@@ -1,41 +1,42 @@
 import { Button, Tooltip } from '@mantine/core';
-import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api } from '@/bridge/api';
 import type { FieldView, TicketView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { type RecordEdits, updateCachedRecord } from '@/state/edits';
+import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
+import { rawText } from '@/state/mutations';
 import { useAddPerson } from '@/state/newPerson';
-import { useMay, useMyself } from '@/state/metadata';
-import { useShortcuts } from '@/state/shortcuts';
-import { toastError } from '@/state/toasts';
-import { describeEdit, pushUndo } from '@/state/undo';
+import { useMay } from '@/state/metadata';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { Property } from '@/records/fields/Property';
 import { RefValue } from '@/records/fields/RefValue';
 import { StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { AffectedServices } from './AffectedServices';
+import { RequesterCard } from './RequesterCard';
+import { shownResolution } from './resolution';
 import { RequesterDevices } from './RequesterDevices';
 import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
+import { Attachments } from '@/records/attachments/Attachments';
+import { Tasks } from '@/records/page/Tasks';
 import { Links } from '@/records/page/Links';
 import { CategoryProperty } from '@/records/restriction/CategoryProperty';
 import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
-import { isRepeatedClick, useTransitions } from '@/records/workflow/useTransitions';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
+import { TakeButton } from './TakeButton';
 import { WatchButton } from './WatchButton';
 
-const peopleFields = ['caller', 'assignee', 'team', 'watchers'];
+const peopleFields = ['assignee', 'team', 'watchers'];
 const holdFields = ['hold_reason', 'held_until'];
 const personFields: ReadonlySet<string> = new Set(['assignee', 'caller', 'owner']);
 const classificationFields = ['impact', 'urgency', 'service', 'category', 'subcategory', 'channel', 'location', 'tags'];
 /** Fields that are shown elsewhere on the page or are internal. */
 const excludedFields = new Set([
+  'caller',
   'caller_name',
   'title',
   'description',
@@ -78,7 +79,7 @@ interface PropertiesProps {
 
 /**
  * The ticket's sidebar for viewing and editing its status, priority, SLA timers, people and remaining fields, with
- * empty extra fields hidden until requested. It also shows the requester's devices, affected services and links.
+ * empty extra fields hidden until requested. It also shows the requester's card and devices, affected services, tasks, files and links.
  * `statusOpen` says whether the status menu is open, and a change of `assignSignal` opens the assignee's editor.
  */
 export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSignal }: PropertiesProps) {
@@ -96,6 +97,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       field.type !== 'link' &&
       !excludedFields.has(field.name) &&
       !belowStatus.includes(field.name) &&
+      field !== shownResolution(ticket) &&
       !isShownAsRestriction(field),
   );
   const filled = others.filter((field) => !isEmpty(field));
@@ -103,6 +105,8 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const property = (field: FieldView) => (
     <TicketProperty key={field.name} ticket={ticket} field={field} edits={edits} assignSignal={assignSignal} />
   );
+  const requester = rawText(fieldsByName.get('caller')?.value);
+  const mayChange = mayEdit && !isMovedOrMerged(ticket);
   const status = fieldsByName.get('status');
   return (
     <aside className={classes.side} aria-label={t.ticket.properties}>
@@ -155,9 +159,11 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.people}</div>
         {pick(peopleFields).map(property)}
+        {pick(['caller']).map(property)}
+        {requester !== '' && <RequesterCard ticket={ticket} person={requester} />}
       </div>
-      <RequesterDevices ticket={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
-      <AffectedServices ticket={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
+      <RequesterDevices ticket={ticket} mayEdit={mayChange} />
+      <AffectedServices ticket={ticket} mayEdit={mayChange} />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.classification}</div>
         {pick(classificationFields).map(property)}
@@ -179,7 +185,9 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
           </Button>
         )}
       </div>
-      <Links record={ticket} mayEdit={mayEdit && !isMovedOrMerged(ticket)} />
+      <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />
+      <Attachments id={ticket.id} />
+      <Links record={ticket} mayEdit={mayChange} />
     </aside>
   );
 }
@@ -264,52 +272,6 @@ function TicketProperty({
       {field.name === 'watchers' && <WatchButton field={field} edits={edits} />}
       {field.name === 'assignee' && <TakeButton ticket={ticket} field={field} />}
     </>
-  );
-}
-
-/**
- * A button (shortcut t) that assigns the ticket to the current user, hidden if it is already theirs or is closed, moved or merged. If two
- * people take it while disconnected, the edit that is committed first wins.
- */
-function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView }) {
-  const t = useText();
-  const me = useMyself();
-  const client = useQueryClient();
-  const steps = useTransitions(ticket.id);
-  const closed = ticket.status.phase === 'closed' || isMovedOrMerged(ticket);
-  const canTake = me !== null && field.value !== me.id && !closed;
-  const take = async () => {
-    if (me === null) return;
-    try {
-      const expected = typeof field.value === 'string' && field.value !== '' ? field.value : null;
-      const taken = await api.assignToMe(ticket.id, expected);
-      updateCachedRecord(client, taken);
-      pushUndo({
-        action: 'take',
-        done: [describeEdit(taken, [{ op: 'claim', field: field.name, value: me.id, expected }], ticket.fields)],
-      });
-    } catch (error) {
-      toastError(error);
-    }
-  };
-  const takeOnce = () => {
-    steps.run(take);
-  };
-  useShortcuts(canTake ? [{ keys: 't', label: t.ticket.assignToMe, group: 'ticket', run: takeOnce }] : []);
-  if (!canTake) return null;
-  return (
-    <Tooltip label={t.ticket.assignToMeHint}>
-      <Button
-        variant="light"
-        size="compact-xs"
-        style={{ alignSelf: 'flex-start', marginLeft: 120, marginBottom: 4 }}
-        onClick={(click) => {
-          if (!isRepeatedClick(click)) takeOnce();
-        }}
-      >
-        {t.ticket.assignToMe}
-      </Button>
-    </Tooltip>
   );
 }
 

@@ -1,6 +1,6 @@
 import { ActionIcon, Alert, CopyButton, Tabs, Tooltip } from '@mantine/core';
 import { IconArrowLeft, IconCopy, IconGitMerge } from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
@@ -8,20 +8,19 @@ import { setWindowTitle } from '@/bridge/window';
 import type { MutationRequest, TicketView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
-import { useRecordEdits } from '@/state/edits';
+import { updateCachedRecord, useRecordEdits } from '@/state/edits';
 import { appendToDraft, initialComposer } from '@/records/conversation/composerDraft';
 import { useText } from '@/state/language';
 import { ticketReturnAddress } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
 import { useMay } from '@/state/metadata';
 import { type Shortcut, useShortcuts } from '@/state/shortcuts';
+import { toastError } from '@/state/toasts';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
 import { UnaskedApproval } from '@/records/approval/UnaskedApproval';
-import { Attachments } from '@/records/attachments/Attachments';
 import { RecordPager } from '@/records/page/RecordPager';
 import { EditsSinceDecision } from '@/records/approval/EditsSinceDecision';
-import { LongText } from '@/records/fields/LongText';
 import { ParkedCard } from '@/records/fields/ParkedCard';
 import { TitleField } from '@/records/fields/TitleField';
 import { History } from '@/records/page/History';
@@ -32,15 +31,11 @@ import { MacroButton } from '@/records/macros/MacroButton';
 import { PdfMenu } from '@/records/pdf/PdfMenu';
 import { RestrictButton } from '@/records/restriction/RestrictButton';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
-import { Tasks } from '@/records/page/Tasks';
 import { LoadedRecord } from '@/records/LoadedRecord';
 import { OnSite } from '@/records/visits/OnSite';
 import { Composer, type ComposerKind, type NewEntry } from '@/records/conversation/Composer';
-import { Conversation } from '@/records/conversation/Conversation';
 import { useMarkMentionRead } from '@/records/conversation/mentions';
 import { SuggestedArticles } from './SuggestedArticles';
-import { RequestCost } from './RequestCost';
-import { localiseOrder } from './orderText';
 import { FollowUp } from './FollowUp';
 import { isMovedOrMerged } from './redirect';
 import { MergeButton, MergedTickets } from './MergeButton';
@@ -53,9 +48,10 @@ import { RelatedProblem } from './RelatedProblem';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
 import { ReplySuggestions } from './ReplySuggestions';
-import { useCostFormat } from '@/entities/ticket/useCostFormat';
 import { AlertLog } from '@/entities/connection/AlertLog';
 import { Invitation, MessageLog } from '@/entities/connection/MessageLog';
+import { SendAndSetStatus } from './SendAndSetStatus';
+import { TicketConversation } from './TicketConversation';
 import { Survey } from './Survey';
 import { connectionQueries } from '@/bridge/connections';
 
@@ -88,7 +84,7 @@ function hideConflictsIfTransferred(ticket: TicketView): TicketView {
  */
 function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus }) {
   const t = useText();
-  const formatCost = useCostFormat();
+  const client = useQueryClient();
   const edits = useRecordEdits(ticket.id);
   useMarkMentionRead(ticket);
   const mayEdit = useMay('ticket.edit');
@@ -98,6 +94,8 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const [statusOpen, setStatusOpen] = useState(focus === 'status');
   const [titleSignal, setTitleSignal] = useState(focus === 'title' ? 1 : 0);
   const [assignSignal, setAssignSignal] = useState(0);
+  const [tab, setTab] = useState<string | null>('conversation');
+  const [sentItem, setSentItem] = useState('');
   const number = numberOf(ticket);
   const title = ticket.fields.find((field) => field.name === 'title');
   const isImported = ticket.fields.some((field) => field.name === 'source' && field.value !== null);
@@ -106,7 +104,6 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     ticket.number === null && ticket.fields.some((field) => field.name === 'form' && (field.value ?? '') !== '');
   const mails = useQuery(connectionQueries.traffic(ticket.id)).data?.lines ?? [];
   const hasMail = mails.length > 0;
-  const description = ticket.fields.find((field) => field.name === 'description');
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
   useEffect(() => {
@@ -144,7 +141,14 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const prefillNote = prefillComposer('note');
   const prefillReply = prefillComposer('reply');
 
+  const startWork = () => {
+    api.startWork(ticket.id).then((started) => {
+      if (started.status.key !== ticket.status.key) updateCachedRecord(client, started);
+    }, toastError);
+  };
   const sendEntry = (entryKind: ComposerKind, entry: NewEntry, extraMutations: readonly MutationRequest[]) => {
+    setTab('conversation');
+    setSentItem(entry.item);
     if (extraMutations.length === 0)
       return entryKind === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;
@@ -156,93 +160,77 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     <div className={classes.page}>
       <TicketToolbar ticket={ticket} number={number} conflicts={conflicts} />
       <div className={classes.columns}>
-        <div className={classes.scroll}>
-          <article className={classes.main}>
-            <div>
-              {title !== undefined && (
-                <TitleField recordId={ticket.id} field={title} edits={edits} openSignal={titleSignal} />
-              )}
-              <div className={classes.meta}>
-                <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: author })}</span>
-                <RelativeTime at={ticket.createdAt} timed />
-                {(ticket.duplicateOf ?? []).map((ref) => (
-                  <span key={ref.id}>
-                    {t.ticket.duplicate} <RecordLink record={ref}>{ref.number ?? ref.title}</RecordLink>
-                  </span>
-                ))}
+        <div className={classes.work}>
+          <div className={classes.scroll}>
+            <article className={classes.main}>
+              <div>
+                {title !== undefined && (
+                  <TitleField recordId={ticket.id} field={title} edits={edits} openSignal={titleSignal} />
+                )}
+                <div className={classes.meta}>
+                  <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: author })}</span>
+                  <RelativeTime at={ticket.createdAt} timed />
+                  {(ticket.duplicateOf ?? []).map((ref) => (
+                    <span key={ref.id}>
+                      {t.ticket.duplicate} <RecordLink record={ref}>{ref.number ?? ref.title}</RecordLink>
+                    </span>
+                  ))}
+                </div>
               </div>
-            </div>
-            <UpdateRequired record={ticket} />
-            <TransferNotice ticket={ticket} />
-            <MergedTickets ticket={ticket} />
-            <FollowUp ticket={ticket} />
-            {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
-            {ticket.approvalUnasked === true && <UnaskedApproval />}
-            <EditsSinceDecision changed={ticket.sinceDecided ?? []} />
-            {ticket.kind === 'incident' && <MajorIncidentLink id={ticket.id} />}
-            <RecentChanges id={ticket.id} />
-            {isUnsyncedFormRequest && ticket.approval === undefined && (
-              <Alert role="note" variant="light">
-                {t.requests.notSynced}
-              </Alert>
-            )}
-            {(ticket.parked ?? []).map((parked) => (
-              <ParkedCard
-                key={parked.edit}
-                parked={parked}
-                dismiss={() => void edits.dismiss(parked.edit)}
-                useText={prefillNote}
-                onRecordPage
-              />
-            ))}
-            {description !== undefined && (
-              <LongText
-                recordId={ticket.id}
-                field={description}
-                edits={edits}
-                toDisplayed={
-                  ticket.cost === undefined
-                    ? undefined
-                    : (text) => localiseOrder(text, ticket.answerPrices ?? [], formatCost)
-                }
-                placeholder={t.ticket.noDescription}
-              />
-            )}
-            {ticket.cost !== undefined && <RequestCost cost={ticket.cost} />}
-            {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
-            <AlertLog id={ticket.id} mayBePaged={ticket.kind === 'incident' && ticket.status.phase === 'open'} />
-            {['resolved', 'closed'].includes(ticket.status.phase) && <Survey id={ticket.id} mayRecord={mayEdit} />}
-            {mails.map((line) => (
-              <Invitation key={line.record.id} line={line} />
-            ))}
-            <RelatedProblem ticket={ticket} insertReply={prefillReply} />
-            <ChildTickets ticket={ticket} />
-            <Tasks
-              record={ticket}
-              merged={(ticket.merged ?? []).map((source) => source.id)}
-              mayEdit={!isMovedOrMerged(ticket) && mayEdit}
-            />
-            <OnSite record={ticket} />
-            <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
-            <Attachments id={ticket.id} />
-            <Tabs defaultValue="conversation">
-              <Tabs.List mb="sm">
-                <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
-                <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
-                {hasMail && <Tabs.Tab value="mail">{t.ticket.emails}</Tabs.Tab>}
-              </Tabs.List>
-              <Tabs.Panel value="conversation">
-                <Conversation id={ticket.id} entries={ticket.conversation ?? []} hasRequester />
-              </Tabs.Panel>
-              {hasMail && (
-                <Tabs.Panel value="mail">
-                  <MessageLog record={ticket} />
-                </Tabs.Panel>
+              <UpdateRequired record={ticket} />
+              <TransferNotice ticket={ticket} />
+              <MergedTickets ticket={ticket} />
+              <FollowUp ticket={ticket} />
+              {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
+              {ticket.approvalUnasked === true && <UnaskedApproval />}
+              <EditsSinceDecision changed={ticket.sinceDecided ?? []} />
+              {ticket.kind === 'incident' && <MajorIncidentLink id={ticket.id} />}
+              {isUnsyncedFormRequest && ticket.approval === undefined && (
+                <Alert role="note" variant="light">
+                  {t.requests.notSynced}
+                </Alert>
               )}
-              <Tabs.Panel value="history">
-                <History id={ticket.id} />
-              </Tabs.Panel>
-            </Tabs>
+              {(ticket.parked ?? []).map((parked) => (
+                <ParkedCard
+                  key={parked.edit}
+                  parked={parked}
+                  dismiss={() => void edits.dismiss(parked.edit)}
+                  useText={prefillNote}
+                  onRecordPage
+                />
+              ))}
+              {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
+              <AlertLog id={ticket.id} mayBePaged={ticket.kind === 'incident' && ticket.status.phase === 'open'} />
+              <Tabs value={tab} onChange={setTab}>
+                <Tabs.List mb="sm">
+                  <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
+                  <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
+                  {hasMail && <Tabs.Tab value="mail">{t.ticket.emails}</Tabs.Tab>}
+                </Tabs.List>
+                <Tabs.Panel value="conversation">
+                  <TicketConversation ticket={ticket} edits={edits} revealedItem={sentItem} />
+                </Tabs.Panel>
+                {hasMail && (
+                  <Tabs.Panel value="mail">
+                    <MessageLog record={ticket} />
+                  </Tabs.Panel>
+                )}
+                <Tabs.Panel value="history">
+                  <History id={ticket.id} />
+                </Tabs.Panel>
+              </Tabs>
+              {['resolved', 'closed'].includes(ticket.status.phase) && <Survey id={ticket.id} mayRecord={mayEdit} />}
+              {mails.map((line) => (
+                <Invitation key={line.record.id} line={line} />
+              ))}
+              <ChildTickets ticket={ticket} />
+              <OnSite record={ticket} />
+              <RelatedProblem ticket={ticket} insertReply={prefillReply} />
+              <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
+              <RecentChanges id={ticket.id} />
+            </article>
+          </div>
+          <div className={classes.dock}>
             <Composer
               key={`${kind}-${String(composerKey)}`}
               id={ticket.id}
@@ -252,9 +240,21 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               saveEntry={sendEntry}
               allowsFiles
               focusSignal={writeSignal}
+              onSent={() => {
+                if (kind === 'reply') startWork();
+              }}
               renderSuggestions={(text, add) => <ReplySuggestions ticket={ticket} text={text} add={add} />}
+              renderSendOptions={(send, disabled) => (
+                <SendAndSetStatus
+                  ticket={ticket}
+                  edits={edits}
+                  label={kind === 'reply' ? t.ticket.sendAndSetStatus : t.ticket.noteAndSetStatus}
+                  send={send}
+                  disabled={disabled}
+                />
+              )}
             />
-          </article>
+          </div>
         </div>
         <Properties
           ticket={ticket}

@@ -7,6 +7,7 @@ import { ShiftNotes } from '@/entities/ticket/ShiftNotes';
 import { namedColumns, type RecordColumn } from '@/records/list/columns';
 import type { ListDefinition, ListLabels } from '@/records/list/listDefinition';
 import { RecordsScreen } from '@/records/list/RecordsScreen';
+import { requesterColumns } from './requesterColumns';
 
 interface TicketsScreenProps {
   query: RecordQuery;
@@ -16,7 +17,7 @@ interface TicketsScreenProps {
   only?: TicketKind;
 }
 
-/** Returns the columns of the ticket list: the built-in ones, and one that tells incidents from requests. */
+/** Returns the columns of the ticket list: the built-in ones, the requester's, and one that tells incidents from requests. */
 function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   const kindLabel = (row: RecordRow) => (row.kind === 'request' ? t.tickets.request : t.tickets.incident);
   const kind: RecordColumn = {
@@ -27,17 +28,9 @@ function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
     cell: kindLabel,
   };
   return [
-    ...namedColumns(t, language, [
-      'number',
-      'title',
-      'status',
-      'priority',
-      'assignee',
-      'team',
-      'due',
-      'changedAt',
-      'createdAt',
-    ]),
+    ...namedColumns(t, language, ['number', 'title', 'status', 'priority']),
+    ...requesterColumns(t),
+    ...namedColumns(t, language, ['assignee', 'team', 'due', 'changedAt', 'createdAt']),
     kind,
     ...namedColumns(t, language, ['category', 'site', 'service']),
   ];

@@ -3,6 +3,7 @@ import type { Catalogue } from '@/lib/i18n';
 import { readTicketQuery, ticketParams } from '@/lib/ticketQuery';
 import { useText } from '@/state/language';
 import type { Feature, ScreenProps } from '@/records/feature';
+import { queues } from './queues';
 import { TicketsScreen } from './TicketsScreen';
 
 const ticketsLabel = (t: Catalogue) => t.navigation.tickets;
@@ -42,15 +43,24 @@ export const tickets: Feature = {
     },
   ],
   navEntries: [
-    { to: '/tickets', label: ticketsLabel, synonyms: (t) => t.synonyms.screens.tickets, icon: IconInbox, key: 't' },
+    {
+      to: '/tickets',
+      label: ticketsLabel,
+      synonyms: (t) => t.synonyms.screens.tickets,
+      icon: IconInbox,
+      group: 'serviceDesk',
+      key: 't',
+    },
     {
       to: '/requests',
       label: requestsLabel,
       synonyms: (t) => t.synonyms.screens.requests,
       icon: IconShoppingBag,
+      group: 'serviceDesk',
       key: 'r',
     },
   ],
+  queues,
   screens: [
     { path: '/tickets', show: TicketsRoute },
     { path: '/requests', show: RequestsRoute },

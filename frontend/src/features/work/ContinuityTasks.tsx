@@ -6,26 +6,20 @@ import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
 import shared from '@/ui/area.module.css';
-import { MajorIncidentLines } from '@/entities/continuity/MajorIncidentLines';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 
-/**
- * Lists the user's continuity tasks: major incidents to confirm or lead, exercises due, contact details to confirm and problems with this
- * device's emergency pack.
- */
+/** Lists the user's continuity tasks: exercises due, contact details to confirm and problems with this device's emergency pack. */
 export function ContinuityTasks() {
   const t = useText();
   const language = useLanguage();
-  const { majors = [], exercises = [], confirm, pack: devicePack } = useQuery(continuityQueries.active()).data ?? {};
+  const { exercises = [], confirm, pack: devicePack } = useQuery(continuityQueries.active()).data ?? {};
   const pack = inBrowserSession() ? undefined : devicePack;
-  const relevantMajors = majors.filter((entry) => entry.yours || entry.major.status === 'candidate');
-  if (relevantMajors.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
+  if (exercises.length === 0 && confirm === undefined && pack === undefined) return null;
   return (
     <Section title={t.continuity.title}>
       {confirm !== undefined && <ConfirmContact contact={confirm} />}
       <ul className={shared.lines}>
-        <MajorIncidentLines majors={relevantMajors} />
         {exercises.map(({ plan, due }) => (
           <li key={plan.id}>
             <RecordLink record={plan} className={shared.wide ?? ''} />

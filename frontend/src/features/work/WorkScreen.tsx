@@ -22,6 +22,7 @@ import { ConflictingChanges } from './ConflictingChanges';
 import { DueChangeReviews } from './DueChangeReviews';
 import { ShiftHandover } from './ShiftHandover';
 import { Mentions } from './Mentions';
+import { MyMajorIncidents } from './MyMajorIncidents';
 import { MyTasks } from './MyTasks';
 import { ContinuityTasks } from './ContinuityTasks';
 import { SlaAtRisk } from './SlaAtRisk';
@@ -32,7 +33,7 @@ import { DueItems } from './DueItems';
 const maxShown = 12;
 const maxConflictsShown = 6;
 
-/** The My work screen: everything that waits for the user, their tickets by due time, and the unassigned queue. */
+/** The My work screen: everything that waits for the user, most urgent first. Pages are shown above it, in the frame's banner. */
 export function WorkScreen() {
   const t = useText();
   const mine = useQuery(queries.ticketPage({ view: 'mine', sort: 'due' }, 0, 50));
@@ -42,15 +43,13 @@ export function WorkScreen() {
     <Page title={t.tickets.work.title} actions={<ShiftHandover />}>
       <div className={classes.columns}>
         <div>
+          <MyMajorIncidents />
+          <Approvals />
+          <SyncConflicts />
           <ShiftNotes />
           <TicketDrafts />
           <Mentions />
-          <Approvals />
-          <SyncConflicts />
-          <ConflictingChanges />
-          <DueChangeReviews />
           <SlaAtRisk />
-          <Loans due />
           <Section
             title={t.tickets.work.due}
             hint={t.tickets.work.dueHint}
@@ -79,11 +78,7 @@ export function WorkScreen() {
             </Loaded>
           </Section>
           <MyTasks />
-          <WatchedTickets />
-          <DueItems />
-          <ContinuityTasks />
-          <ContractReminders />
-          <ArticlesToReview />
+          <ConflictingChanges />
           <Section
             title={t.tickets.work.unassigned}
             hint={t.tickets.work.unassignedHint}
@@ -105,6 +100,13 @@ export function WorkScreen() {
               }
             </Loaded>
           </Section>
+          <WatchedTickets />
+          <DueChangeReviews />
+          <DueItems />
+          <ContinuityTasks />
+          <Loans due />
+          <ContractReminders />
+          <ArticlesToReview />
         </div>
         <aside className={classes.side}>
           <RecentActivity />

@@ -12,6 +12,7 @@ export const work: Feature = {
       label: (t) => t.navigation.myWork,
       synonyms: (t) => t.synonyms.screens.myWork,
       icon: IconBriefcase,
+      group: 'top',
       key: 'm',
       badge: MyWorkCount,
     },

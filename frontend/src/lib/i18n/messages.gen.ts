@@ -67,6 +67,7 @@ export interface Messages {
     seal: string;
     transfer: string;
     inherit_restriction: string;
+    start_work: string;
   };
   admission: {
     provisional: string;
@@ -1448,6 +1449,17 @@ export interface Messages {
     step_runbook: string;
     extent: string;
   };
+  formatting: {
+    toolbar: string;
+    bold: string;
+    italic: string;
+    heading: string;
+    link: string;
+    bullets: string;
+    numbers: string;
+    quote: string;
+    code: string;
+  };
   frame: {
     product: string;
     navigation: string;
@@ -2582,6 +2594,15 @@ export interface Messages {
     sync: string;
     tickets: string;
     todaysJobs: string;
+    groups: {
+      serviceDesk: string;
+      changes: string;
+      assets: string;
+      operations: string;
+      organisation: string;
+      administration: string;
+      more: string;
+    };
   };
   newTicket: {
     incident: string;
@@ -2603,6 +2624,8 @@ export interface Messages {
     keys: string;
     titleMissing: string;
     missing: (values: { label: string }) => string;
+    chooseService: string;
+    serviceForms: string;
   };
   notifications: {
     title: string;
@@ -2796,6 +2819,7 @@ export interface Messages {
     set_may_admit: string;
     unassign_outsider: string;
     workaround: string;
+    start_work: string;
   };
   pdf: {
     title: string;
@@ -3019,7 +3043,6 @@ export interface Messages {
     alertCounted: string;
     alertLinked: string;
     mailReceived: string;
-    others: string;
     portalReceived: string;
     properties: string;
     previous: string;
@@ -3111,6 +3134,8 @@ export interface Messages {
       makeDefault: string;
       saved: (values: { name: string }) => string;
       changed: string;
+      pin: string;
+      unpin: string;
     };
     date: {
       from: string;
@@ -3275,6 +3300,16 @@ export interface Messages {
     past: (values: { count: number; currentPercent: string; draftPercent: string }) => string;
     week: (values: { week: number }) => string;
     exportServiceReport: string;
+  };
+  requester: {
+    card: string;
+    phone: string;
+    email: string;
+    department: string;
+    location: string;
+    otherTickets: string;
+    profile: string;
+    allTickets: (values: { count: number }) => string;
   };
   requests: {
     title: string;
@@ -4277,6 +4312,8 @@ export interface Messages {
     counted: string;
     holdReasonHidden: string;
     notSentYet: string;
+    sendAndSetStatus: string;
+    noteAndSetStatus: string;
   };
   ticketMerge: {
     open: string;
@@ -4371,6 +4408,10 @@ export interface Messages {
       draft: string;
       greeting: (values: { name: string }) => string;
     };
+    requester: string;
+    lastReplyBy: string;
+    requesterRepliedLast: string;
+    repliedLast: (values: { person: string }) => string;
   };
   tour: {
     myWork: string;

@@ -50,7 +50,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
     keyboard
       ? [
           { keys: 'y', label: t.requests.approve, group: 'ticket', run: () => void vote(true) },
-          { keys: 'd', label: t.requests.reject, group: 'ticket', run: refuse },
+          { keys: 'x', label: t.requests.reject, group: 'ticket', run: refuse },
         ]
       : [],
   );
@@ -114,7 +114,7 @@ export function Vote({ id, recordName, approval, keyboard = false, meeting }: Vo
         variant="default"
         disabled={busy}
         aria-label={accessibleName(t.requests.reject)}
-        rightSection={hint('D')}
+        rightSection={hint('X')}
         onClick={refuse}
       >
         {t.requests.reject}

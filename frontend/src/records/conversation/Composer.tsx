@@ -1,21 +1,24 @@
-import { Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
+import { ActionIcon, Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
+import { IconEye } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
-import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useState } from 'react';
 import type { MutationRequest, RecordView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { DraftHint } from '@/records/fields/DraftHint';
+import { MarkdownPreview } from '@/records/fields/MarkdownEditor';
 import { useDraft } from '@/state/drafts';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
+import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 import { mentionMutations, mentionsIn, useMentions } from './mentions';
 import { MentionWarning } from './MentionWarning';
 import { Presence } from './Presence';
 import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
-import { ComposerFiles } from './ComposerFiles';
+import { AddFilesButton, ComposerFiles } from './ComposerFiles';
 import { type Draft, emptyDraft, isDraft, unsentDraft, withParagraph } from './composerDraft';
 import { useDraftFiles } from './useDraftFiles';
 
@@ -43,6 +46,10 @@ interface ComposerProps {
   focusSignal: number;
   /** renders suggestions for the current text; `add` appends to the text */
   renderSuggestions?: (text: string, add: (more: string) => void) => ReactNode;
+  /** renders further ways to send, beside the send button; `send` resolves to whether the entry was saved */
+  renderSendOptions?: (send: () => Promise<boolean>, disabled: boolean) => ReactNode;
+  /** called after the send button or Ctrl+Enter has saved an entry */
+  onSent?: () => void;
 }
 
 /** Scrolls the suggestions into view whenever they resize while the text box has focus. Returns a function that stops this. */
@@ -58,7 +65,7 @@ function keepInView(offers: HTMLDivElement): () => void {
 }
 
 /**
- * Writes and sends a reply or an internal note (`kind`), each with its own draft, and offers attachments, canned
+ * Writes and sends a reply or an internal note (`kind`), each with its own draft, and offers formatting, attachments, canned
  * responses and mentions. A canned response's field edits are saved with the text unless the user drops them.
  * Ctrl+Enter sends, and a sent entry cannot be undone. A change of `focusSignal` focuses the text field.
  */
@@ -71,6 +78,8 @@ export function Composer({
   allowsFiles,
   focusSignal,
   renderSuggestions,
+  renderSendOptions,
+  onSent,
 }: ComposerProps) {
   const t = useText();
   const draftKey = `${id}/${kind}`;
@@ -78,6 +87,8 @@ export function Composer({
   const [draft, setDraft] = useDraft<Draft>(draftKey, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
   const [additions, setAdditions] = useState(0);
+  const [showsPreview, setShowsPreview] = useState(false);
+  const textareaId = useId();
   const box = useCaretAtEnd();
   useEffect(() => {
     if (focusSignal + additions > 0) box.current?.focus();
@@ -85,8 +96,8 @@ export function Composer({
   const reply = kind === 'reply';
   const files = useDraftFiles({ id, reply, textareaRef: box, draft, setDraft });
   const sendable = draft.text.trim() !== '' && files.ready;
-  const send = async () => {
-    if (!sendable || busy) return;
+  const save = async () => {
+    if (!sendable || busy) return false;
     setBusy(true);
     try {
       const updated = await saveEntry(
@@ -97,10 +108,16 @@ export function Composer({
       updateCachedRecord(client, updated);
       pushIrreversible(kind, updated);
       setDraft(unsentDraft(draftKey, draft));
+      return true;
     } catch (error) {
       toastError(error);
+      return false;
+    } finally {
+      setBusy(false);
     }
-    setBusy(false);
+  };
+  const send = async () => {
+    if (await save()) onSent?.();
   };
   const cannedResponses = useCannedResponses(id, !reply, draft.text, (text, { changes, says }) => {
     const { along: _along, ...kept } = draft;
@@ -120,6 +137,7 @@ export function Composer({
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (cannedResponses.onKey(event) || mentionSuggestions.onKey(event)) return;
+    formatOnShortcut(event);
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
       void send();
@@ -148,15 +166,32 @@ export function Composer({
         <span className={classes.composerHint}>
           {reply ? t.ticket.replyHint : onKind === undefined ? t.record.internalNote : t.ticket.noteHint}
         </span>
+        <span className={classes.composerTools}>
+          <FormattingToolbar textareaId={textareaId} />
+          {allowsFiles && <AddFilesButton reply={reply} files={files} />}
+          <ActionIcon
+            size={26}
+            variant={showsPreview ? 'light' : 'subtle'}
+            aria-label={t.common.preview}
+            title={t.common.preview}
+            aria-pressed={showsPreview}
+            onClick={() => {
+              setShowsPreview(!showsPreview);
+            }}
+          >
+            <IconEye size={16} stroke={1.5} aria-hidden />
+          </ActionIcon>
+        </span>
       </div>
       <Textarea
         ref={box}
+        id={textareaId}
         aria-label={reply ? t.ticket.replyPlaceholder : t.ticket.notePlaceholder}
         placeholder={reply ? t.ticket.replyPlaceholder : t.ticket.notePlaceholder}
         value={draft.text}
         autosize
-        minRows={3}
-        maxRows={16}
+        minRows={2}
+        maxRows={10}
         onKeyDown={onKeyDown}
         onDrop={(event) => {
           event.currentTarget.focus(); // so that dropped files join this draft
@@ -169,6 +204,11 @@ export function Composer({
           );
         }}
       />
+      {showsPreview && draft.text !== '' && (
+        <section aria-label={t.common.preview} className={classes.preview}>
+          <MarkdownPreview text={draft.text} />
+        </section>
+      )}
       {allowsFiles && <ComposerFiles reply={reply} files={files} />}
       <Presence id={id} text={draft.text} />
       {cannedResponses.list}
@@ -194,8 +234,9 @@ export function Composer({
           {reply ? t.ticket.send : t.ticket.addNote}
         </Button>
         <Kbd>{t.ticket.sendKey}</Kbd>
+        {renderSendOptions?.(save, !sendable || busy)}
         <span className={classes.composerHint}>
-          {t.common.markdownHint} · {t.ticket.cannedResponsesHint} · {t.mentions.hint}
+          {t.ticket.cannedResponsesHint} · {t.mentions.hint}
         </span>
         {draft.text !== '' && <DraftHint draftKey={draftKey} className={classes.composerHint} />}
       </div>

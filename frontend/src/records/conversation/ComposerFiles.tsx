@@ -10,7 +10,6 @@ import type { DraftFiles } from './useDraftFiles';
 export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFiles }) {
   const t = useText().composerFiles;
   const language = useLanguage();
-  const reset = useRef<() => void>(null);
   const heading = reply ? t.sent : t.internal;
   return (
     <>
@@ -69,28 +68,33 @@ export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFi
           ))}
         </div>
       )}
-      <div className={classes.composerBar}>
-        <FileButton
-          multiple
-          resetRef={reset}
-          onChange={(picked) => {
-            files.upload(picked);
-            reset.current?.();
-          }}
-        >
-          {(props) => (
-            <Button
-              {...props}
-              variant="default"
-              size="compact-xs"
-              leftSection={<IconPaperclip size={14} stroke={1.5} aria-hidden />}
-            >
-              {reply ? t.addToReply : t.addToNote}
-            </Button>
-          )}
-        </FileButton>
-        <span className={classes.composerHint}>{reply ? t.replyHint : t.noteHint}</span>
-      </div>
     </>
+  );
+}
+
+/** Opens the file picker, and adds the chosen files to the reply or note that is being written. */
+export function AddFilesButton({ reply, files }: { reply: boolean; files: DraftFiles }) {
+  const t = useText().composerFiles;
+  const reset = useRef<() => void>(null);
+  return (
+    <FileButton
+      multiple
+      resetRef={reset}
+      onChange={(picked) => {
+        files.upload(picked);
+        reset.current?.();
+      }}
+    >
+      {(props) => (
+        <ActionIcon
+          {...props}
+          size={26}
+          aria-label={reply ? t.addToReply : t.addToNote}
+          title={reply ? t.replyHint : t.noteHint}
+        >
+          <IconPaperclip size={16} stroke={1.5} aria-hidden />
+        </ActionIcon>
+      )}
+    </FileButton>
   );
 }

@@ -13,7 +13,6 @@ import { EraseButton } from '../EraseButton';
 import { RecordLink } from '../links';
 import { Initials } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
-import { Empty } from '@/ui/states';
 import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
 
@@ -45,13 +44,19 @@ interface ConversationProps {
   entries: readonly ConversationEntry[];
   /** the record has a requester who can receive replies */
   hasRequester: boolean;
+  /** the id of an entry that is scrolled into view when it appears */
+  revealedItem?: string;
 }
+
+const reveal = (element: HTMLElement | null) => {
+  element?.scrollIntoView({ block: 'nearest' });
+};
 
 /**
  * Shows a record's replies and notes in chronological order, with its other edits collapsed between them. Edits to the
  * title, number and mentions are left out. `hasRequester` only selects the wording of the empty state.
  */
-export function Conversation({ id, entries, hasRequester }: ConversationProps) {
+export function Conversation({ id, entries, hasRequester, revealedItem }: ConversationProps) {
   const t = useText();
   const history = useQuery(queries.history(id));
   const timeline = buildTimeline(entries, history.data?.changes ?? []);
@@ -60,13 +65,13 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
       <ul className={classes.conversation} aria-label={t.ticket.conversation}>
         {timeline.map((item, i) =>
           item.kind === 'said' ? (
-            <Message key={item.entry.item} id={id} entry={item.entry} />
+            <Message key={item.entry.item} id={id} entry={item.entry} isRevealed={item.entry.item === revealedItem} />
           ) : (
             <EventGroup key={`events-${String(i)}`} rows={item.rows} history={history.data?.changes ?? []} />
           ),
         )}
       </ul>
-      {entries.length === 0 && <Empty compact title={hasRequester ? t.ticket.noConversation : t.ticket.noNotes} />}
+      {entries.length === 0 && <p className="faint">{hasRequester ? t.ticket.noConversation : t.ticket.noNotes}</p>}
     </>
   );
 }
@@ -75,12 +80,16 @@ export function Conversation({ id, entries, hasRequester }: ConversationProps) {
  * One reply or note with its author, time, text, quoted mail and files, and a button to erase it permanently once it is committed. Erased
  * and withdrawn entries show a placeholder instead of the text.
  */
-function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
+function Message({ id, entry, isRevealed }: { id: string; entry: ConversationEntry; isRevealed: boolean }) {
   const t = useText();
   const reply = entry.kind === 'reply';
   const name = authorOf(t, entry.by);
   return (
-    <li className={`${classes.entry ?? ''} ${(reply ? classes.reply : classes.note) ?? ''}`} data-entry={entry.kind}>
+    <li
+      ref={isRevealed ? reveal : undefined}
+      className={`${classes.entry ?? ''} ${(reply ? classes.reply : classes.note) ?? ''}`}
+      data-entry={entry.kind}
+    >
       <div className={classes.entryHead}>
         <Initials name={name} size={22} />
         <b>{name}</b>
@@ -123,7 +132,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
           <Html html={entry.quotedHtml} />
         </details>
       )}
-      <EntryFiles id={entry.on?.id ?? id} entry={entry} />
+      <EntryFiles id={entry.on?.id ?? id} files={entry.files ?? []} text={entry.text} />
     </li>
   );
 }

@@ -66,7 +66,7 @@ export function FieldInput(given: FieldInputProps) {
       return spec.target === 'supplier' || spec.target === 'plan_role' ? (
         <CreatableRefInput {...field} target={spec.target} />
       ) : (
-        <RefInput {...field} target={spec.target} />
+        <RefInput {...field} target={spec.target} agentsOnly={spec.agentsOnly} />
       );
     }
     case 'markdown':

@@ -1,11 +1,12 @@
 import { SegmentedControl, Textarea } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useId, useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { Html } from '../Html';
 import classes from './MarkdownEditor.module.css';
+import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 
 export interface MarkdownEditorProps {
@@ -21,7 +22,7 @@ export interface MarkdownEditorProps {
   onKeyDown?: (event: KeyboardEvent) => void;
 }
 
-/** A Markdown editor with a server-rendered preview. */
+/** A Markdown editor with a formatting toolbar and a server-rendered preview. */
 export function MarkdownEditor({
   label,
   value,
@@ -35,9 +36,11 @@ export function MarkdownEditor({
   const t = useText();
   const [mode, setMode] = useState<'write' | 'preview'>('write');
   const box = useCaretAtEnd();
+  const textareaId = useId();
   const area = (
     <Textarea
       ref={box}
+      id={textareaId}
       aria-label={label}
       value={value}
       onChange={(e) => {
@@ -47,7 +50,10 @@ export function MarkdownEditor({
       minRows={minRows}
       maxRows={30}
       autoFocus={autoFocus}
-      {...(onKeyDown === undefined ? {} : { onKeyDown })}
+      onKeyDown={(event) => {
+        formatOnShortcut(event);
+        onKeyDown?.(event);
+      }}
     />
   );
   return (
@@ -83,6 +89,7 @@ export function MarkdownEditor({
             ]}
           />
         )}
+        <FormattingToolbar textareaId={textareaId} disabled={mode === 'preview'} />
         <span className={classes.hint}>{t.common.markdownHint}</span>
       </div>
     </div>

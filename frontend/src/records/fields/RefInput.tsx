@@ -30,9 +30,10 @@ interface OptionResults {
   settled: boolean;
 }
 
-const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
+const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provisional'>, detail = ''): Option => ({
   value: record.id,
   label: `${numberOf(record)} ${record.title}`.trim(),
+  detail,
 });
 
 /**
@@ -40,8 +41,9 @@ const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provision
  * first 30 search hits of all kinds or, without text, from the recently opened records. `settled` is false while the
  * options still belong to an earlier text.
  */
-function useOptions(target: Target, typed: string): OptionResults {
+function useOptions(target: Target, typed: string, agentsOnly = false): OptionResults {
   const t = useText();
+  const agentRoles = useQuery({ ...queries.meta(), enabled: agentsOnly }).data?.agentRoles;
   const [q] = useDebouncedValue(typed.trim(), 60);
   const kind = typeof target === 'string' ? target : '';
   const several = typeof target === 'string' ? [] : target;
@@ -51,6 +53,7 @@ function useOptions(target: Target, typed: string): OptionResults {
       sort: 'title',
       limit: maxOptions,
       ...pickerFilter(kind, q),
+      ...(agentsOnly && agentRoles !== undefined ? { role: agentRoles } : {}),
     }),
     enabled: isListKind(kind),
   });
@@ -74,12 +77,19 @@ function useOptions(target: Target, typed: string): OptionResults {
   // Label suppliers by name only, so that an exact match is not offered for creation.
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
-  if (kind !== '') return { options: rankByLabel((others.data?.records ?? []).map(toOption), q), settled };
+  if (kind !== '')
+    return {
+      options: rankByLabel(
+        (others.data?.records ?? []).map((row) => toOption(row, t.term(row.statusLabel ?? ''))),
+        q,
+      ),
+      settled,
+    };
   const hasTargetKind = (record: { kind: string }) => several.length === 0 || several.includes(record.kind);
   const options =
     q === ''
       ? recent.filter(hasTargetKind).map((record) => toOption({ ...record, provisional: '' }))
-      : (found.data?.hits ?? []).filter(hasTargetKind).map(toOption);
+      : (found.data?.hits ?? []).filter(hasTargetKind).map((hit) => toOption(hit, t.term(hit.status ?? '')));
   return { options, settled };
 }
 
@@ -87,12 +97,14 @@ interface RefInputProps extends PickerProps {
   target: Target;
   /** the ID of a record to exclude */
   except?: string;
+  /** offers only people whose roles may edit tickets */
+  agentsOnly?: boolean | undefined;
 }
 
 /** A picker that finds one record by name. */
-export function RefInput({ target, except, ...field }: RefInputProps) {
+export function RefInput({ target, except, agentsOnly, ...field }: RefInputProps) {
   const [typed, setTyped] = useState<string | null>(null);
-  const { options, settled } = useOptions(target, pickerSearchText(field.value, field.display, typed));
+  const { options, settled } = useOptions(target, pickerSearchText(field.value, field.display, typed), agentsOnly);
   return (
     <Picker
       {...field}

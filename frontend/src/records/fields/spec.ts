@@ -1,4 +1,5 @@
 import type { Choice, FieldValue, FieldView, Meta } from '@/bridge/api.gen';
+import { isTicketKind } from '@/bridge/ticketKinds';
 import type { FieldRule, FieldType } from '@/bridge/types';
 import { type Catalogue, fieldLabel, formatLocale } from '@/lib/i18n';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
@@ -22,6 +23,8 @@ export interface FieldSpec {
   required: boolean;
   /** the instant is a date without a time */
   day?: boolean;
+  /** only people whose roles may edit tickets can be chosen */
+  agentsOnly?: boolean;
 }
 
 interface PartialField {
@@ -59,6 +62,7 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
     choices: listed.length > 0 ? listed : known,
     target: field.target ?? targetOf(meta, kind, field.name),
     required: field.required ?? false,
+    agentsOnly: field.name === 'assignee' && isTicketKind(kind),
     day: field.day ?? defined?.day ?? false,
   };
 }

@@ -2,6 +2,7 @@ import { Button, TextInput } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useEffect, useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
+import { isTicketKind } from '@/bridge/ticketKinds';
 import type { BulkTarget, Mutation } from '@/bridge/types';
 import { bulkEditMax } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
@@ -155,6 +156,7 @@ export function BulkBar(props: BulkProps) {
         <RefInput
           label={assigneeField === 'owner' ? t.fields.owner : t.tickets.assignee}
           target="person"
+          agentsOnly={isTicketKind(props.kind?.name ?? '')}
           value={null}
           display=""
           open

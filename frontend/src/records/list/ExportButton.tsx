@@ -30,7 +30,8 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
   const save = (format: (typeof formats)[number]) => {
     // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
     const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
-    const written = identifiesKind ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
+    const exportable = columns.filter((column) => column.screenOnly !== true);
+    const written = identifiesKind ? exportable : [...exportable, { id: 'kind', label: t.tickets.kind }];
     const words = known.flatMap((kind) => exportWords(t, kind.detail, kind.texts(t).singular));
     const address = api.exportUrl({
       ...request,

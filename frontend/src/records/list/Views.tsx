@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, Menu, SegmentedControl, Stack, TextInput } from '@mantine/core';
-import { IconCheck, IconChevronDown, IconPencil, IconTrash } from '@tabler/icons-react';
+import { IconCheck, IconChevronDown, IconPencil, IconPin, IconTrash } from '@tabler/icons-react';
 import { type SubmitEvent, useState } from 'react';
 import {
   isUnmodifiedQuery,
@@ -15,6 +15,7 @@ import type { KindDetail } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { usePinnedViews } from '@/state/pinnedViews';
 import { type Audience, type SavedView, useViewEdits } from '@/state/savedViews';
 import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
@@ -68,6 +69,7 @@ interface ViewsProps {
 export function Views({ kinds, kind, start, query, onQuery, onView, views, currentView, columns }: ViewsProps) {
   const t = useText();
   const edits = useViewEdits();
+  const [pins, togglePin] = usePinnedViews();
   const maySave = useMay('ticket.edit') || currentView?.for === 'person';
   const [dialog, setDialog] = useState<'new' | 'edit' | null>(null);
   const name = currentView?.title ?? viewName(t, kind, query.view);
@@ -142,6 +144,16 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, curre
           >
             {currentView === undefined ? t.records.view.saveView : t.records.view.saveAs}
           </Menu.Item>
+          {currentView !== undefined && (
+            <Menu.Item
+              leftSection={<IconPin size={14} stroke={1.5} aria-hidden />}
+              onClick={() => {
+                togglePin({ id: currentView.id, path: location.pathname });
+              }}
+            >
+              {pins.some(({ id }) => id === currentView.id) ? t.records.view.unpin : t.records.view.pin}
+            </Menu.Item>
+          )}
           {currentView !== undefined && maySave && (
             <>
               <Menu.Item

@@ -39,6 +39,10 @@ export interface RecordColumn {
   always?: boolean;
   /** the field that must be requested from the server for this column */
   field?: string;
+  /** further fields that its cells need */
+  extraFields?: readonly string[];
+  /** the server cannot export this column */
+  screenOnly?: boolean;
   /** the column shows amounts, which need the row’s currency */
   money?: boolean;
 }

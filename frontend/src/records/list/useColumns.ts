@@ -33,7 +33,7 @@ export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): 
     );
   }, [columns, choice, named]);
   const ids = seen.filter((column) => column.always !== true).map((column) => column.id);
-  const fields = seen.flatMap((column) => column.field ?? []);
+  const fields = [...new Set(seen.flatMap((column) => [column.field ?? [], column.extraFields ?? []].flat()))];
   const needsCurrency = seen.some(({ money }) => money === true) && columns.some(({ field }) => field === 'currency');
   if (needsCurrency && !fields.includes('currency')) fields.push('currency');
   return {

@@ -40,7 +40,7 @@ interface TransitionFormProps {
   /** the state that the user currently sees */
   from: string;
   next: Transition;
-  edits: RecordEdits;
+  edits: Pick<RecordEdits, 'save'>;
   close: () => void;
 }
 

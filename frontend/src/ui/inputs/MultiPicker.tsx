@@ -1,6 +1,7 @@
-import { MultiSelect } from '@mantine/core';
+import { CheckIcon, MultiSelect } from '@mantine/core';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useText } from '@/state/language';
+import { OptionLabel } from './OptionLabel';
 import { findUnambiguousMatch, findUniquePrefixMatch, type Option } from './pickerOptions';
 
 export interface MultiPickerProps {
@@ -73,6 +74,12 @@ export function MultiPicker({
       {...(hideLabel ? { 'aria-label': label } : { label, withAsterisk: required })}
       {...(description === undefined ? {} : { description })}
       data={options}
+      renderOption={({ option, checked }) => (
+        <>
+          {checked === true && <CheckIcon size={10} />}
+          <OptionLabel option={option} />
+        </>
+      )}
       value={value}
       onChange={change}
       dropdownOpened={isOpen}

@@ -1,6 +1,7 @@
 import { Combobox, InputBase, ScrollArea, useCombobox } from '@mantine/core';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { useText } from '@/state/language';
+import { OptionLabel } from './OptionLabel';
 import { hasExactLabel, findUnambiguousMatch, findSoleOptionMatch, type Option } from './pickerOptions';
 
 /** An extra option that acts on the typed text when no option matches, for example by creating a record. */
@@ -255,8 +256,10 @@ export function Picker(props: SearchedPickerProps) {
                   value={option.value}
                   selected={i === highlighted}
                   aria-selected={option.value === value}
+                  aria-label={option.label}
+                  aria-description={option.detail}
                 >
-                  {option.label}
+                  <OptionLabel option={option} />
                 </Combobox.Option>
               ))}
           </ScrollArea.Autosize>

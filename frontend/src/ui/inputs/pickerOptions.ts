@@ -2,6 +2,8 @@
 export interface Option {
   value: string;
   label: string;
+  /** tells the option apart from others with a similar label, such as a ticket's status */
+  detail?: string;
   /** an inactive person, who is not selected by a partial match */
   left?: true;
 }

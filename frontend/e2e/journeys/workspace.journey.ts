@@ -1,0 +1,96 @@
+import { TicketPage } from '../pages/ticket';
+import { TicketList } from '../pages/ticketList';
+import { navigateInApp } from '../support/tour';
+import { expect, journey } from '../support/world';
+
+journey('an agent works through a queue, and an offline answer keeps a colleague’s status', async ({ world }) => {
+  const { a, b } = await world.office();
+  const { page, frame, device } = a;
+  const eva = await device.call<{ id: string }>('POST', '/records/person', {
+    fields: { title: 'Eva Kern', email: 'eva@example.org', phone: '+49 (0)30 1234', department: 'Sales' },
+  });
+  const vpn = await device.incident({ title: 'VPN drops', description: 'After about an hour.', caller: eva.id });
+  const printer = await device.incident({ title: 'Printer jams', caller: eva.id });
+  await b.device.waitForRecord(printer.id);
+  const ticket = new TicketPage(page);
+  const queue = frame.sidebar.getByRole('link', { name: 'Unassigned' });
+  const { grid } = new TicketList(page);
+
+  await journey.step('The queue leads to a ticket whose conversation, composer and requester are in view', async () => {
+    await expect(queue).toHaveText('Unassigned2');
+    await queue.click();
+    await expect(frame.sidebar.locator('li [aria-current="page"]')).toHaveText(['Unassigned2']);
+    await expect(grid.getByRole('row', { name: /VPN drops/ })).toContainText('Eva Kern');
+    await grid.getByText('VPN drops').click();
+    await expect(page.getByText('After about an hour.')).toBeInViewport();
+    await expect(page.getByRole('button', { name: 'Send reply' })).toBeInViewport();
+    const card = page.getByRole('region', { name: 'Contact details' });
+    await expect(card.getByRole('link', { name: '+49 (0)30 1234' })).toHaveAttribute('href', 'tel:+49301234');
+    await expect(card.getByRole('listitem')).toHaveText([/Printer jams/]);
+  });
+
+  await journey.step('Only agents can be assigned, and taking the ticket starts work until it is undone', async () => {
+    await page.keyboard.press('a');
+    await expect(page.getByRole('option')).toHaveText(['Ada Lovelace', 'Blaise Pascal']);
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Assign to me' }).click();
+    await expect(ticket.status).toHaveText('In progress');
+    await expect(queue).toHaveText('Unassigned1');
+    await page.keyboard.press('Control+z');
+    await expect(ticket.status).toHaveText('New');
+    await expect(queue).toHaveText('Unassigned2');
+    await device.waitForRecord(vpn.id);
+  });
+
+  const offline = new TicketPage(b.page);
+  await journey.step('An answer moves the ticket out of New offline too', async () => {
+    await ticket.say('note', 'Not mine after all.');
+    await navigateInApp(b.page, `/tickets/${vpn.id}`);
+    await expect(offline.conversation).toContainText('Not mine after all.');
+    await expect(offline.status).toHaveText('New');
+    await b.frame.workOffline(true);
+    await offline.say('reply', 'I am looking into it.');
+    await expect(offline.status).toHaveText('In progress');
+  });
+
+  await journey.step('A formatted reply is sent together with a status, once its form is submitted', async () => {
+    await page.keyboard.press('r');
+    const box = page.getByRole('textbox', { name: 'Write to the requester…' });
+    await box.fill('Please restart');
+    await box.press('Control+b');
+    await page.getByRole('button', { name: 'Numbered list' }).click();
+    await expect(box).toHaveValue('1. Please **restart**');
+    await page.getByRole('button', { name: 'Send and set status' }).click();
+    await page.getByRole('menuitem', { name: 'Put on hold' }).click();
+    const form = page.getByRole('dialog');
+    await form.getByRole('textbox', { name: 'Hold reason' }).fill('Waiting for Eva');
+    await expect(ticket.conversation).not.toContainText('Please');
+    await form.getByRole('button', { name: 'Put on hold' }).click();
+    await expect(form).toBeHidden();
+    await expect(ticket.conversation.locator('ol strong')).toHaveText('restart');
+    await device.waitForRecord(vpn.id);
+  });
+
+  await journey.step('After the sync, both replies are kept and the hold stands without a conflict', async () => {
+    await b.frame.workOffline(false);
+    await b.device.waitForRecord(vpn.id);
+    await expect(offline.pending).toHaveCount(0);
+    await expect(offline.status).toHaveText('On hold');
+    await expect(offline.parked).toHaveCount(0);
+    await expect(ticket.conversation).toContainText('I am looking into it.');
+    await queue.click();
+    await expect(grid.getByRole('img', { name: 'Ada Lovelace replied last' })).toBeVisible();
+  });
+
+  await journey.step('A pinned view has a live count', async () => {
+    await page.getByRole('button', { name: 'Save view…' }).click();
+    await page.getByRole('textbox', { name: 'Name' }).fill('Triage');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'View: Triage' }).click();
+    await page.getByRole('menuitem', { name: 'Pin to sidebar' }).click();
+    const pinned = frame.sidebar.getByRole('link', { name: 'Triage' });
+    await expect(pinned).toHaveText('Triage2');
+    await b.device.incident({ title: 'No sound' });
+    await expect(pinned).toHaveText('Triage3');
+  });
+});

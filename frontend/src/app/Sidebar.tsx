@@ -1,0 +1,88 @@
+import { ActionIcon } from '@mantine/core';
+import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPin } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link, useRouterState } from '@tanstack/react-router';
+import { queries } from '@/bridge/queries';
+import { recordRequest } from '@/lib/recordQuery';
+import { listEntry, type NavEntry, type NavGroup } from '@/records/feature';
+import { useAllKinds } from '@/records/kinds';
+import { ListCount } from '@/records/list/ListCount';
+import { useText } from '@/state/language';
+import { usePinnedViews } from '@/state/pinnedViews';
+import { type SavedView, useSavedViews } from '@/state/savedViews';
+import { navEntries, queues } from './features';
+import classes from './frame.module.css';
+import { NavItem } from './NavItem';
+import { findCurrentEntry, groupOf } from './sidebarEntries';
+import { collapsibleGroups, SidebarGroup } from './SidebarGroup';
+
+interface SidebarEntry extends NavEntry {
+  /** the saved view that the entry opens, if it is a pinned one */
+  view?: SavedView;
+}
+
+/** Returns all entries of the sidebar: the queues, the features' screens, the pinned views that still exist, and the other record kinds. */
+function useSidebarEntries(): SidebarEntry[] {
+  const [pins] = usePinnedViews();
+  const views = useSavedViews();
+  const pinned = pins.flatMap(({ id, path }): SidebarEntry[] => {
+    const view = views?.find((saved) => saved.id === id);
+    return view === undefined
+      ? []
+      : [{ to: path, search: { saved: id }, label: () => view.title, icon: IconPin, group: 'top', view }];
+  });
+  const otherKinds = useAllKinds().filter((kind) => kind.generic || kind.inOtherKinds === true);
+  return [...queues, ...navEntries, ...pinned, ...otherKinds.map(listEntry)];
+}
+
+/** The main navigation, in groups. `collapsed` shows only icons. Without `toggle` it has no collapse button. */
+export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => void) | undefined }) {
+  const t = useText();
+  const may = useQuery(queries.me()).data?.may ?? {};
+  const { pathname, search } = useRouterState({ select: (state) => state.location });
+  const entries = useSidebarEntries();
+  const current = findCurrentEntry(entries, pathname, search);
+  const itemsOf = (group: NavGroup) =>
+    entries
+      .filter((entry) => groupOf(entry, may) === group)
+      .map((entry) => (
+        <li key={entry.to + JSON.stringify(entry.search)}>
+          <NavItem entry={entry} collapsed={collapsed} active={entry === current}>
+            {entry.view !== undefined && (
+              <ListCount kinds={entry.view.kinds} request={recordRequest(entry.view.query)} />
+            )}
+          </NavItem>
+        </li>
+      ));
+  const ToggleIcon = collapsed ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;
+  return (
+    <nav className={classes.sidebar} aria-label={t.frame.navigation}>
+      <Link to="/my-work" className={classes.brand ?? ''}>
+        <img src="/holdfast.svg" alt="" width={24} height={24} />
+        {!collapsed && <span>{t.frame.product}</span>}
+      </Link>
+      <div className={classes.upper}>
+        <ul>{itemsOf('top')}</ul>
+        {collapsibleGroups.map((group) => (
+          <SidebarGroup
+            key={group}
+            group={group}
+            iconsOnly={collapsed}
+            containsCurrent={current !== undefined && groupOf(current, may) === group}
+            items={itemsOf(group)}
+          />
+        ))}
+      </div>
+      <ul className={classes.lower}>{itemsOf('bottom')}</ul>
+      {toggle !== undefined && (
+        <ActionIcon
+          className={classes.fold ?? ''}
+          onClick={toggle}
+          aria-label={collapsed ? t.frame.expand : t.frame.collapse}
+        >
+          <ToggleIcon size={18} stroke={1.5} />
+        </ActionIcon>
+      )}
+    </nav>
+  );
+}

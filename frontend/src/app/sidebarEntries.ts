@@ -1,0 +1,19 @@
+import type { SearchParams } from '@/lib/search';
+import type { NavEntry, NavGroup } from '@/records/feature';
+
+/** Returns the sidebar group of an entry for a user with the permissions in `may`. A permission that is not known yet counts as granted. */
+export function groupOf({ group = 'more', usedWith }: NavEntry, may: Readonly<Record<string, boolean>>): NavGroup {
+  return usedWith?.every((permission) => may[permission] === false) === true ? 'more' : group;
+}
+
+/** Returns the first entry that the current address belongs to. A queue or a pinned view takes precedence over its list. */
+export function findCurrentEntry(
+  entries: readonly NavEntry[],
+  path: string,
+  search: SearchParams,
+): NavEntry | undefined {
+  const onPath = entries.filter(({ to }) => path === to || path.startsWith(`${to}/`));
+  const matchesSearch = (entry: NavEntry) =>
+    entry.search !== undefined && Object.entries(entry.search).every(([name, value]) => search[name] === value);
+  return onPath.find(matchesSearch) ?? onPath.find((entry) => entry.search === undefined);
+}

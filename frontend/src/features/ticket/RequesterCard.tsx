@@ -1,0 +1,82 @@
+import { IconBuilding, IconMail, IconMapPin, IconPhone } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { TicketView } from '@/bridge/api.gen';
+import { queries } from '@/bridge/queries';
+import { followExternalLink, phoneLink } from '@/records/externalLinks';
+import { numberOf, RecordLink } from '@/records/links';
+import { fieldNamed } from '@/records/page/RecordPage';
+import { useText } from '@/state/language';
+import { useMeta } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
+import { StatusBadge } from '@/ui/badges';
+import classes from './requesterCard.module.css';
+
+const ticketsShownMax = 3;
+
+/** Shows how to reach a ticket's requester, with their latest other tickets and a link to their page. `person` is the requester's id. */
+export function RequesterCard({ ticket, person }: { ticket: TicketView; person: string }) {
+  const t = useText();
+  const sites = useMeta()?.sites;
+  const record = useQuery(queries.basicRecord(person)).data;
+  const tickets = useQuery(
+    queries.ticketPage({ view: 'all', sort: '-changedAt', caller: [person] }, 0, ticketsShownMax + 1),
+  ).data;
+  if (record === undefined) return null;
+  const valueOf = (name: string) => rawText(fieldNamed(record, name)?.value);
+  const site = sites?.find(({ code }) => code === valueOf('site'))?.name ?? valueOf('site');
+  const location = [site, rawText(fieldNamed(ticket, 'location')?.value)].filter(Boolean).join(' · ');
+  const details = [
+    { label: t.requester.phone, icon: IconPhone, text: valueOf('phone'), href: phoneLink(valueOf('phone')) },
+    {
+      label: t.requester.email,
+      icon: IconMail,
+      text: valueOf('email'),
+      href: `mailto:${encodeURIComponent(valueOf('email')).replace('%40', '@')}`,
+    },
+    { label: t.requester.department, icon: IconBuilding, text: valueOf('department') },
+    { label: t.requester.location, icon: IconMapPin, text: location },
+  ].filter(({ text }) => text !== '');
+  const others = (tickets?.rows ?? []).filter(({ id }) => id !== ticket.id).slice(0, ticketsShownMax);
+  return (
+    <section className={classes.card} aria-label={t.requester.card}>
+      {details.map(({ label, icon: DetailIcon, text, href }) => (
+        <div key={label} className={classes.detail}>
+          <DetailIcon size={14} stroke={1.5} role="img" aria-label={label} />
+          {href === undefined ? (
+            text
+          ) : (
+            <a href={href} onClick={followExternalLink}>
+              {text}
+            </a>
+          )}
+        </div>
+      ))}
+      {others.length > 0 && (
+        <>
+          <h2>{t.requester.otherTickets}</h2>
+          <ul>
+            {others.map((other) => (
+              <li key={other.id} title={`${numberOf(other)} ${other.title}`}>
+                <RecordLink record={other} className="ellipsis" />
+                <StatusBadge
+                  status={other.status ?? ''}
+                  label={other.statusLabel ?? ''}
+                  phase={other.statusPhase ?? ''}
+                />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <div className={classes.links}>
+        <RecordLink record={record}>{t.requester.profile}</RecordLink>
+        {others.length > 0 && (
+          <Link to="/tickets" search={{ view: 'all', caller: [person] }}>
+            {t.requester.allTickets({ count: tickets?.total ?? 0 })}
+          </Link>
+        )}
+      </div>
+    </section>
+  );
+}

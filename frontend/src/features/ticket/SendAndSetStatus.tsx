@@ -1,0 +1,77 @@
+import { Button, Menu } from '@mantine/core';
+import { IconChevronDown } from '@tabler/icons-react';
+import { useRef, useState } from 'react';
+import type { TicketView, Transition } from '@/bridge/api.gen';
+import { needsTransitionForm, TransitionForm } from '@/records/workflow/TransitionForm';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+
+interface SendAndSetStatusProps {
+  ticket: TicketView;
+  edits: RecordEdits;
+  label: string;
+  /** saves the composer's entry, and resolves to whether that succeeded */
+  send: () => Promise<boolean>;
+  disabled: boolean;
+}
+
+/**
+ * A menu that sends the composer's entry and then changes the ticket's status. If the status requires fields, nothing is sent until their
+ * form is submitted. These are two edits, so the entry is kept even if the leader refuses the status.
+ */
+export function SendAndSetStatus({ ticket, edits, label, send, disabled }: SendAndSetStatusProps) {
+  const t = useText();
+  const [chosen, setChosen] = useState<Transition | null>(null);
+  // A form whose transition was refused can be submitted again.
+  const isSent = useRef(false);
+  const save: RecordEdits['save'] = async (...edit) => {
+    isSent.current ||= await send();
+    return isSent.current && edits.save(...edit);
+  };
+  const choose = (next: Transition) => {
+    isSent.current = false;
+    if (needsTransitionForm(next)) setChosen(next);
+    else void save('transition', [{ op: 'transition', to: next.to, from: ticket.status.key, with: {} }]);
+  };
+  const allowed = ticket.next.filter((next) => next.allowed);
+  return (
+    <>
+      {allowed.length > 0 && (
+        <Menu position="top-start">
+          <Menu.Target>
+            <Button
+              variant="default"
+              disabled={disabled}
+              rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
+            >
+              {label}
+            </Button>
+          </Menu.Target>
+          <Menu.Dropdown>
+            {allowed.map((next) => (
+              <Menu.Item
+                key={next.to}
+                onClick={() => {
+                  choose(next);
+                }}
+              >
+                {t.term(next.label)}
+              </Menu.Item>
+            ))}
+          </Menu.Dropdown>
+        </Menu>
+      )}
+      {chosen !== null && (
+        <TransitionForm
+          record={ticket}
+          from={ticket.status.key}
+          next={chosen}
+          edits={{ save }}
+          close={() => {
+            setChosen(null);
+          }}
+        />
+      )}
+    </>
+  );
+}

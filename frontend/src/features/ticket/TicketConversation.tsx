@@ -1,0 +1,55 @@
+import type { TicketView } from '@/bridge/api.gen';
+import { useCostFormat } from '@/entities/ticket/useCostFormat';
+import { Conversation } from '@/records/conversation/Conversation';
+import { EntryFiles } from '@/records/conversation/EntryFiles';
+import { LongText } from '@/records/fields/LongText';
+import { fieldNamed } from '@/records/page/RecordPage';
+import type { RecordEdits } from '@/state/edits';
+import { useText } from '@/state/language';
+import { rawText } from '@/state/mutations';
+import { localiseOrder } from './orderText';
+import { RequestCost } from './RequestCost';
+import { shownResolution } from './resolution';
+import classes from './ticket.module.css';
+
+interface TicketConversationProps {
+  ticket: TicketView;
+  edits: RecordEdits;
+  /** the id of an entry that is scrolled into view when it appears */
+  revealedItem: string;
+}
+
+/** Shows a ticket from its description, through the replies and notes, to its resolution. The first and last can be edited in place. */
+export function TicketConversation({ ticket, edits, revealedItem }: TicketConversationProps) {
+  const t = useText();
+  const formatCost = useCostFormat();
+  const description = fieldNamed(ticket, 'description');
+  const resolution = shownResolution(ticket);
+  return (
+    <div className={classes.conversation}>
+      {description !== undefined && (
+        <div className={classes.card}>
+          <LongText
+            recordId={ticket.id}
+            field={description}
+            edits={edits}
+            toDisplayed={
+              ticket.cost === undefined
+                ? undefined
+                : (text) => localiseOrder(text, ticket.answerPrices ?? [], formatCost)
+            }
+            placeholder={t.ticket.noDescription}
+          />
+          <EntryFiles id={ticket.id} files={ticket.descriptionFiles ?? []} text={rawText(description.value)} />
+        </div>
+      )}
+      {ticket.cost !== undefined && <RequestCost cost={ticket.cost} />}
+      <Conversation id={ticket.id} entries={ticket.conversation} hasRequester revealedItem={revealedItem} />
+      {resolution !== undefined && (
+        <div className={classes.card} data-tone="good">
+          <LongText recordId={ticket.id} field={resolution} edits={edits} placeholder={t.common.edit} />
+        </div>
+      )}
+    </div>
+  );
+}
