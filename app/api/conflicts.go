@@ -224,7 +224,7 @@ func kindsHiddenFromActivity(v *Services) []string {
 }
 
 // listRecentActivity responds with the newest history entries of the most recently edited records, newest first. It leaves out the kinds
-// that kindsHiddenFromActivity names, and the entries that a record's own history leaves out.
+// that kindsHiddenFromActivity names, the entries that a record's own history leaves out, and those that hint at a restricted record.
 func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[RecentActivity], error) {
 	v, err := s.Services(ctx, "api.newest")
 	if err != nil {
@@ -237,15 +237,23 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 			return nil, err
 		}
 		for i := range changes {
-			// The moment at which a team got its first restricted record would tell outsiders whose record that is.
-			if isShownInHistory(&changes[i]) && changes[i].Field != identity.FieldHoldsRestricted {
-				newest.Changes = append(newest.Changes, ActivityEntry{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
+			if !isShownInHistory(&changes[i]) {
+				continue
+			}
+			if entry := historyEntry(v, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {
+				newest.Changes = append(newest.Changes, ActivityEntry{entry, *v.Ref(row.ID)})
 			}
 		}
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b ActivityEntry) int { return b.At.Compare(a.At) })
 	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
 	return Respond(newest, nil)
+}
+
+// hintsAtRestrictedRecord reports whether the time of a history entry could tell outsiders whose a restricted record is. That applies to a
+// team's first restriction, and to the people whom the system adds or updates, such as the sender of an email.
+func hintsAtRestrictedRecord(kind string, entry *HistoryEntry) bool {
+	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && entry.By == nil
 }
 
 // EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it

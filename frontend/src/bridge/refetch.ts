@@ -7,7 +7,7 @@ import { isTicketKind } from './ticketKinds';
 /** How long events are collected before anything is refetched. */
 export const debounceMs = 30;
 
-/** The wildcard that events carry after an import or a first sync. */
+/** The wildcard that events carry after an import, a first sync or an erasure. */
 const allKinds = '*';
 
 /**
@@ -57,12 +57,18 @@ function refetch(client: QueryClient, queryKey: QueryKey): void {
   }
 }
 
+/** Deletes the cached data of screens that are not open. After an erasure they would otherwise show the erased text until they have reloaded. */
+function dropUnusedQueries(client: QueryClient): void {
+  client.removeQueries({ fetchStatus: 'idle', predicate: (query) => query.getObserversCount() === 0 });
+}
+
 /** Invalidates queries as change events arrive, in batches of `debounceMs`. Returns a function that unsubscribes. */
 export function refetchOnChange(
   client: QueryClient,
   feed: { subscribe(listener: (c: ChangeEvent) => void): () => void },
 ): () => void {
   const batch = createBatcher<ChangeEvent>(debounceMs, (changes) => {
+    if (changes.some(({ kinds }) => kinds.includes(allKinds))) dropUnusedQueries(client);
     for (const queryKey of keysToInvalidate(changes)) refetch(client, queryKey);
   });
   const stop = feed.subscribe((change) => {

@@ -158,6 +158,16 @@ func TestThePortalSaysWhatIsConfidential(t *testing.T) {
 	requester.open(form, "", "This request is confidential")
 }
 
+func TestRecentActivityDoesNotAnnounceANewSender(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	o.Set(t, o.Mailbox, "restrict_tickets_to", addHR(t, o.App, addAgent(t, o.App, "hanna")))
+	o.Settle(t)
+	o.Receive(t, integrationtest.Message("rita@k.example", "Subject: A complaint", "Please help"))
+	o.Settle(t)
+	apptest.AssertContains(t, o.Body(t, "/people"), "rita@k.example")
+	apptest.AssertOmits(t, o.Body(t, "/history?limit=200"), "rita@k.example")
+}
+
 func TestARestrictingMailboxKeepsMailOffOtherTickets(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	hr := addHR(t, o.App)
