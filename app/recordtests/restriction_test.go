@@ -276,6 +276,33 @@ func TestEditsMadeWithoutKnowingOfARestrictionFollowTheRecord(t *testing.T) {
 	}
 }
 
+func TestTextThatIsSavedWithARestrictionStaysInTheTeamsSpace(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	hr := teamOf(t, ana, "HR", ana, ben)
+	id := newTicket(t, ana, "Contract", record.ID{})
+	ana.WaitCommitted(t)
+	ben.CatchUpWith(t, ana)
+	ben.GoOffline(t)
+	ben.Edit(t, id.String(),
+		apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": confidentialWord}},
+		apptest.Fields{"op": "set", "field": record.FieldRestrictedTo, "value": hr.String()},
+	)
+	var spacesOfNote []record.Space
+	for _, edit := range ben.Store().PendingOf(id) {
+		if slices.ContainsFunc(edit.Mutations, func(m record.Mutation) bool { return m.Field == "notes" }) {
+			spacesOfNote = append(spacesOfNote, edit.Space)
+		}
+	}
+	if len(spacesOfNote) != 1 || spacesOfNote[0].Team() != hr {
+		t.Errorf("the note was saved in %v", spacesOfNote)
+	}
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	if notes := notesOf(awaitSettled(t, ana, id, hr)); !slices.Equal(notes, []string{confidentialWord}) {
+		t.Errorf("the team has the notes %v", notes)
+	}
+}
+
 func TestALaptopThatWasAwayForgetsWhatItsOwnPersonWrote(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	hr := teamOf(t, ana, "HR", ana)

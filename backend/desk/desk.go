@@ -341,6 +341,9 @@ func (d *Desk) Edit(ctx context.Context, actor Actor, intent Intent) (*record.St
 	if err != nil {
 		return nil, err
 	}
+	if err := d.Restrictions().saveRestrictionFirst(ctx, &drafts[0]); err != nil {
+		return nil, err
+	}
 	if _, err := d.store.Append(ctx, drafts...); err != nil {
 		return nil, err
 	}

@@ -165,7 +165,7 @@ func TestRecentActivityDoesNotAnnounceANewSender(t *testing.T) {
 	o.Receive(t, integrationtest.Message("rita@k.example", "Subject: A complaint", "Please help"))
 	o.Settle(t)
 	apptest.AssertContains(t, o.Body(t, "/people"), "rita@k.example")
-	apptest.AssertOmits(t, o.Body(t, "/history?limit=200"), "rita@k.example")
+	apptest.AssertOmits(t, o.As(addAgent(t, o.App, "otto")).Body(t, "/history?limit=200"), "rita@k.example")
 }
 
 func TestARestrictingMailboxKeepsMailOffOtherTickets(t *testing.T) {
