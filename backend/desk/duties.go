@@ -57,7 +57,7 @@ func (d Approvals) selfApprovalRefusal(state *record.State, m *record.Mutation, 
 	)
 }
 
-// guardImplementer refuses to make the only approver of an approved record its implementer.
+// guardImplementer refuses to make the only approver of an approved record its implementer, or to leave it without one.
 func guardImplementer(c *GuardContext) (*record.Reason, error) {
 	if !c.Desk.Rulebook().Duties.ChangeApproval {
 		return nil, nil
@@ -69,7 +69,15 @@ func guardImplementer(c *GuardContext) (*record.Reason, error) {
 			continue
 		}
 		field := approvals.implementerField(state)
-		person := values[field].AsRef()
+		value, isSet := values[field]
+		person := value.AsRef()
+		if isSet && person == (record.ID{}) && state.Ref(field) != person && approvals.hasPassedApproval(state) {
+			return record.NewReason(
+				DutiesNotSeparated,
+				i18n.T("desk.implementerRemoved", "An approved change must keep an implementer. Choose another person instead."),
+				nil,
+			), nil
+		}
 		if person != (record.ID{}) && person != state.Ref(field) && approvals.isOnlyApprover(state, person) {
 			return record.NewReason(
 				DutiesNotSeparated,
@@ -84,13 +92,18 @@ func guardImplementer(c *GuardContext) (*record.Reason, error) {
 	return nil, records.Err()
 }
 
+// hasPassedApproval reports whether a record needs approval and has a status that follows it.
+func (d Approvals) hasPassedApproval(state *record.State) bool {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	return hasWorkflow && machine.IsPastApproval(state.Text(trait.FieldStatus)) && !d.needsNoApproval(state)
+}
+
 // isOnlyApprover reports whether a record is approved, and nobody but a person or their deputy approved it. An approval that was given by
 // a transition has no vote until the leader has committed it, so the author of the status counts too.
 func (d Approvals) isOnlyApprover(state *record.State, person record.ID) bool {
 	machine, hasWorkflow := d.WorkflowOf(state)
 	round, votes, status := approval.CurrentRound(d.withPredictedRound(state)), approval.VotesOn(state), state.Text(trait.FieldStatus)
-	if !hasWorkflow || round == nil || !machine.IsPastApproval(status) || d.needsNoApproval(state) ||
-		round.HasApprovalBesides(person, votes) {
+	if !hasWorkflow || round == nil || !d.hasPassedApproval(state) || round.HasApprovalBesides(person, votes) {
 		return false
 	}
 	_, justApproved := machine.ApprovalStateBefore(status)

@@ -69,6 +69,7 @@ func TestAnImplementerIsNotTheOnlyApprover(t *testing.T) {
 	swapped := submit(ben)
 	approve(t, p.As(cem), swapped)
 	p.AssertRefused(t, "/records/"+swapped+"/changes", setImplementer(cem), "was the only approver")
+	p.AssertRefused(t, "/records/"+swapped+"/changes", setImplementer(nil), "must keep an implementer")
 	p.Set(t, swapped, "implementer", dora)
 	p.RequireStatus(t, swapped, "scheduled")
 
