@@ -34,6 +34,8 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // A page lives for seconds on a busy machine, so the optimising compiler and parallel garbage collection cost more than they save.
+        '--js-flags=--no-turbofan --single-threaded-gc --min-semi-space-size=32',
       ],
     },
   },

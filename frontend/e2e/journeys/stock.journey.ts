@@ -66,7 +66,7 @@ journey(
     await page.keyboard.press('Enter');
     await button(page, 'Add').click();
     await expect(part(page, 'Unknown codes')).toHaveCount(0);
-    await page.getByRole('link', { name: 'Stock', exact: true }).click();
+    await a.frame.goTo('Stock');
     await expect(part(page, 'Consumables').getByRole('listitem')).toContainText(/Low stock\s*1 left/);
     await expect(part(page, 'Stocktakes').getByRole('listitem')).toHaveCount(1);
     await page.getByRole('link', { name: 'Toner 26X' }).click();
@@ -93,7 +93,7 @@ journey(
     await page.getByRole('link', { name: /^My work/ }).click();
     await expect(part(page, 'Loans due for return')).toContainText('nb-4');
 
-    await page.getByRole('link', { name: 'People', exact: true }).click();
+    await a.frame.goTo('People');
     await page.getByRole('main').getByRole('link', { name: 'Blaise Pascal' }).first().click();
     await page.getByRole('checkbox', { name: 'nb-4' }).check();
     await button(page, 'Check in selected…').click();

@@ -57,6 +57,7 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await page.keyboard.press('r');
     const box = page.getByRole('textbox', { name: 'Write to the requester…' });
     await box.fill('Please restart');
+    await box.press('Control+Shift+ArrowLeft');
     await box.press('Control+b');
     await page.getByRole('button', { name: 'Numbered list' }).click();
     await expect(box).toHaveValue('1. Please **restart**');
