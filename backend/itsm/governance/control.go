@@ -65,7 +65,7 @@ func controlKinds() []record.Kind {
 			}},
 			{Name: FieldReductionSteps, Label: "Risk reduction (levels)", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldIndicator, Label: "Automated check", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
-			{Name: FieldEmptyList, Label: "Exception list (must be empty)", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldEmptyList, Label: "Exception query", Rule: record.RuleRegister, Type: record.TypeText},
 			{
 				Name: FieldRecordedResult, Label: "Last recorded result", Rule: record.RuleRegister, Type: record.TypeChoice,
 				Choices: results,

@@ -63,7 +63,7 @@ func MetricQueryFields(required bool) []record.Definition {
 			Facet: true,
 		},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-		{Name: FieldFilters, Label: "Filter", Rule: record.RuleSet, Type: record.TypeText},
+		{Name: FieldFilters, Label: "Metric filter", Rule: record.RuleSet, Type: record.TypeText},
 		{
 			Name: FieldStatistic, Label: "Statistic for time metrics (e.g. median)", Rule: record.RuleRegister, Type: record.TypeChoice,
 			Choices: []record.Choice{

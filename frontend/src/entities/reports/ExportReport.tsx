@@ -2,7 +2,8 @@ import { Button, Menu } from '@mantine/core';
 import { IconTableExport } from '@tabler/icons-react';
 import { saveDownloads } from '@/bridge/window';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toastDownload } from '@/records/downloadToast';
+import { toastError } from '@/state/toasts';
 
 const formats = ['xlsx', 'csv'] as const;
 type Format = (typeof formats)[number];
@@ -16,7 +17,7 @@ export function ExportReport({ title, address }: { title: string; address: (form
       address(format),
     ])
       .then((path) => {
-        if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
+        toastDownload(t, path);
       })
       .catch(toastError);
   };

@@ -3,7 +3,8 @@ import { useDisclosure } from '@mantine/hooks';
 import { api } from '@/bridge/api';
 import { saveDownloads } from '@/bridge/window';
 import { useText } from '@/state/language';
-import { toast, toastError } from '@/state/toasts';
+import { toastDownload } from '@/records/downloadToast';
+import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 
 const command = 'holdfast node --gateway HOST:PORT';
@@ -15,7 +16,7 @@ export function CalendarExport() {
   const save = async () => {
     const saveOptions = { title: t.changes.saveCalendar, name: 'changes.ics', kind: 'iCalendar', extensions: ['ics'] };
     const savedPath = await saveDownloads(saveOptions, [api.changeCalendarUrl()]);
-    if (savedPath !== null) toast({ tone: 'good', message: t.importExport.exported({ path: savedPath }) });
+    toastDownload(t, savedPath);
     close();
   };
   return (

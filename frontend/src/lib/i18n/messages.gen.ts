@@ -1868,6 +1868,7 @@ export interface Messages {
     requirePermissionHint: string;
     exportNotAllowed: string;
     fieldKey: string;
+    downloadStarted: string;
   };
   kinds: {
     asset: {
@@ -2887,6 +2888,7 @@ export interface Messages {
     rolesHint: string;
     notAllowed: string;
     noRoles: string;
+    primaryTeam: string;
   };
   periods: {
     blackout: string;
@@ -3300,6 +3302,8 @@ export interface Messages {
     past: (values: { count: number; currentPercent: string; draftPercent: string }) => string;
     week: (values: { week: number }) => string;
     exportServiceReport: string;
+    recipients: string;
+    recipientsHelp: string;
   };
   requester: {
     card: string;

@@ -11,6 +11,7 @@ import { toastError } from '@/state/toasts';
 import { PendingDot } from '@/ui/PendingDot';
 import { FieldConflict } from './ConflictCard';
 import { describeEncodedText, groupingField } from './encodedText';
+import { fieldHelp } from './fieldHelp';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
@@ -64,6 +65,7 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
   const fixed = field.readOnly === true || derivedRules.includes(spec.rule) || spec.type === 'entry';
   const currency = currencyOf(meta, of.siblings?.find(({ name }) => name === 'currency')?.value);
   const words = formatFieldValue(t, language, field, spec.choices, currency);
+  const help = fieldHelp(t, kind, field.name);
   const begin = edit.begin;
   const handledSignal = useRef(openSignal);
   useEffect(() => {
@@ -91,6 +93,9 @@ export function Property({ recordId, kind, edits, show, extra, link, addNew, ope
           </PropertyValue>
           {link}
         </div>
+      )}
+      {edit.editing !== null && help !== undefined && (
+        <div className={`${classes.below ?? ''} ${classes.hint ?? ''}`}>{help}</div>
       )}
       {field.conflicts.length > 0 && (
         <div className={classes.below}>
@@ -142,6 +147,7 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
         label={spec.label}
         hideLabel
         target={spec.target}
+        agentsOnly={spec.agentsOnly}
         open
         value={typeof editing.value === 'string' && editing.value !== '' ? editing.value : null}
         display={editing.display ?? ''}

@@ -53,7 +53,7 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
   const label = isMinutesField(field) ? withoutMinutesUnit(fieldLabel(t, field.label)) : fieldLabel(t, field.label);
   return {
     name: field.name,
-    label: field.name === 'title' && peopleKinds.includes(kind) ? t.common.name : label,
+    label: labelInKind(t, kind, field.name) ?? label,
     type: listed.length > 0 ? 'choice' : field.type,
     rule:
       field.rule ??
@@ -68,6 +68,13 @@ export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: str
 }
 
 const peopleKinds: readonly string[] = ['person', 'team', 'site'];
+
+/** Returns the label of a common field that has a narrower meaning in one kind, or undefined if its usual label applies. */
+function labelInKind(t: Catalogue, kind: string, field: string): string | undefined {
+  if (field === 'title' && peopleKinds.includes(kind)) return t.common.name;
+  if (field === 'team' && kind === 'person') return t.people.primaryTeam;
+  return field === 'watchers' && kind === 'report' ? t.reports.recipients : undefined;
+}
 
 /** The kinds that hold Holdfast's own bookkeeping, which are not offered for a token's scope. */
 const internalKinds: readonly string[] = [

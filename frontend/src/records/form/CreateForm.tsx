@@ -14,7 +14,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import classes from './CreateForm.module.css';
-import { fieldHelp } from './fieldHelp';
+import { fieldHelp } from '../fields/fieldHelp';
 import { isFieldApplicable } from '../fields/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '../fields/spec';

@@ -5,7 +5,8 @@ import { saveDownloads } from '@/bridge/window';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toast, toastError } from '@/state/toasts';
+import { toastDownload } from '@/records/downloadToast';
+import { toastError } from '@/state/toasts';
 import { useAllKinds } from '../kinds';
 import type { RecordColumn } from './columns';
 import { exportWords } from './exportWords';
@@ -49,7 +50,7 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
       address,
     ])
       .then((path) => {
-        if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
+        toastDownload(t, path);
       })
       .catch(toastError);
   };

@@ -1,6 +1,7 @@
 import { saveDownloads } from '@/bridge/window';
 import type { Catalogue } from '@/lib/i18n';
-import { toast, toastError } from '@/state/toasts';
+import { toastDownload } from '@/records/downloadToast';
+import { toastError } from '@/state/toasts';
 
 /** Characters that are not portable in file names. */
 const invalidFileNameChars = /[<>:"/\\|?*~]/g;
@@ -18,7 +19,7 @@ export async function savePdf(
       { title: as === 'pdf' ? t.pdf.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
       [address],
     );
-    if (path !== null) toast({ tone: 'good', message: t.importExport.exported({ path }) });
+    toastDownload(t, path);
   } catch (error) {
     toastError(error);
   }
