@@ -42,6 +42,12 @@ journey('an agent works through a queue, and an offline answer keeps a colleague
     await device.waitForRecord(vpn.id);
   });
 
+  await journey.step('A count below the title leads to the tasks', async () => {
+    await device.call('POST', '/records/task', { fields: { title: 'Read the log', task_for: vpn.id } });
+    await page.getByRole('button', { name: '1 open task' }).click();
+    await expect(page.getByRole('link', { name: 'Read the log' })).toBeInViewport();
+  });
+
   const offline = new TicketPage(b.page);
   await journey.step('An answer moves the ticket out of New offline too', async () => {
     await ticket.say('note', 'Not mine after all.');

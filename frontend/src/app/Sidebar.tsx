@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useRouterState } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import { recordRequest } from '@/lib/recordQuery';
+import { parseSearch } from '@/lib/search';
 import { listEntry, type NavEntry, type NavGroup } from '@/records/feature';
 import { useAllKinds } from '@/records/kinds';
 import { ListCount } from '@/records/list/ListCount';
@@ -39,9 +40,9 @@ function useSidebarEntries(): SidebarEntry[] {
 export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (() => void) | undefined }) {
   const t = useText();
   const may = useQuery(queries.me()).data?.may ?? {};
-  const { pathname, search } = useRouterState({ select: (state) => state.location });
+  const { pathname, searchStr } = useRouterState({ select: (state) => state.location });
   const entries = useSidebarEntries();
-  const current = findCurrentEntry(entries, pathname, search);
+  const current = findCurrentEntry(entries, pathname, parseSearch(searchStr));
   const itemsOf = (group: NavGroup) =>
     entries
       .filter((entry) => groupOf(entry, may) === group)

@@ -16,6 +16,7 @@ import { AffectedServices } from './AffectedServices';
 import { RequesterCard } from './RequesterCard';
 import { shownResolution } from './resolution';
 import { RequesterDevices } from './RequesterDevices';
+import { sectionIds } from './SectionLinks';
 import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
 import { Attachments } from '@/records/attachments/Attachments';
@@ -185,8 +186,12 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
           </Button>
         )}
       </div>
-      <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />
-      <Attachments id={ticket.id} />
+      <div id={sectionIds.tasks}>
+        <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />
+      </div>
+      <div id={sectionIds.attachments}>
+        <Attachments id={ticket.id} />
+      </div>
       <Links record={ticket} mayEdit={mayChange} />
     </aside>
   );

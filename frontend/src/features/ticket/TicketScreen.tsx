@@ -50,6 +50,7 @@ import classes from './ticket.module.css';
 import { ReplySuggestions } from './ReplySuggestions';
 import { AlertLog } from '@/entities/connection/AlertLog';
 import { Invitation, MessageLog } from '@/entities/connection/MessageLog';
+import { SectionLinks } from './SectionLinks';
 import { SendAndSetStatus } from './SendAndSetStatus';
 import { TicketConversation } from './TicketConversation';
 import { Survey } from './Survey';
@@ -170,6 +171,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 <div className={classes.meta}>
                   <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy({ person: author })}</span>
                   <RelativeTime at={ticket.createdAt} timed />
+                  <SectionLinks ticket={ticket} />
                   {(ticket.duplicateOf ?? []).map((ref) => (
                     <span key={ref.id}>
                       {t.ticket.duplicate} <RecordLink record={ref}>{ref.number ?? ref.title}</RecordLink>

@@ -30,7 +30,9 @@ function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   return [
     ...namedColumns(t, language, ['number', 'title', 'status', 'priority']),
     ...requesterColumns(t),
-    ...namedColumns(t, language, ['assignee', 'team', 'due', 'changedAt', 'createdAt']),
+    ...namedColumns(t, language, ['assignee', 'team', 'due']),
+    // Hidden by default, which leaves the title enough room in a small window.
+    ...namedColumns(t, language, ['changedAt', 'createdAt']).map((column) => ({ ...column, shown: false })),
     kind,
     ...namedColumns(t, language, ['category', 'site', 'service']),
   ];

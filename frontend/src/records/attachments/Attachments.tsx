@@ -17,6 +17,7 @@ import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
+import { reveal } from '@/ui/reveal';
 import { EraseButton } from '@/records/EraseButton';
 import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 import { saveAttachment } from './saveAttachment';
@@ -244,7 +245,7 @@ function UploadRow({ upload }: { upload: PendingUpload }) {
             <span>{t.attachments.progress({ received: part, total: whole })}</span>
           </span>
         ) : (
-          <span className={classes.wrong} role="alert">
+          <span ref={reveal} className={classes.wrong} role="alert">
             {failed.message === ''
               ? t.errors.code({ code: failed.code })
               : errorMessage(t, failed.code, failed.message)}

@@ -13,6 +13,7 @@ import { EraseButton } from '../EraseButton';
 import { RecordLink } from '../links';
 import { Initials } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
+import { reveal } from '@/ui/reveal';
 import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
 
@@ -47,10 +48,6 @@ interface ConversationProps {
   /** the id of an entry that is scrolled into view when it appears */
   revealedItem?: string;
 }
-
-const reveal = (element: HTMLElement | null) => {
-  element?.scrollIntoView({ block: 'nearest' });
-};
 
 /**
  * Shows a record's replies and notes in chronological order, with its other edits collapsed between them. Edits to the
