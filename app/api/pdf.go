@@ -117,6 +117,12 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 	if !in.Notes { // mentions mostly come from internal notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
+	merged, err := v.Desk.MergedFrom(state)
+	if err != nil {
+		return nil, ProblemFrom(err)
+	}
+	files := newPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
+	description, _ := kind.Field(trait.FieldDescription)
 	facts, texts := pdfFields(v, kind, &view, localizer)
 	p.Fields(facts)
 	for i, text := range texts {
@@ -124,13 +130,11 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 			p.Heading(text.Name)
 		}
 		p.Markdown(text.Value, true)
+		if text.Name == localizer.Term(description.Label) {
+			files.printPictures(DescriptionFiles(state))
+		}
 	}
-	merged, err := v.Desk.MergedFrom(state)
-	if err != nil {
-		return nil, ProblemFrom(err)
-	}
-	files := newPDFFiles(v, p, append([]*record.State{state}, merged...), localizer, in.Notes)
-	files.printPictures(DescriptionFiles(state))
+	files.printPictures(DescriptionFiles(state)) // in case the description has no text
 	if presenter.PDFSection != nil {
 		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
 			return nil, ProblemFrom(err)

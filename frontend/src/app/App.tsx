@@ -7,7 +7,7 @@ import type { Setup } from '@/bridge/api.gen';
 import { browserFeed, windowFeed } from '@/bridge/events';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { refetchOnChange } from '@/bridge/refetch';
+import { mayFollowErasure, refetchOnChange } from '@/bridge/refetch';
 import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
 import { inBrowserSession } from '@/lib/browserSession';
 import { FirstRun } from '@/features/setup/FirstRun';
@@ -20,7 +20,7 @@ import { connected } from '@/state/connection';
 import { fetchDrafts, flushDraftsOnExit } from '@/state/draftSync';
 import { LanguageContext } from '@/state/language';
 import { languageOf, cachePrefs, usePrefs } from '@/state/prefs';
-import { fetchOpened } from '@/state/recent';
+import { fetchOpened, recentlyOpened } from '@/state/recent';
 import { KindsContext } from '@/records/kinds';
 import { WindowTitleContext } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
@@ -128,6 +128,9 @@ function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
     const feed = inWindow() ? windowFeed() : browserFeed();
     const stops = [
       refetchOnChange(client, feed),
+      feed.subscribe((change) => {
+        if (mayFollowErasure(change) && recentlyOpened.get().length > 0) fetchOpened().catch(() => undefined);
+      }),
       feed.onConnection((up) => {
         connected.set(up);
       }),

@@ -10,6 +10,9 @@ export const debounceMs = 30;
 /** The wildcard that events carry after an import, a first sync or an erasure. */
 const allKinds = '*';
 
+/** Reports whether an event may mean that content was erased or restricted, so that no copy of it must be shown again. */
+export const mayFollowErasure = ({ kinds }: ChangeEvent): boolean => kinds.includes(allKinds);
+
 /**
  * Returns the distinct query keys that these events invalidate. An event that names nothing yields the empty key, which matches every
  * query.
@@ -68,7 +71,7 @@ export function refetchOnChange(
   feed: { subscribe(listener: (c: ChangeEvent) => void): () => void },
 ): () => void {
   const batch = createBatcher<ChangeEvent>(debounceMs, (changes) => {
-    if (changes.some(({ kinds }) => kinds.includes(allKinds))) dropUnusedQueries(client);
+    if (changes.some(mayFollowErasure)) dropUnusedQueries(client);
     for (const queryKey of keysToInvalidate(changes)) refetch(client, queryKey);
   });
   const stop = feed.subscribe((change) => {

@@ -27,6 +27,7 @@ export function ServiceForms({ service, requester }: { service: string; requeste
           </Link>
         ))}
       </Group>
+      {t.newTicket.serviceFormsHint}
     </Alert>
   );
 }

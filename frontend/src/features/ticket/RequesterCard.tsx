@@ -19,9 +19,11 @@ export function RequesterCard({ ticket, person }: { ticket: TicketView; person: 
   const t = useText();
   const sites = useMeta()?.sites;
   const record = useQuery(queries.basicRecord(person)).data;
-  const tickets = useQuery(
-    queries.ticketPage({ view: 'all', sort: '-changedAt', caller: [person] }, 0, ticketsShownMax + 1),
-  ).data;
+  // Not cached beyond this page, because the list may name a ticket that has just been restricted.
+  const tickets = useQuery({
+    ...queries.ticketPage({ view: 'all', sort: '-changedAt', caller: [person] }, 0, ticketsShownMax + 1),
+    gcTime: 0,
+  }).data;
   if (record === undefined) return null;
   const valueOf = (name: string) => rawText(fieldNamed(record, name)?.value);
   const site = sites?.find(({ code }) => code === valueOf('site'))?.name ?? valueOf('site');

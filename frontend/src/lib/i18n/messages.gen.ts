@@ -2627,6 +2627,7 @@ export interface Messages {
     missing: (values: { label: string }) => string;
     chooseService: string;
     serviceForms: string;
+    serviceFormsHint: string;
   };
   notifications: {
     title: string;
@@ -4318,6 +4319,8 @@ export interface Messages {
     notSentYet: string;
     sendAndSetStatus: string;
     noteAndSetStatus: string;
+    openTaskCount: (values: { count: number }) => string;
+    attachmentCount: (values: { count: number }) => string;
   };
   ticketMerge: {
     open: string;
