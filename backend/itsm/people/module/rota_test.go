@@ -69,7 +69,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	for _, mail := range o.Sent(t, 3) {
 		mails += fmt.Sprintln(mail.Others, mail.Text)
 	}
-	apptest.AssertContains(t, mails, "abe@", "ben@", "cem@", "change from "+handOver.Format("2006-01-02 15:04"))
+	apptest.AssertContains(t, mails, "abe@", "ben@", "cem@", "change as of "+handOver.Format("2006-01-02 15:04"))
 	asAbe := p.As(ids["Abe"])
 	if news := apptest.Get[peopleapi.Notifications](t, asAbe, "/notifications").News; len(news) != 1 || news[0].Occasion != "shifts" {
 		t.Errorf("the new member is told %+v", news)
