@@ -251,9 +251,9 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 }
 
 // hintsAtRestrictedRecord reports whether the time of a history entry could tell outsiders whose a restricted record is. That applies to a
-// team's first restriction, and to the people whom the system adds or updates, such as the sender of an email.
+// team's first restriction, and to the people whom an email or the portal adds or updates.
 func hintsAtRestrictedRecord(kind string, entry *HistoryEntry) bool {
-	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && entry.By == nil
+	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && (entry.Action == "mail" || entry.Action == "portal")
 }
 
 // EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it
