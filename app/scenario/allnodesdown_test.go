@@ -111,6 +111,8 @@ func (o *outageDrill) createRecords(t *testing.T) {
 	role := create("plan_role", fields{"title": "Servers", "held_by": o.b.person})
 	o.plan = create("plan", fields{"title": "Power", "owner": o.a.person, "lead_role": role, "restores": []string{o.service}})
 	o.step = create("plan_step", fields{"of_plan": o.plan, "title": "Start the generator", "step_minutes": 10})
+	// The check for an empty plan reads the lists, which can lag behind a save.
+	await(t, "A lists the step", syncTimeout, func() bool { return get[api.RecordList](t, o.a, "/records?kind=plan_step").Total == 1 })
 	o.a.edit(t, o.plan, api.MutationRequest{Op: "transition", To: "in_force"})
 
 	commit := publishFiles(t, o.a, map[string]func(string) string{"forms/token.yaml": func(string) string { return tokenForm }})
