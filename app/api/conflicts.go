@@ -250,7 +250,7 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 	return Respond(newest, nil)
 }
 
-// hintsAtRestrictedRecord reports whether the time of a history entry could tell outsiders whose a restricted record is. That applies to a
+// hintsAtRestrictedRecord reports whether the time of a history entry could link a restricted record to a team or person. This covers a
 // team's first restriction, and to the people whom an email or the portal adds or updates.
 func hintsAtRestrictedRecord(kind string, entry *HistoryEntry) bool {
 	return entry.Field == identity.FieldHoldsRestricted || kind == identity.Person && (entry.Action == "mail" || entry.Action == "portal")

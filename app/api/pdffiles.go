@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/format/pdf"
 )
 
-// A record's PDF only names the pictures beyond these limits.
+// Pictures beyond these limits are listed by name instead of being printed.
 const (
 	pdfPicturesMax     = 30
 	pdfPictureBytesMax = 25 << 20

@@ -256,7 +256,7 @@ func parseCursor(op, cursor string) (int, error) {
 
 // rowWithValues adds to a row the record's creator and the values of the named fields and link counts, leaving out lists and empty fields.
 // An empty fields argument selects them all, and query.None alone selects none, without reading the record. A record that has disappeared
-// or is of an unknown kind gets no values. Naming the replies adds the last one.
+// or is of an unknown kind gets no values. If fields includes "replies", LastReply is set too.
 func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
 	full := RecordRow{Row: row, Values: map[string]any{}, Display: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {
