@@ -89,7 +89,7 @@ func (n *Node) ServeLeaveRequests(listener net.Listener) {
 		if err != nil {
 			return
 		}
-		n.running.Go(func() {
+		started := n.startUnlessClosed(func() {
 			defer conn.Close()
 			if peerConn, isPeerConn := conn.(*transport.Conn); isPeerConn {
 				if err := n.handleLeaveRequest(peerConn); err != nil {
@@ -97,6 +97,9 @@ func (n *Node) ServeLeaveRequests(listener net.Listener) {
 				}
 			}
 		})
+		if !started {
+			conn.Close()
+		}
 	}
 }
 

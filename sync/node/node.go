@@ -92,6 +92,7 @@ type Node struct {
 	closeErr error
 
 	mu             sync.Mutex
+	closed         bool
 	watchers       map[chan struct{}]struct{}
 	failedContacts map[raft.ServerID]failedContact
 	leaving        grantedLeave
@@ -147,6 +148,9 @@ func (n *Node) Close() error {
 	n.closing.Do(func() {
 		n.cancel()
 		n.closeErr = n.raft.Shutdown().Error()
+		n.mu.Lock()
+		n.closed = true
+		n.mu.Unlock()
 		n.running.Wait()
 		if err := n.transport.Close(); n.closeErr == nil {
 			n.closeErr = err
@@ -204,19 +208,26 @@ func (n *Node) Barrier(ctx context.Context) error {
 	return n.await(ctx, n.raft.Barrier(n.cfg.Timing.Apply), "node.Barrier")
 }
 
+// startUnlessClosed runs work in a goroutine for which Close waits. It returns false, and runs nothing, if Close is waiting already.
+func (n *Node) startUnlessClosed(work func()) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if !n.closed {
+		n.running.Go(work)
+	}
+	return !n.closed
+}
+
 // futureResult returns a channel that receives a future's error, or ErrRaftShutdown once this node closes. Raft never resolves the
 // futures still queued at shutdown, so waiting on one directly could block forever.
 func (n *Node) futureResult(future raft.Future) <-chan error {
-	resolved, result := make(chan error, 1), make(chan error, 1)
-	go func() { resolved <- future.Error() }()
-	n.running.Go(func() {
-		select {
-		case err := <-resolved:
-			result <- err
-		case <-n.lifetime.Done():
-			result <- raft.ErrRaftShutdown
-		}
-	})
+	// No goroutine is added to n.running, because a caller may get here while Close is already waiting for them.
+	result := make(chan error, 2) // room for both senders, so that the later one does not block
+	stop := context.AfterFunc(n.lifetime, func() { result <- raft.ErrRaftShutdown })
+	go func() {
+		defer stop()
+		result <- future.Error()
+	}()
 	return result
 }
 
