@@ -303,6 +303,42 @@ func TestTextThatIsSavedWithARestrictionStaysInTheTeamsSpace(t *testing.T) {
 	}
 }
 
+func TestOneSaveThatRestrictsSeveralRecordsKeepsTheirTextInTheTeamsSpace(t *testing.T) {
+	ana, ben, _ := apptest.NewOffice(t)
+	hr := teamOf(t, ana, "HR", ana, ben)
+	ids := []record.ID{newTicket(t, ana, "Contract", record.ID{}), newTicket(t, ana, "Salary", record.ID{})}
+	ana.WaitCommitted(t)
+	ben.CatchUpWith(t, ana)
+	ben.GoOffline(t)
+	var drafts []record.Draft
+	for _, id := range ids {
+		own, err := ben.Desk().EditDrafts(ben.Actor(), desk.Intent{Record: id, Action: "edit", Mutations: []record.Mutation{
+			{Op: record.OpSet, Record: id, Field: "location", Value: record.Text(confidentialWord)},
+			{Op: record.OpSet, Record: id, Field: record.FieldRestrictedTo, Value: record.Ref(hr)},
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		drafts = append(drafts, own...)
+	}
+	edits, err := ben.Store().Append(t.Context(), drafts...)
+	if err != nil || len(edits) != len(ids) {
+		t.Fatalf("saved %v: %v", edits, err)
+	}
+	for _, id := range edits {
+		if edit, err := ben.Store().Edit(id); err != nil || edit.Space.Team() != hr || edit.Mutations[0].Field != "location" {
+			t.Errorf("the location was saved as %+v: %v", edit, err)
+		}
+	}
+	ben.GoOnline(t)
+	ben.WaitCommitted(t)
+	for _, id := range ids {
+		if location := awaitSettled(t, ana, id, hr).Text("location"); location != confidentialWord {
+			t.Errorf("the team has the location %q", location)
+		}
+	}
+}
+
 func TestALaptopThatWasAwayForgetsWhatItsOwnPersonWrote(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	hr := teamOf(t, ana, "HR", ana)

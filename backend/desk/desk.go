@@ -335,13 +335,10 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 	return record.Draft{Space: space, Author: actor.Person, Action: cmp.Or(c.Action, "create"), Mutations: mutations}, c.ID, nil
 }
 
-// Edit validates and saves an intent, and returns the edited record. A restriction in it is saved first, and stays if the rest fails.
+// Edit validates and saves an intent, and returns the edited record.
 func (d *Desk) Edit(ctx context.Context, actor Actor, intent Intent) (*record.State, error) {
 	drafts, err := d.EditDrafts(actor, intent)
 	if err != nil {
-		return nil, err
-	}
-	if err := d.Restrictions().saveRestrictionFirst(ctx, &drafts[0]); err != nil {
 		return nil, err
 	}
 	if _, err := d.store.Append(ctx, drafts...); err != nil {

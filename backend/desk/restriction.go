@@ -176,27 +176,6 @@ func (d Restrictions) checkLocally(op string, draft record.Draft) error {
 	return nil
 }
 
-// saveRestrictionFirst takes the restriction out of a member's draft that also changes something else, and saves it as an edit of its own.
-// That edit reaches every device that has the record, whereas the rest of the draft is then routed to the team's space. Any other draft is
-// left as it is.
-func (d Restrictions) saveRestrictionFirst(ctx context.Context, draft *record.Draft) error {
-	at := slices.IndexFunc(draft.Mutations, func(m record.Mutation) bool {
-		return m.Op == record.OpSet && m.Field == record.FieldRestrictedTo && len(m.Value) > 0
-	})
-	if at < 0 || len(draft.Mutations) == 1 {
-		return nil
-	}
-	restriction := draft.Mutations[at]
-	team := restriction.Value.AsRef()
-	if !identity.IsMember(d.Views(), draft.Author, team) || !d.mayHold(record.RestrictedSpace(draft.Space.Site(), team)) {
-		return nil
-	}
-	draft.Mutations = slices.Concat(draft.Mutations[:at], draft.Mutations[at+1:])
-	first := record.Draft{Space: draft.Space, Author: draft.Author, Action: "edit", Mutations: []record.Mutation{restriction}}
-	_, err := d.store.Append(ctx, first)
-	return err
-}
-
 // hasMembers reports whether an active person belongs to a team, counting tentative edits.
 func (d Restrictions) hasMembers(team record.ID) bool {
 	state, err := d.store.View(team)

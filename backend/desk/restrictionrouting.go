@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -15,7 +16,7 @@ import (
 // what this device may not hold. positions[i] is the index in routed of the first draft made from drafts[i]. It fails with Restricted for
 // an edit of a record that this device may not read, with RestrictionUnavailable, and with the errors of DefaultRestriction.
 func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, positions []int, err error) {
-	r := router{Restrictions: d, created: map[record.ID]*newRecord{}}
+	r := router{Restrictions: d, created: map[record.ID]*newRecord{}, restricted: map[record.ID]newRestriction{}}
 	positions = make([]int, len(drafts))
 	var ordinary []int
 	for i := range drafts {
@@ -37,8 +38,15 @@ func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, posit
 // router holds the state of one call of Route.
 type router struct {
 	Restrictions
-	created map[record.ID]*newRecord
-	routed  []record.Draft
+	created    map[record.ID]*newRecord
+	restricted map[record.ID]newRestriction
+	routed     []record.Draft
+}
+
+// newRestriction is a restriction that one of the drafts gives to an existing record.
+type newRestriction struct {
+	space    record.Space
+	position int // of the draft in router.routed, counted from 1
 }
 
 // newRecord is a record that one of the drafts creates.
@@ -65,8 +73,48 @@ func (r *router) noteCreations(draft *record.Draft) {
 	}
 }
 
-// route adds the drafts that stand for one draft, and returns the index of the first that is not a reservation.
-func (r *router) route(draft record.Draft) (int, error) {
+// route adds the drafts that stand for one draft, and returns the index of the one that represents it. An edit that restricts a record
+// reaches every device that has the record, so it is saved by itself, and whatever else is saved with it goes to the team's space.
+func (r *router) route(draft record.Draft) (position int, err error) {
+	restricts := func(m record.Mutation) bool { return r.isRestrictionByMember(&draft, &m) }
+	if !slices.ContainsFunc(draft.Mutations, restricts) {
+		return r.routeParts(draft)
+	}
+	rest := draft
+	rest.Mutations = slices.DeleteFunc(slices.Clone(draft.Mutations), restricts)
+	for _, m := range draft.Mutations {
+		if !restricts(m) {
+			continue
+		}
+		alone := draft
+		if len(draft.Mutations) > 1 {
+			alone.Action, alone.Mutations, alone.Blobs = "edit", []record.Mutation{m}, nil
+		}
+		if position, err = r.routeParts(alone); err != nil {
+			return 0, err
+		}
+		if space := record.RestrictedSpace(draft.Space.Site(), m.Value.AsRef()); space != r.routed[position].Space {
+			r.restricted[m.Record] = newRestriction{space: space, position: position + 1}
+		}
+	}
+	if !slices.ContainsFunc(rest.Mutations, func(m record.Mutation) bool { return !m.IsRoutingNote() }) {
+		return position, nil
+	}
+	return r.routeParts(rest)
+}
+
+// isRestrictionByMember reports whether a mutation restricts an existing record to a team whose space the draft's author can write to on
+// this device.
+func (r *router) isRestrictionByMember(draft *record.Draft, m *record.Mutation) bool {
+	if m.Op != record.OpSet || m.Field != record.FieldRestrictedTo || len(m.Value) == 0 || r.created[m.Record] != nil {
+		return false
+	}
+	team := m.Value.AsRef()
+	return identity.IsMember(r.Views(), draft.Author, team) && r.mayHold(record.RestrictedSpace(draft.Space.Site(), team))
+}
+
+// routeParts adds one draft for each space that a draft writes to, and returns the index of the first that is not a reservation.
+func (r *router) routeParts(draft record.Draft) (int, error) {
 	if len(draft.Mutations) == 0 {
 		r.routed = append(r.routed, draft)
 		return len(r.routed) - 1, nil
@@ -108,6 +156,9 @@ func (r *router) split(draft *record.Draft) ([]*part, error) {
 			}
 			current = parts[at]
 			current.after = cmp.Or(current.after, after)
+			if restriction := r.restricted[m.Record]; restriction.space == space {
+				current.Follows = max(current.Follows, restriction.position)
+			}
 		}
 		if value, _ := restrictionSetBy(m); len(value) > 0 && r.hasOutdatedNode() {
 			return nil, errRestrictionUnavailable()
@@ -137,6 +188,9 @@ func (r *router) spaceOf(draft *record.Draft, m *record.Mutation) (record.Space,
 	if created := r.created[m.Record]; created != nil {
 		space, err := r.spaceOfNew(m.Record, created)
 		return space, nil, err
+	}
+	if restriction, isNew := r.restricted[m.Record]; isNew {
+		return restriction.space, nil, nil
 	}
 	state, err := r.store.View(m.Record)
 	switch {
@@ -211,6 +265,9 @@ func (r *router) teamOf(id record.ID) (record.ID, error) {
 		space, err := r.spaceOfNew(id, created)
 		return space.Team(), err
 	}
+	if restriction, isNew := r.restricted[id]; isNew {
+		return restriction.space.Team(), nil
+	}
 	state, err := r.store.View(id)
 	if err != nil || state == nil {
 		return record.ID{}, err
@@ -247,7 +304,7 @@ func (r *router) add(p *part) error {
 		}
 	}
 	if holds {
-		if p.after != nil {
+		if p.after != nil && p.Follows == 0 {
 			p.Mutations = append(p.Mutations, *p.after)
 		}
 		r.routed = append(r.routed, p.Draft)

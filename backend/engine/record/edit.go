@@ -69,6 +69,9 @@ type Draft struct {
 	Mutations []Mutation
 	Blobs     []Hash
 	MaySkip   bool
+	// Follows is the position, counted from 1, of an earlier draft of the same save whose only mutation restricts this draft's record.
+	// That draft has no id yet, so the store adds the AfterNote that names it.
+	Follows int
 }
 
 // Header is the part of an edit that is hashed into its incarnation's chain and signed.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"maps"
+	"slices"
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
@@ -274,6 +275,9 @@ func (s *Store) sealDraft(r *appendRequest, at int, tail ownTail, b *unsignedBat
 	p := record.Payload{Salt: make([]byte, saltBytes), Mutations: d.Mutations, Blobs: d.Blobs}
 	if r.reissue != nil {
 		p.Mutations = remapSeenIDs(d.Mutations, r.reissue[:at], r.ids)
+	}
+	if earlier := d.Follows - 1; earlier >= 0 {
+		p.Mutations = append(slices.Clip(p.Mutations), record.AfterNote(r.drafts[earlier].Mutations[0].Record, r.ids[earlier]))
 	}
 	if _, err := io.ReadFull(s.cfg.Random, p.Salt); err != nil {
 		return tail, fault.Wrap(
