@@ -42,6 +42,9 @@ func TestRestrictedRecordsStayWithTheirTeam(t *testing.T) {
 
 	id := s.workWithoutTheNode(t)
 	s.restrictAnExistingTicket(t)
+	for _, old := range s.outsiders[1:] {
+		s.upgradeAnAuthorWhoWasAway(t, old)
+	}
 	s.joinByBundle(t, id)
 
 	s.setMember(t, "remove", s.b)
@@ -130,6 +133,28 @@ func (s *restrictedSite) restrictAnExistingTicket(t *testing.T) {
 	s.awaitOutsidersUpToDate(t, s.outsiders...)
 	awaitConverged(t, s.a, s.b)
 	await(t, "the member keeps the file", syncTimeout, func() bool { return s.b.hasFile(id) })
+}
+
+// upgradeAnAuthorWhoWasAway restricts a ticket while its author's desktop of an earlier release is offline. That release keeps its user's
+// own edits, so they must be erased when it is upgraded.
+func (s *restrictedSite) upgradeAnAuthorWhoWasAway(t *testing.T, old *device) {
+	t.Helper()
+	id := old.create(t, map[string]any{"title": "Grievance of " + foldertest.Marker}).ID
+	s.awaitOutsidersUpToDate(t, old)
+	for _, d := range []*device{s.a, s.outsider} {
+		await(t, d.name+" has the ticket", syncTimeout, func() bool { return d.hasRecord(id) })
+	}
+	old.pause(t)
+	old.addComment(t, id, "note", "Written offline about "+foldertest.Marker)
+	s.a.set(t, id, record.FieldRestrictedTo, s.team)
+	s.awaitNoMarker(t, s.outsider)
+	old.resume(t)
+	await(t, "the note reaches the team", syncTimeout, func() bool { return len(commentsOn(new(s.a.ticket(t, id)), "note")) == 1 })
+	s.awaitOutsidersUpToDate(t, old)
+	old.running.stop(t)
+	old.program = ""
+	old.start(t)
+	s.awaitNoMarker(t, old)
 }
 
 // joinByBundle adds the outsider to the team while he is offline. One bundle brings him both the membership and the records.

@@ -70,7 +70,7 @@ func (s *Store) loadRedactions(txn *readTxn) error {
 }
 
 // droppedRedactionsName is the metadata key that holds the number of redactions whose rows are gone, because their space was left or
-// replaced.
+// replaced. countOverlookedRows also raises it.
 const droppedRedactionsName = "store/redactions-dropped"
 
 // saveDroppedRedactions counts the redactions that the new database fresh lacks as dropped, so that Redactions does not decrease. The
@@ -420,8 +420,10 @@ func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 		if err := s.copyRows(ctx, "store.Purge", w, unlessVacated); err != nil {
 			return err
 		}
-		if err := w.put(metaKey(purgedName), binary.BigEndian.AppendUint64(nil, uint64(count))); err != nil {
-			return err
+		for _, name := range []string{purgedName, vacatedPurgedName} {
+			if err := w.put(metaKey(name), binary.BigEndian.AppendUint64(nil, uint64(count))); err != nil {
+				return err
+			}
 		}
 		return w.flush()
 	})

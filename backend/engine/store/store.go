@@ -193,6 +193,9 @@ func (s *Store) start(ctx context.Context) error {
 	if err := endSalvage(s.cfg.Dir); err != nil {
 		return err
 	}
+	if err := s.countOverlookedRows(ctx); err != nil {
+		s.cfg.Log.Warn("the database could not be checked for remains of restricted records; the next start will retry", "error", err)
+	}
 	s.health.folderWarning = networkWarning(s.cfg.Dir)
 	signal(s.reissueSignal)
 	s.stopped.Go(s.appendLoop)
