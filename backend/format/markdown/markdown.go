@@ -25,10 +25,10 @@ type Renderer struct {
 // New returns a renderer for GitHub-flavoured Markdown. Raw HTML is dropped, and only images served by this device's API are shown.
 func New() *Renderer { return newRenderer() }
 
-// NewForRecords returns a renderer for text typed into records, in which every line break is kept. In Markdown files, line breaks are
-// only layout.
+// NewForRecords returns a renderer for text typed into records, in which every line break is kept and HTML is shown as text. In Markdown
+// files, line breaks are only layout.
 func NewForRecords() *Renderer {
-	return newRenderer(goldmark.WithRendererOptions(rendered.WithHardWraps()))
+	return newRenderer(AsTyped(), goldmark.WithRendererOptions(rendered.WithHardWraps()))
 }
 
 // newRenderer returns a renderer with the options whose output is sanitised to basic formatting, tables, task lists, links and this

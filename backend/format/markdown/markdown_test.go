@@ -48,3 +48,16 @@ func TestNothingRunsAndNothingIsFetched(t *testing.T) {
 		}
 	}
 }
+
+func TestKeyNamesAndNetworkPathsAreShownAsTyped(t *testing.T) {
+	for typed, want := range map[string]string{
+		"Press <Enter>.":                   "<p>Press &lt;Enter&gt;.</p>\n",
+		"<script>alert(1)</script>":        "<p>&lt;script&gt;alert(1)&lt;/script&gt;</p>\n",
+		`Open \\files\hr`:                  `<p>Open \\files\hr</p>` + "\n",
+		markdown.Escape(`\\files\hr\_old`): `<p>\\files\hr\_old</p>` + "\n",
+	} {
+		if got := markdown.NewForRecords().HTML(typed); got != want {
+			t.Errorf("%s became %q, want %q", typed, got, want)
+		}
+	}
+}

@@ -13,14 +13,23 @@ import (
 	tables "github.com/yuin/goldmark/extension/ast"
 	rendered "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
+
+	"holdfast/backend/format/markdown"
 )
 
-var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM))
+var (
+	fileMarkdown   = goldmark.New(goldmark.WithExtensions(extension.GFM))
+	recordMarkdown = goldmark.New(markdown.AsTyped(), goldmark.WithExtensions(extension.GFM))
+)
 
-// Markdown renders Markdown. If breaks is true, every line break in the source is kept, as for text typed into records.
+// Markdown renders Markdown. If breaks is true, it is text typed into a record, whose line breaks and angle brackets are kept.
 func (d *Document) Markdown(source string, breaks bool) {
 	m := markdownWriter{d, []byte(source), breaks}
-	m.writeBlocks(markdown.Parser().Parse(text.NewReader(m.source)))
+	dialect := fileMarkdown
+	if breaks {
+		dialect = recordMarkdown
+	}
+	m.writeBlocks(dialect.Parser().Parse(text.NewReader(m.source)))
 }
 
 // markdownWriter draws the syntax tree of one Markdown text.

@@ -10,7 +10,7 @@ const markupRules: readonly [RegExp, string][] = [
   [/(?<![\w_])_(?=\S)([^_\n]+?)(?<=\S)_(?![\w_])/g, '$1'],
 ];
 
-const escapeOrCode = /^```[^]*?^```|`[^`\n]+`|\\([!-/:-@[-`{-~])/gm;
+const escapeOrCode = /^```[^]*?^```|`[^`\n]+`|(?<!\\)\\\\(?=[A-Za-z\d])|\\([!-/:-@[-`{-~])/gm;
 /** While markup is removed, escaped characters are moved to the private use area, where no rule matches them. */
 const placeholders = 0xe000;
 
