@@ -108,6 +108,9 @@ func convertHumaError(_ huma.Context, _ string, value any) (any, error) {
 		return value, nil
 	}
 	message := i18n.T("api.invalidRequest", "The request is not valid for this operation: {{.detail}}.", "detail", model.Detail)
+	if len(model.Errors) > 0 && model.Errors[0].Location == "path.id" {
+		message = i18n.T("api.malformedID", "The record was not found, because its ID is incomplete or mistyped. Check the link.")
+	}
 	problem := &Failure{
 		Type: "about:blank", Title: model.Title, Status: model.Status, Code: string(fault.Invalid),
 		Detail: message.String(), message: message,

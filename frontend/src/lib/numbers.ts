@@ -53,7 +53,13 @@ export const formatExchangeRate = (stored: string, language: string): string =>
   stored.replace(/[.,]/, decimalSeparatorOf(language));
 
 /** Text fields that hold a decimal number as it was typed, possibly with a unit. */
-export const decimalFields: ReadonlySet<string> = new Set(['target', 'baseline', 'measured_result', 'risk_rate']);
+export const decimalFields: ReadonlySet<string> = new Set([
+  'target',
+  'baseline',
+  'measured_result',
+  'risk_rate',
+  'unit_worth',
+]);
 
 /** Spaces the percent signs in a text as the locale does: 80.0% in English and 80,0 % in German. */
 export function formatPercentages(text: string, language: string): string {

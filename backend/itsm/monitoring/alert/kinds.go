@@ -97,7 +97,7 @@ func Kinds() []record.Kind {
 				{Name: FieldCount, Label: "Occurrences", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
 				{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
-				{Name: FieldOmitted, Label: "Additional alert count", Rule: register, Type: record.TypeInteger},
+				{Name: FieldOmitted, Label: "Alerts omitted by the tool", Rule: register, Type: record.TypeInteger},
 				{Name: FieldSeries, Label: "Deduplication key", Rule: register, Type: record.TypeText, Filter: true},
 				{Name: FieldGroup, Label: "Correlation key", Rule: register, Type: record.TypeText, Filter: true},
 				{Name: FieldHandling, Label: "Processing status", Rule: register, Type: record.TypeText, Filter: true},

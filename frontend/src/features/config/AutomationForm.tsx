@@ -189,7 +189,18 @@ function Conditions({
                 ]}
               />
             ) : (
-              <TagsInput {...shared} placeholder={values.length === 0 ? t.automation.typeWords : ''} />
+              <TagsInput
+                {...shared}
+                placeholder={values.length === 0 ? t.automation.typeWords : ''}
+                data={[t.automation.emptyValue]}
+                value={values.map((one) => (one === noValue ? t.automation.emptyValue : one))}
+                onChange={(next) => {
+                  setCondition(
+                    field,
+                    next.map((one) => (one === t.automation.emptyValue ? noValue : one)),
+                  );
+                }}
+              />
             )}
             <RemoveButton
               itemName={label}

@@ -54,7 +54,7 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
               {since !== undefined && <RelativeTime at={since} />}
             </Group>
             {trouble !== undefined && <div>{trouble}</div>}
-            <div className="muted">{answer}</div>
+            {answer !== undefined && <div className="muted">{t.errors.technicalDetail({ detail: answer })}</div>}
           </div>
         );
       })}
@@ -72,7 +72,7 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
   const mayRetry = connection.jobs.length > 0 && mayCreate(kind);
   // Any edit makes the leader retry the connection.
   const retryNow = () =>
-    void edits.save('edit', [
+    void edits.save('run_now', [
       { op: 'set', field: 'paused', value: false, seen: fieldNamed(record, 'paused')?.seen ?? [] },
     ]);
   return (

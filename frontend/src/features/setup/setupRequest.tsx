@@ -53,10 +53,11 @@ export function SetupError({
   if (problem === null) return null;
   const fallback = problem.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
   const message = problem.message === '' ? fallback : errorMessage(t, problem.code, problem.message);
+  const isTypingMistake = problem.code === 'passphrase_wrong';
   return (
     <div role="alert" className={classes.problem}>
       {messageOverrides[problem.code] ?? message}{' '}
-      <span className={classes.code}>{t.errors.code({ code: problem.code })}</span>
+      {!isTypingMistake && <span className={classes.code}>{t.errors.code({ code: problem.code })}</span>}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import type { BuiltInView } from '@/lib/recordQuery';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
-import { actionLabel, fieldLabel } from '@/lib/i18n';
+import { fieldLabel, parkedTitle } from '@/lib/i18n';
 import { ActivityLine, groupActivity } from '@/records/page/History';
 import { RecordLink } from '@/records/links';
 import { Loans } from '@/entities/handover/Loans';
@@ -168,7 +168,7 @@ function SyncConflicts() {
       key: item.edit,
       icon: IconHandStop,
       record: item.record,
-      words: t.ticket.parkedTitle({ action: actionLabel(t, item.action) }),
+      words: parkedTitle(t, item.action),
     })),
   ];
   return (

@@ -39,6 +39,14 @@ export const pastActionLabel = (t: Catalogue, action: string): string => labelOf
 /** Returns an action's translated name. */
 export const actionLabel = (t: Catalogue, action: string): string => labelOf(t.actions, action);
 
+/** Says that an edit with this action was parked. */
+export const parkedTitle = (t: Catalogue, action: string): string =>
+  action === 'edit' ? t.ticket.parkedEditTitle : t.ticket.parkedTitle({ action: actionLabel(t, action) });
+
+/** Translates the tags that Holdfast sets itself. People's own tags are returned unchanged. */
+export const tagLabel = (t: Catalogue, tag: string): string =>
+  lookUp({ alert: t.monitoring.alertTag, 'alert-storm': t.monitoring.stormTag }, tag) ?? tag;
+
 /** Returns the server's message, which is already translated, or the general message for the error code if the server sent none. */
 export function errorMessage(t: Catalogue, code: string, message: string): string {
   return message === '' ? (lookUp(t.errorCodes, code) ?? '') : message;

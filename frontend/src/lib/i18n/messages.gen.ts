@@ -68,6 +68,7 @@ export interface Messages {
     transfer: string;
     inherit_restriction: string;
     start_work: string;
+    run_now: string;
   };
   admission: {
     provisional: string;
@@ -1415,6 +1416,7 @@ export interface Messages {
     notFound: string;
     notFoundHelp: string;
     goHome: string;
+    technicalDetail: (values: { detail: string }) => string;
   };
   fields: {
     report_by: string;
@@ -2565,6 +2567,8 @@ export interface Messages {
     };
     certificate: (values: { date: string }) => string;
     day: (values: { failedHours: number; slowest: number }) => string;
+    alertTag: string;
+    stormTag: string;
   };
   navigation: {
     assets: string;
@@ -2822,6 +2826,7 @@ export interface Messages {
     unassign_outsider: string;
     workaround: string;
     start_work: string;
+    run_now: string;
   };
   pdf: {
     title: string;
@@ -4321,6 +4326,7 @@ export interface Messages {
     noteAndSetStatus: string;
     openTaskCount: (values: { count: number }) => string;
     attachmentCount: (values: { count: number }) => string;
+    parkedEditTitle: string;
   };
   ticketMerge: {
     open: string;

@@ -1,7 +1,7 @@
 import { Button, CopyButton, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
 import type { ParkedEdit } from '@/bridge/api.gen';
-import { actionLabel, errorMessage, fieldLabel } from '@/lib/i18n';
+import { parkedTitle, errorMessage, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -59,7 +59,7 @@ export function ParkedCard({
       )
     );
   };
-  const title = t.ticket.parkedTitle({ action: actionLabel(t, parked.action) });
+  const title = parkedTitle(t, parked.action);
   const typed = parked.texts.map((entry) => entry.text).join('\n\n');
   const proposed = parked.proposed ?? [];
   const otherTexts = parked.texts.filter((entry) => !proposed.some(({ field }) => field === entry.field));

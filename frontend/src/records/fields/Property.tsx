@@ -124,7 +124,7 @@ function ValueText({ spec, field, text }: { spec: FieldSpec; field: FieldView; t
           <span key={member} className={classes.chip}>
             {spec.name === sampleSourcesField
               ? describeSampleSource(t, meta, member)
-              : (spec.choices.find((c) => c.key === member)?.label ?? member)}
+              : (spec.choices.find((c) => c.key === member)?.label ?? describeEncodedText(t, meta, spec.name, member))}
           </span>
         ))}
       </span>

@@ -1,5 +1,5 @@
 import type { Meta } from '@/bridge/api.gen';
-import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey, tagLabel } from '@/lib/i18n';
 
 /** The field of a saved report that holds its grouping. */
 export const groupingField = 'figure_by';
@@ -18,7 +18,8 @@ function describeGrouping(t: Catalogue, meta: Meta | undefined, key: string): st
 }
 
 /** Reports whether a text field stores keys or encoded values, which `describeEncodedText` makes readable. */
-export const isEncodedText = (field: string | undefined): boolean => field === 'software' || field === groupingField;
+export const isEncodedText = (field: string | undefined): boolean =>
+  field === 'software' || field === 'tags' || field === groupingField;
 
 /** Returns one value of a text field as it is shown. Values of ordinary text fields are returned unchanged. */
 export function describeEncodedText(
@@ -27,6 +28,7 @@ export function describeEncodedText(
   field: string | undefined,
   text: string,
 ): string {
+  if (field === 'tags') return tagLabel(t, text);
   if (field === 'software') return describeProgram(text);
   return field === groupingField ? describeGrouping(t, meta, text) : text;
 }

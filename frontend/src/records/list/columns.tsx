@@ -1,7 +1,7 @@
 import { IconAlertTriangle, IconGitMerge, IconHandStop } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import type { FieldMeta, KindDetail, RecordRow } from '@/bridge/api.gen';
-import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, type Language, tagLabel } from '@/lib/i18n';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { textWidth } from '@/lib/textWidth';
 import { parseInstant, relativeTime } from '@/lib/time';
@@ -171,7 +171,7 @@ function Title({ row }: { row: RecordRow }) {
       <span className={classes.tags}>
         {row.tags.slice(0, 3).map((tag) => (
           <span key={tag} className={classes.tag}>
-            {tag}
+            {tagLabel(t, tag)}
           </span>
         ))}
       </span>

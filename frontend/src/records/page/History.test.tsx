@@ -109,3 +109,10 @@ it.each([
   await renderWithProviders(<EditLine rows={[row({ action: 'admit', by: null, field: '', joined })]} />);
   expect(screen.getByRole('listitem')).toHaveTextContent(sentence);
 });
+
+it('does not describe a manual run as a change of the field that triggers it', async () => {
+  const run = row({ action: 'run_now', field: 'paused', label: 'Paused', to: false, toDisplay: '' });
+  await renderWithProviders(<EditLine rows={[run]} />);
+  expect(screen.getByRole('listitem')).toHaveTextContent(`${ana.title} ran the integration manually`);
+  expect(screen.getByRole('listitem')).not.toHaveTextContent('Paused');
+});

@@ -38,6 +38,7 @@ const internalFields = new Set([
   'shift_schedule',
   'alert_series',
   'alert_group',
+  'alert_unlisted',
 ]);
 
 /** Reports whether an edit raised a counter. */
@@ -87,6 +88,7 @@ function describeFieldEdit(t: Catalogue, row: HistoryEntry): string {
   if (row.field === 'helpful' && isIncrease(row)) return t.record.ratedHelpful;
   if (row.field === 'not_helpful' && isIncrease(row)) return t.record.ratedNotHelpful;
   if (row.action === 'inherit_restriction') return t.pastActions.inherit_restriction;
+  if (row.action === 'run_now') return t.pastActions.run_now;
   const field = fieldLabel(t, row.label ?? '');
   if (keepsValue(row))
     return row.action === 'settle' ? t.record.keptInConflict({ field }) : t.record.leftUnchanged({ field });
@@ -133,6 +135,7 @@ function isDisplayable(row: HistoryEntry): boolean {
     row.action !== 'back_up' &&
     row.action !== 'inherit' &&
     row.action !== 'seen' &&
+    (row.action !== 'run_now' || row.from === true) &&
     row.field !== undefined &&
     row.field !== '' &&
     !internalFields.has(row.field) &&
@@ -206,7 +209,8 @@ const partsOf = (rows: readonly HistoryEntry[]) => joinFieldValues(withoutRepeat
 function listedParts(rows: readonly HistoryEntry[], withRecord: boolean): HistoryEntry[] {
   const parts = partsOf(rows);
   if (!withRecord) return parts;
-  return createsRecord(rows[0]) ? [] : parts.slice(0, partsMax);
+  const setsFirstTitle = parts.some((row) => row.field === 'title' && displayText(row.fromDisplay, row.from) === '');
+  return createsRecord(rows[0]) || setsFirstTitle ? [] : parts.slice(0, partsMax);
 }
 
 /**
@@ -291,7 +295,7 @@ function recordsOf(rows: readonly (HistoryEntry & Partial<Pick<ActivityEntry, 'r
 }
 
 /** Free-text fields, which are never translated: the title "Monitor" is not the category of that name. */
-const freeTextFields = new Set(['title', 'description', 'body', 'location', 'tags']);
+const freeTextFields = new Set(['title', 'description', 'body', 'location']);
 /** Markdown fields, which are shown as plain text. */
 const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
