@@ -53,13 +53,7 @@ export const formatExchangeRate = (stored: string, language: string): string =>
   stored.replace(/[.,]/, decimalSeparatorOf(language));
 
 /** Text fields that hold a decimal number as it was typed, possibly with a unit. */
-export const decimalFields: ReadonlySet<string> = new Set([
-  'target',
-  'baseline',
-  'measured_result',
-  'risk_rate',
-  'unit_worth',
-]);
+export const decimalFields: ReadonlySet<string> = new Set(['target', 'baseline', 'measured_result', 'risk_rate']);
 
 /** Spaces the percent signs in a text as the locale does: 80.0% in English and 80,0 % in German. */
 export function formatPercentages(text: string, language: string): string {

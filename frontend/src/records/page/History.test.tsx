@@ -47,6 +47,7 @@ it('does not describe reading a mention as a change', async () => {
 it.each([
   ['software', 'Office|2024|Pro|Fenwick, Tunnel Client|5.2.1', 'Office 2024 Pro (Fenwick), Tunnel Client 5.2.1'],
   ['figure_by', 'time', 'Time'],
+  ['unit_worth', '1,085', '1.085'],
 ])('shows the stored text of %s in readable form', async (field, toDisplay, shown) => {
   await renderWithProviders(<EditLine rows={[row({ action: 'edit', field, label: 'Field', toDisplay })]} />);
   expect(screen.getByText(shown)).toBeVisible();

@@ -7,7 +7,7 @@ import { isErased } from '@/lib/erased';
 import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
 import { trimToFirstDifference, truncate } from '@/lib/truncate';
 import { formatAmount } from '@/lib/money';
-import { decimalFields, formatTypedDecimal } from '@/lib/numbers';
+import { decimalFields, formatExchangeRate, formatTypedDecimal, rateField } from '@/lib/numbers';
 import { markdownToPlainText } from '@/lib/plainText';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
@@ -334,6 +334,7 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return formatDate(storedDateToInstant(stored), language);
     if (row.type === 'markdown' || markdownFields.has(row.field ?? '')) return markdownToPlainText(text);
+    if (row.field === rateField && text !== '') return formatExchangeRate(text, language);
     return decimalFields.has(row.field ?? '') ? formatTypedDecimal(text, language) : translate(text);
   };
   const oldValue = format(row.fromDisplay, row.from, currencies?.before);
