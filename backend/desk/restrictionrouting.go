@@ -13,7 +13,7 @@ import (
 
 // Route puts drafts into the spaces of their records, so that no other code has to know about restricted spaces. It restricts new records
 // as their parents and the configuration demand, reserves their numbers, splits a draft whose records are in different spaces, and seals
-// what this device may not hold. positions[i] is the index in routed of the first draft made from drafts[i]. It fails with Restricted for
+// what this device may not hold. positions[i] is the index in routed of the main draft made from drafts[i]. It fails with Restricted for
 // an edit of a record that this device may not read, with RestrictionUnavailable, and with the errors of DefaultRestriction.
 func (d Restrictions) Route(drafts []record.Draft) (routed []record.Draft, positions []int, err error) {
 	r := router{Restrictions: d, created: map[record.ID]*newRecord{}, restricted: map[record.ID]newRestriction{}}
@@ -73,17 +73,18 @@ func (r *router) noteCreations(draft *record.Draft) {
 	}
 }
 
-// route adds the drafts that stand for one draft, and returns the index of the one that represents it. An edit that restricts a record
-// reaches every device that has the record, so it is saved by itself, and whatever else is saved with it goes to the team's space.
+// route adds the drafts that stand for one draft, and returns the index of the main one. An edit that restricts a record reaches every
+// device that has the record, so it is saved by itself. Anything else in the draft goes to the team's space, and is then the main one.
 func (r *router) route(draft record.Draft) (position int, err error) {
 	restricts := func(m record.Mutation) bool { return r.isRestrictionByMember(&draft, &m) }
 	if !slices.ContainsFunc(draft.Mutations, restricts) {
 		return r.routeParts(draft)
 	}
 	rest := draft
-	rest.Mutations = slices.DeleteFunc(slices.Clone(draft.Mutations), restricts)
+	rest.Mutations = nil
 	for _, m := range draft.Mutations {
 		if !restricts(m) {
+			rest.Mutations = append(rest.Mutations, m)
 			continue
 		}
 		alone := draft
