@@ -6,7 +6,9 @@ import (
 	"context"
 	"embed"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -70,15 +72,17 @@ type starter struct {
 }
 
 // AddStarterPack creates the teams, services and articles of the starter pack in a language (English if it has no translation). With
-// sample, it adds a small organisation whose activity ends at now. It returns the ids of the edits.
+// sample, it adds a small organisation whose activity ends at now; without, all services go live. It returns the ids of the edits.
 func AddStarterPack(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time,
 ) ([]record.EditID, error) {
 	s, err := starterPack(d, actor, language)
-	if err == nil && sample {
-		err = s.addSample(language, now)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if !sample {
+		s.launchServices()
+	} else if err := s.addSample(language, now); err != nil {
 		return nil, err
 	}
 	return d.Store().Append(ctx, s.drafts...)
@@ -167,6 +171,34 @@ func (s *starter) addServices() error {
 		}
 	}
 	return nil
+}
+
+// starterSLA is the key of the starter configuration's default SLA policy.
+const starterSLA = "standard"
+
+// launchServices adds the drafts that make the actor the owner of the starter services and put them live, so that they can be ordered at
+// once. A site that a node creates has no person to own them yet, so there they stay in the pipeline.
+func (s *starter) launchServices() {
+	if s.actor.Person == (record.ID{}) {
+		return
+	}
+	var complete, launch []record.Mutation
+	for _, key := range slices.Sorted(maps.Keys(s.services)) {
+		id := s.services[key]
+		complete = append(complete,
+			record.Mutation{Op: record.OpSet, Record: id, Field: catalog.FieldOwner, Value: record.Ref(s.actor.Person)},
+			record.Mutation{Op: record.OpSet, Record: id, Field: catalog.FieldSLA, Value: record.Text(starterSLA)},
+		)
+		launch = append(launch, record.Mutation{
+			Op: record.OpTransition, Record: id, Field: catalog.FieldStage, From: catalog.StagePipeline,
+			Value: record.Text(catalog.StageLive),
+		})
+	}
+	for _, mutations := range [][]record.Mutation{complete, launch} {
+		s.drafts = append(
+			s.drafts, record.Draft{Space: record.Organisation, Author: s.actor.Person, Action: actionStarter, Mutations: mutations},
+		)
+	}
 }
 
 // addArticles adds a draft for each starter article of the language and records their ids in s.articles. The services must be added

@@ -1,5 +1,5 @@
-# The services of the starter pack. They start in the pipeline: each goes live once it has an owner, a service level, a support team and a
-# continuity class. Prices are in minor units (cents) of the currency.
+# The services of the starter pack. On a new site they go live with its administrator as their owner.
+# Prices are in minor units (cents) of the currency.
 - key: exchange
   title: Email and calendar (Microsoft Exchange)
   category: Email and collaboration

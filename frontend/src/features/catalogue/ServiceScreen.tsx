@@ -1,6 +1,8 @@
+import { Anchor } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { IconAlertTriangle, IconCircleCheck } from '@tabler/icons-react';
+import { useState } from 'react';
 import type { ServiceView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -51,12 +53,17 @@ function ServicePage({ service }: { service: ServiceView }) {
   const t = useText();
   const edits = useRecordEdits(service.id);
   const [description, features, stage] = ['description', 'features', 'stage'].map((name) => fieldNamed(service, name));
+  const [openSignals, setOpenSignals] = useState<Record<string, number>>({});
+  const openProperty = (name: string) => {
+    setOpenSignals({ ...openSignals, [name]: (openSignals[name] ?? 0) + 1 });
+  };
   return (
     <RecordPage
       record={service}
       back={{ to: '/catalogue' }}
       sideTitle={t.catalogue.properties}
       properties={properties}
+      openSignals={openSignals}
       side={
         <>
           {stage !== undefined && (
@@ -70,7 +77,11 @@ function ServicePage({ service }: { service: ServiceView }) {
               }
             />
           )}
-          {stage?.value === 'live' ? <RequestFormLinks service={service.id} /> : <GoLiveChecklist service={service} />}
+          {stage?.value === 'live' ? (
+            <RequestFormLinks service={service.id} />
+          ) : (
+            <GoLiveChecklist service={service} onFillIn={openProperty} />
+          )}
         </>
       }
     >
@@ -102,12 +113,17 @@ function ServicePage({ service }: { service: ServiceView }) {
   );
 }
 
-/** Shows whether a service is ready to go live and, if not, what is missing. */
-function GoLiveChecklist({ service }: { service: ServiceView }) {
+/** Says why a service cannot be ordered, and what it lacks to go live. Each missing field is a button that calls `onFillIn`. */
+function GoLiveChecklist({ service, onFillIn }: { service: ServiceView; onFillIn: (field: string) => void }) {
   const t = useText();
+  const mayEdit = useKind('service').detail?.may.edit !== false;
+  const stage = fieldNamed(service, 'stage')?.value;
+  const reason =
+    stage === 'pipeline' ? t.ordering.inPipeline : stage === 'retired' ? t.ordering.retired : t.ordering.inDemand;
   const missing = service.gate.missing ?? [];
   return (
     <div className={classes.gate} data-ready={service.gate.ready} role="status">
+      <span>{reason}</span>
       {service.gate.ready ? (
         <ToneBadge tone="good" icon={IconCircleCheck} label={t.catalogue.gateReady} />
       ) : (
@@ -121,7 +137,26 @@ function GoLiveChecklist({ service }: { service: ServiceView }) {
       {missing.length > 0 && (
         <ul>
           {missing.map((requirement) => (
-            <li key={requirement.id}>{fieldLabel(t, requirement.name)}</li>
+            <li key={requirement.id}>
+              {mayEdit ? (
+                <Anchor
+                  component="button"
+                  type="button"
+                  inherit
+                  underline="always"
+                  ta="start"
+                  mih={24}
+                  c="inherit"
+                  onClick={() => {
+                    onFillIn(requirement.id);
+                  }}
+                >
+                  {fieldLabel(t, requirement.name)}
+                </Anchor>
+              ) : (
+                fieldLabel(t, requirement.name)
+              )}
+            </li>
           ))}
         </ul>
       )}

@@ -38,6 +38,8 @@ interface RecordPageProps {
   sideTitle: string;
   /** fields listed on the right, in this order */
   properties?: readonly string[];
+  /** by field name; incremented to open that property's editor */
+  openSignals?: Readonly<Record<string, number>>;
   /** shows the history at the bottom; false if the children render it */
   history?: boolean;
   children: (edits: RecordEdits) => ReactNode;
@@ -59,6 +61,7 @@ export function RecordPage({
   side,
   sideTitle,
   properties = [],
+  openSignals = {},
   history = true,
   children,
 }: RecordPageProps) {
@@ -152,6 +155,7 @@ export function RecordPage({
                         kind={record.kind}
                         field={field}
                         siblings={record.fields}
+                        openSignal={openSignals[name] ?? 0}
                         edits={edits}
                       />,
                     ];
