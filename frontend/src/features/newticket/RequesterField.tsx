@@ -1,11 +1,12 @@
 import type { FieldValue } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { newId } from '@/lib/ids';
-import type { NewPerson } from '@/state/newPerson';
+import { type NewPerson, newPersonFrom } from '@/state/newPerson';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import type { FieldSpec } from '@/records/fields/spec';
+import { EmailInput } from '@/ui/inputs/EmailInput';
 
 /** The chosen requester: an existing person, a person to create with the ticket, or a free-text name. */
 export interface RequesterChoice {
@@ -29,7 +30,7 @@ const freeTextValue = 'as written';
 
 /**
  * Picks a ticket's requester, whose name is `display`. An unknown name can become a `newcomer`, a person who is
- * created with the ticket, or free text if the user may not edit people.
+ * created with the ticket and may have an email address, or free text if the user may not edit people.
  */
 export function RequesterField({ spec, values, display, newcomer, error, onChange }: RequesterFieldProps) {
   const t = useText();
@@ -40,32 +41,48 @@ export function RequesterField({ spec, values, display, newcomer, error, onChang
   };
   const add = (typed: string) => {
     const id = newId();
-    choose({ caller: id, display: typed, newcomer: { id, name: typed } });
+    const person = newPersonFrom(id, typed);
+    choose({ caller: id, display: person.name || typed, newcomer: person });
   };
   const hint = newcomer !== null ? t.picker.newPerson : name !== '' ? t.picker.notInPeople : undefined;
   return (
-    <FieldInput
-      spec={spec}
-      value={name === '' ? (values['caller'] ?? null) : freeTextValue}
-      display={name === '' ? display : name}
-      error={error}
-      description={hint}
-      onChange={(caller, displayName) => {
-        choose({ caller, display: displayName ?? '' });
-      }}
-      onLeftOpen={(typed) => {
-        choose({ display: typed });
-      }}
-      fallbackAction={
-        mayAdd
-          ? { label: (name: string) => t.picker.addPerson({ name }), run: add }
-          : {
-              label: (name: string) => t.picker.asEntered({ name }),
-              run: (typed) => {
-                choose({ caller_name: typed, display: typed });
-              },
-            }
-      }
-    />
+    <>
+      {' '}
+      <FieldInput
+        spec={spec}
+        value={name === '' ? (values['caller'] ?? null) : freeTextValue}
+        display={name === '' ? display : name}
+        error={error}
+        description={hint}
+        onChange={(caller, displayName) => {
+          choose({ caller, display: displayName ?? '' });
+        }}
+        onLeftOpen={(typed) => {
+          choose({ display: typed });
+        }}
+        fallbackAction={
+          mayAdd
+            ? { label: (name: string) => t.picker.addPerson({ name }), run: add }
+            : {
+                label: (name: string) => t.picker.asEntered({ name }),
+                run: (typed) => {
+                  choose({ caller_name: typed, display: typed });
+                },
+              }
+        }
+      />
+      {newcomer !== null && (
+        <EmailInput
+          key={newcomer.id}
+          label={t.email.ofNewPerson}
+          description={t.email.ofNewPersonHint}
+          value={newcomer.email ?? ''}
+          onChange={(email) => {
+            choose({ caller: newcomer.id, display: newcomer.name || email, newcomer: { ...newcomer, email } });
+          }}
+          required={newcomer.name === ''}
+        />
+      )}
+    </>
   );
 }

@@ -1,11 +1,13 @@
 import { Button, Tooltip } from '@mantine/core';
 import { useState } from 'react';
 import type { FieldView, TicketView } from '@/bridge/api.gen';
+import { parseEmail } from '@/lib/email';
 import { newId } from '@/lib/ids';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
-import { useAddPerson } from '@/state/newPerson';
+import { newPersonFrom, useAddPerson } from '@/state/newPerson';
+import { toast } from '@/state/toasts';
 import { useMay } from '@/state/metadata';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { Property } from '@/records/fields/Property';
@@ -222,10 +224,15 @@ function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field
   const mayAdd = useMay('person.edit');
   const addPerson = useAddPerson();
   const freeTextName = ticket.fields.find((candidate) => candidate.name === 'caller_name')?.value;
-  const add = async (name: string) => {
-    const id = newId();
-    await addPerson({ id, name });
-    return id;
+  const add = async (typed: string) => {
+    const person = newPersonFrom(newId(), typed);
+    const problem = person.email === undefined ? undefined : parseEmail(person.email).problem;
+    if (problem !== undefined) {
+      toast({ tone: 'bad', message: t.email.problems[problem] });
+      return undefined;
+    }
+    await addPerson(person);
+    return person.id;
   };
   const show = !isEmpty(field) ? (
     <RefValue field={field} person={personFields.has(field.name)} />

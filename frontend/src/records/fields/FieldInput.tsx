@@ -11,6 +11,7 @@ import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { DateTimeInput } from './DateTimeInput';
 import { groupingField } from './encodedText';
+import { EmailInput } from '@/ui/inputs/EmailInput';
 import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
 import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
@@ -37,6 +38,9 @@ interface FieldInputProps {
   minRows?: number;
 }
 
+/** The fields that hold an email address, or a list of them, in every kind that has them. */
+const emailFields = ['email', 'other_emails'];
+
 const text = (value: FieldValue): string => (typeof value === 'string' ? value : '');
 const number = (value: FieldValue): number | null => (typeof value === 'number' ? value : null);
 
@@ -53,6 +57,10 @@ export function FieldInput(given: FieldInputProps) {
   if (spec.name === rateField)
     return <RateInput {...labelProps(props)} value={text(value) || null} onChange={onChange} />;
   if (spec.name === groupingField) return <GroupingInput {...props} />;
+  if (spec.type === 'text' && emailFields.includes(spec.name))
+    return (
+      <EmailInput {...labelProps(props)} multiple={spec.name !== 'email'} value={text(value)} onChange={onChange} />
+    );
   switch (spec.type) {
     case 'choice':
       return <ChoiceInput {...props} />;

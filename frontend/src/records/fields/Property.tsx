@@ -34,8 +34,8 @@ interface PropertyProps {
   extra?: ReactNode;
   /** a link to the referenced record */
   link?: ReactNode;
-  /** creates a record with this name and returns its ID, so that the field can refer to it */
-  addNew?: ((name: string) => Promise<string>) | undefined;
+  /** creates a record with this name and returns its ID, so that the field can refer to it, or undefined if it refuses the name */
+  addNew?: ((name: string) => Promise<string | undefined>) | undefined;
   /** incremented to open the editor */
   openSignal?: number;
 }
@@ -140,7 +140,7 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
   if (editing === null) return null;
   if (spec.rule !== 'set' && spec.type === 'ref') {
     const add = (name: string) => {
-      addNew?.(name).then((id) => edit.commit(id, name), toastError);
+      addNew?.(name).then((id) => (id === undefined ? undefined : edit.commit(id, name)), toastError);
     };
     return (
       <RefInput

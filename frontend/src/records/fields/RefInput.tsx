@@ -5,6 +5,7 @@ import { type ListKind, listPaths } from '@/bridge/api';
 import type { SearchHit } from '@/bridge/api.gen';
 import { placeholderIn } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
+import { parseEmail } from '@/lib/email';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { recentlyOpened } from '@/state/recent';
@@ -49,7 +50,7 @@ function useOptions(target: Target, typed: string, agentsOnly = false): OptionRe
   const several = typeof target === 'string' ? [] : target;
   const listed = useQuery({
     ...queries.list(isListKind(kind) ? kind : 'person', {
-      q,
+      q: kind === 'person' && q.includes('@') ? parseEmail(q).address : q,
       sort: 'title',
       limit: maxOptions,
       ...pickerFilter(kind, q),
