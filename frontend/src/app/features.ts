@@ -1,6 +1,7 @@
 import { asset } from '@/features/asset/feature';
 import { catalogue } from '@/features/catalogue/feature';
 import { change } from '@/features/change/feature';
+import { checklist } from '@/features/checklist/feature';
 import { config } from '@/features/config/feature';
 import { continuity } from '@/features/continuity/feature';
 import { contract } from '@/features/contract/feature';
@@ -65,6 +66,7 @@ export const features: readonly Feature[] = [
   connection,
   config,
   exchange,
+  checklist,
   manual,
   settings,
 ];

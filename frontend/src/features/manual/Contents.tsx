@@ -3,7 +3,9 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { helpQueries } from '@/bridge/help';
+import { inBrowserSession } from '@/lib/browserSession';
 import { useLanguage, useText } from '@/state/language';
+import { useMay } from '@/state/metadata';
 import { tourStep } from '@/state/tour';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
@@ -15,6 +17,7 @@ const guides = ['start', 'user', 'admin', 'reference'] as const;
 export function Contents() {
   const t = useText();
   const language = useLanguage();
+  const isAdministrator = useMay('config.publish');
   const [search, setSearch] = useState('');
   const query = useQuery(helpQueries.pages(language, search.trim()));
   return (
@@ -22,14 +25,21 @@ export function Contents() {
       title={t.help.manual}
       narrow
       actions={
-        <Button
-          variant="default"
-          onClick={() => {
-            tourStep.set(0);
-          }}
-        >
-          {t.help.takeTour}
-        </Button>
+        <>
+          {isAdministrator && !inBrowserSession() && (
+            <Button variant="default" renderRoot={(props) => <Link to="/setup-checklist" {...props} />}>
+              {t.checklist.title}
+            </Button>
+          )}
+          <Button
+            variant="default"
+            onClick={() => {
+              tourStep.set(0);
+            }}
+          >
+            {t.help.takeTour}
+          </Button>
+        </>
       }
     >
       <TextInput

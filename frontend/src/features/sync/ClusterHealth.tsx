@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useNavigate } from '@tanstack/react-router';
+import { useNavigate, useRouterState } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
 import type { ClusterHealth as CareFacts, Members } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
@@ -31,7 +31,8 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   const health = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
   const navigate = useNavigate();
-  const [open, setOpen] = useState<HealthDialog>(null);
+  const asksForBackup = useRouterState({ select: ({ location }) => location.searchStr.includes('open=backup') });
+  const [open, setOpen] = useState<HealthDialog>(asksForBackup ? 'backup' : null);
   return (
     <>
       <FailedChecks

@@ -10,6 +10,7 @@ import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { fieldLabel, parkedTitle } from '@/lib/i18n';
 import { ActivityLine, groupActivity } from '@/records/page/History';
 import { RecordLink } from '@/records/links';
+import { ChecklistReminder } from '@/entities/checklist/ChecklistReminder';
 import { Loans } from '@/entities/handover/Loans';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
@@ -45,6 +46,7 @@ export function WorkScreen() {
         <div>
           <MyMajorIncidents />
           <Approvals />
+          <ChecklistReminder />
           <SyncConflicts />
           <ShiftNotes />
           <TicketDrafts />
