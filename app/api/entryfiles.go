@@ -35,7 +35,7 @@ func ParseFileList(items []string) (ids []record.ID, err error) {
 	return ids, nil
 }
 
-// DescriptionFiles returns the files that arrived with a record's description, such as the attachments of its first email.
+// DescriptionFiles returns the files that a record's description embeds or arrived with, such as the attachments of its first email.
 func DescriptionFiles(state *record.State) []EntryFile {
 	return entryFiles(entryfile.Of(state).Files(state.ID))
 }

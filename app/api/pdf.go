@@ -133,6 +133,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		if text.Name == localizer.Term(description.Label) {
 			files.printPictures(DescriptionFiles(state))
 		}
+		files.printPictures(entryFiles(attachment.Embedded(state.ID, files.files, text.Value)))
 	}
 	files.printPictures(DescriptionFiles(state)) // in case the description has no text
 	if presenter.PDFSection != nil {

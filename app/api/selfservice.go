@@ -23,6 +23,20 @@ func (se *Services) CreationFromTemplate(kind, key string) (desk.Creation, error
 	return c, err
 }
 
+// SetCreationFields parses JSON values by field name and stores them in a new record, replacing the values that it has.
+func (se *Services) SetCreationFields(c *desk.Creation, fields map[string]any) error {
+	kind, _ := se.Desk.Kinds().Kind(c.Kind)
+	if c.Elements == nil {
+		c.Elements = map[string][]record.Value{}
+	}
+	for name, input := range fields {
+		if err := setCreationField(se, kind, c, name, input); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // StatusLabel returns the label of a record's workflow state.
 func (se *Services) StatusLabel(state *record.State) string {
 	return se.Label(state.Kind, trait.FieldStatus, state.Text(trait.FieldStatus))

@@ -238,3 +238,8 @@ func ServedType(media string) string {
 func Path(of, file record.ID) string {
 	return "/api/v1/records/" + of.String() + "/attachments/" + file.String() + "/content"
 }
+
+// Embedded returns those files of the record of that a Markdown text refers to by their Path.
+func Embedded(of record.ID, files []File, text string) []File {
+	return slices.DeleteFunc(slices.Clone(files), func(f File) bool { return !strings.Contains(text, Path(of, f.ID)) })
+}

@@ -52,7 +52,8 @@ type entry struct {
 
 // Of works out which attachments of a record belong to its description and to each of its entries (replies and notes). A file belongs to an
 // entry that lists it or arrived with it. An entry without a list also gets the files of its author that its text embeds or, for a reply
-// that was not imported or moved, names. Retracted replies get no files, and no reply gets a file that a note had first.
+// that was not imported or moved, names. Retracted replies get no files, and no reply gets a file that a note had first. The
+// description also gets the files that it embeds, except those of notes.
 func Of(state *record.State) *Index {
 	x := &Index{
 		files: attachment.Of(state), byEntry: map[record.ID][]attachment.File{},
@@ -81,6 +82,11 @@ func Of(state *record.State) *Index {
 			case isNamed && e.note:
 				x.namedInNote[f.ID] = true
 			}
+		}
+	}
+	for _, f := range attachment.Embedded(state.ID, x.files, state.Text(trait.FieldDescription)) {
+		if !slices.ContainsFunc(x.byEntry[state.ID], func(other attachment.File) bool { return other.ID == f.ID }) {
+			x.assign(state.ID, f, false)
 		}
 	}
 	return x
@@ -142,7 +148,7 @@ func (i *Index) assign(entry record.ID, f attachment.File, note bool) {
 	}
 }
 
-// Files returns the files of a reply or note, oldest first. For the record's own id it returns those that came with its description.
+// Files returns the files of a reply or note, oldest first. For the record's own id it returns those of its description.
 func (i *Index) Files(entry record.ID) []attachment.File { return i.byEntry[entry] }
 
 // Internal reports whether a file was attached to an internal note before any reply or the description had it. No reply can include it.

@@ -88,3 +88,13 @@ func TestAfterAMoveOnlyListedFilesArePublic(t *testing.T) {
 	h.expect(t, h.comment(trait.FieldReplies, "See internal.pdf", nil))
 	h.expect(t, h.comment(trait.FieldReplies, "Here", List([]record.ID{listedFile})), listedFile)
 }
+
+func TestTheDescriptionGetsThePicturesThatItEmbedsExceptThoseOfNotes(t *testing.T) {
+	h := newHistory()
+	shown, internal := h.nextEdit().attach("shown.png"), h.nextEdit().attach("internal.png")
+	h.nextEdit().attach("other.png")
+	h.nextEdit().comment(trait.FieldNotes, "For us", List([]record.ID{internal}))
+	text := "![](" + attachment.Path(h.ID, shown) + ") ![](" + attachment.Path(h.ID, internal) + ")"
+	h.Fields[trait.FieldDescription] = record.Field{Values: []record.Held{{Value: record.Text(text)}}}
+	h.expect(t, h.ID, shown)
+}

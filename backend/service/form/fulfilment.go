@@ -20,7 +20,11 @@ func (s *Submission) Approvers(text string) *approval.Policy {
 }
 
 // IsDescribedBy reports whether text, a request's description, is the one that these answers give with the form's current prices.
-func (s *Submission) IsDescribedBy(text string) bool { return s.Text == text || s.unescaped == text }
+// Quoted details before the answers do not count; see WithDetails.
+func (s *Submission) IsDescribedBy(text string) bool {
+	answers := withoutDetails(text)
+	return s.Text == answers || s.unescaped == answers
+}
 
 // Currency returns the currency of the submission's price.
 func (s *Submission) Currency() string { return s.form.Currency }

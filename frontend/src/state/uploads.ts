@@ -6,6 +6,7 @@ import { toBase64 } from '@/lib/base64';
 import { type Catalogue, errorMessage } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
 import { createStore } from '@/lib/store';
+import type { DraftFile } from './draftFiles';
 import { describeError, toast } from './toasts';
 
 /** The largest chunk that the native window can send in one request. */
@@ -25,6 +26,8 @@ export interface PendingUpload {
   stop: AbortController;
   /** For a signature: the signer and the signed statement. */
   signature?: { signer: string; signed: string };
+  /** It belongs to a text or form that is being saved, so it does not join a reply that is being written. */
+  ofDraft?: true;
 }
 
 /** The uploads in progress or failed, oldest first. */
@@ -63,6 +66,26 @@ export async function attachFile(
     ...(signature && { signature }),
   };
   uploads.set((all) => [...all, upload]);
+  return uploadAndAttach(client, upload);
+}
+
+/** Attaches a draft's file under the id by which the draft's text refers to it, and returns whether that succeeded. It can be repeated. */
+export function attachDraftFile(
+  client: QueryClient,
+  record: string,
+  { item, file, name }: DraftFile,
+): Promise<boolean> {
+  const upload: PendingUpload = {
+    item,
+    record,
+    file,
+    name,
+    sent: 0,
+    error: null,
+    stop: new AbortController(),
+    ofDraft: true,
+  };
+  uploads.set((all) => [...all.filter((other) => other.item !== item), upload]);
   return uploadAndAttach(client, upload);
 }
 

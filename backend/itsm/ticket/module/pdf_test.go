@@ -49,7 +49,13 @@ func TestThePDFShowsThePicturesThatItsReaderMaySee(t *testing.T) {
 	p.Comment(t, id, "replies", "Click here: "+apptest.ImageMarkdown(id, attach("reply.png", 11)))
 	p.Comment(t, id, "notes", "The log: "+apptest.ImageMarkdown(id, attach("note.png", 12)))
 	attach("unsent.png", 13)
-	for query, want := range map[string][]string{"": {"/Width 11"}, "?notes=true": {"/Width 11", "/Width 12", "/Width 13"}} {
+	described := p.Record(t, id).Text("description")
+	p.Edit(t, id, apptest.Fields{
+		"op": "text", "field": "description", "base": described, "value": apptest.ImageMarkdown(id, attach("description.png", 10)),
+	})
+	for query, want := range map[string][]string{
+		"": {"/Width 10", "/Width 11"}, "?notes=true": {"/Width 10", "/Width 11", "/Width 12", "/Width 13"},
+	} {
 		_, file := p.Fetch(t, "/records/"+id+"/paper"+query)
 		widths := regexp.MustCompile(`/Width \d+`).FindAllString(string(file), -1)
 		if slices.Sort(widths); !slices.Equal(widths, want) {

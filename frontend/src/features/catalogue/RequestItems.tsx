@@ -10,22 +10,30 @@ import { useCostFormat } from '@/entities/ticket/useCostFormat';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
-import { useMeta, useMyself } from '@/state/metadata';
+import { useMay, useMeta, useMyself } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
+import { useAddPerson } from '@/state/newPerson';
 import { useShortcuts } from '@/state/shortcuts';
+import { useTicketDraft } from '@/state/ticketDrafts';
 import { toast, toastError } from '@/state/toasts';
+import { useDraftAttachments } from '@/records/attachments/useDraftAttachments';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
-import { useSubmission } from '@/records/fields/useSubmission';
+import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
+import { EmailInput } from '@/ui/inputs/EmailInput';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { CarriedTicket } from './CarriedTicket';
+import { carriedInput, type FormDraft, isFormDraft, withFormDraft, withTicketDraft } from './formDraft';
 import classes from './catalogue.module.css';
 import { numberOf } from '@/records/links';
-import { NewRestriction, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
+import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
 
-/** Links to the request forms of a service, or to a free-text request if it has none. */
+/** Links to the request forms of a service, or to a free-text request if it has none, in which case it says that the portal does not offer the service. */
 export function RequestFormLinks({ service }: { service: string }) {
   const t = useText();
   const forms = useQuery(queries.forms(service)).data;
+  const mayConfigure = useMay('config.publish');
   if (forms === undefined) return null;
   return (
     <section className={classes.offers} aria-label={t.requests.ask}>
@@ -36,23 +44,31 @@ export function RequestFormLinks({ service }: { service: string }) {
         </Link>
       ))}
       {forms.length === 0 && (
-        <Link to="/tickets/new" search={{ kind: 'request', service }}>
-          {t.requests.write}
-        </Link>
+        <>
+          <Link to="/tickets/new" search={{ kind: 'request', service }}>
+            {t.requests.write}
+          </Link>
+          <span className="muted">{t.ordering.noForms}</span>
+          {mayConfigure && (
+            <Link to="/configuration" search={{ file: 'forms/' }}>
+              {t.ordering.addForm}
+            </Link>
+          )}
+        </>
       )}
     </section>
   );
 }
 
-/** Loads and shows one request form of a service. `requester` is the id of the preselected requester; without it, that is the user. */
+/** Loads and shows one request form of a service. With `continuesDraft`, it takes over what was entered under New request. */
 export function RequestScreen({
   service,
   form,
-  requester = '',
+  continuesDraft = false,
 }: {
   service: string;
   form: string;
-  requester?: string;
+  continuesDraft?: boolean;
 }) {
   const t = useText();
   return (
@@ -64,74 +80,93 @@ export function RequestScreen({
             <Empty title={t.requests.gone} hint={t.requests.goneHint} />
           </Page>
         ) : (
-          <RequestFormPage service={service} form={chosen} requesterId={requester} />
+          <RequestFormPage service={service} form={chosen} continuesDraft={continuesDraft} />
         );
       }}
     </Loaded>
   );
 }
 
-interface Draft {
-  id: string;
-  answers: Record<string, string>;
-  caller: { id: string; title: string } | null;
-  /** the id of the team to which the user restricts the request */
-  restrictedTo?: string;
-}
-
-/** Reports whether a stored value has the shape of an unsubmitted request form: its id, answers and requester. */
-function isDraft(value: unknown): value is Draft {
-  return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
-}
-
 /**
  * Asks a request form's applicable questions and shows the price and approvers. Submitting validates the answers, creates the request and
- * opens it; until then they are kept as a draft.
+ * opens it; until then they are kept as a draft. When it continues the draft of New request, everything but the answers stays in that draft,
+ * so that going back loses nothing.
  */
-function RequestFormPage({ service, form, requesterId }: { service: string; form: RequestForm; requesterId: string }) {
+function RequestFormPage({
+  service,
+  form,
+  continuesDraft,
+}: {
+  service: string;
+  form: RequestForm;
+  continuesDraft: boolean;
+}) {
   const t = useText();
   const me = useMyself();
   const meta = useMeta();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const [draft, setDraft, discardDraft] = useDraft<Draft>(
+  const [ownDraft, setOwnDraft, discardOwnDraft] = useDraft<FormDraft>(
     `ask-${service}-${form.key}`,
     { id: '', answers: {}, caller: null },
-    isDraft,
+    isFormDraft,
   );
+  const [ticket, setTicket, discardTicket] = useTicketDraft('request');
+  const carried = continuesDraft && ticket.id !== '' ? ticket : undefined;
+  const draft = carried === undefined ? ownDraft : withTicketDraft(ownDraft, carried, form);
+  const attachments = useDraftAttachments(rawText(carried?.values['description']), carried?.files);
+  const addPerson = useAddPerson();
   const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
   const formatCost = useCostFormat();
   const noCost = check === undefined || check.costPending === true ? t.requests.costPending : t.requests.free;
-  const preselected = useQuery({ ...queries.basicRecord(requesterId), enabled: requesterId !== '' }).data;
-  const requester = draft.caller ?? (requesterId === '' ? me : { id: requesterId, title: preselected?.title ?? '' });
+  const requester = draft.caller ?? me;
+  const newcomer = carried?.newcomer?.id === requester?.id ? (carried?.newcomer ?? undefined) : undefined;
   const approvers = check?.approvers ?? form.approvers;
-  const back = () => void navigate({ to: '/catalogue/$id', params: { id: service } });
+  const back = () =>
+    void navigate(
+      continuesDraft
+        ? { to: '/tickets/new', search: { kind: 'request' } }
+        : { to: '/catalogue/$id', params: { id: service } },
+    );
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
-  const updateDraft = (part: Partial<Draft>) => {
-    setDraft({ ...draft, id: draft.id || newId(), ...part });
+  const updateDraft = (part: Partial<FormDraft>) => {
+    setOwnDraft({ ...ownDraft, id: ownDraft.id || newId(), ...part });
+    if (carried !== undefined) setTicket(withFormDraft(carried, { ...draft, ...part }, form));
   };
-  const restriction = { facts: { kind: 'request', form: form.key }, chosen: draft.restrictedTo ?? '' };
+  const category = rawText(carried?.values['category']);
+  const restriction = {
+    facts: { kind: 'request', form: form.key, ...(category === '' ? {} : { category }) },
+    chosen: draft.restrictedTo ?? '',
+  };
+  const findOutsider = useOutsiderCheck(restriction);
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
   const submit = async () => {
     setSubmitted(true);
-    if (busy) return;
+    if (busy || !attachments.checkComplete()) return;
     setBusy(true);
     try {
       const { wrong } = await api.checkForm(form.key, draft.answers);
       const first = form.questions.find((question) => wrong[question.key] !== undefined);
       if (first !== undefined) {
         document.querySelector<HTMLElement>(`[data-question="${first.key}"] :is(input, textarea)`)?.focus();
-      } else {
+      } else if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
+        toast({ tone: 'bad', message: t.draftFiles.membersOnly });
+      } else if (findUnresolvedField() === null) {
+        const id = draft.id || newId();
+        if (newcomer !== undefined) await addPerson(newcomer);
         const created = await api.requestForm(form.key, {
-          id: draft.id || newId(),
+          ...(carried === undefined ? {} : carriedInput(carried, form)),
+          id,
           service,
           caller: requester?.id ?? '',
           answers: draft.answers,
           ...((draft.restrictedTo ?? '') === '' ? {} : { restrictedTo: draft.restrictedTo ?? '' }),
         });
-        discardDraft();
+        await attachments.attachTo(created.id);
+        discardOwnDraft();
+        if (carried !== undefined) discardTicket();
         void client.invalidateQueries({ queryKey: keys.tickets });
         toast({
           tone: 'good',
@@ -174,6 +209,16 @@ function RequestFormPage({ service, form, requesterId }: { service: string; form
             updateDraft({ caller: typeof id === 'string' ? { id, title: title ?? '' } : null });
           }}
         />
+        {carried !== undefined && newcomer !== undefined && (
+          <EmailInput
+            label={t.email.ofNewPerson}
+            description={t.email.ofNewPersonHint}
+            value={newcomer.email ?? ''}
+            onChange={(email) => {
+              setTicket({ ...carried, newcomer: { ...newcomer, email } });
+            }}
+          />
+        )}
         {visibleQuestions.map((question) => {
           const errorCode = check?.wrong[question.key];
           const errorMessages = {
@@ -200,6 +245,9 @@ function RequestFormPage({ service, form, requesterId }: { service: string; form
             </div>
           );
         })}
+        {carried !== undefined && (
+          <CarriedTicket draft={carried} onChange={setTicket} showsTitle={form.titleQuestion === undefined} />
+        )}
         <NewRestriction
           {...restriction}
           onChange={(team) => {

@@ -39,7 +39,7 @@ export const catalogue: Feature = {
       path: '/catalogue/$id/request/$form',
       show: ({ params, search }) => (
         <RequestScreen
-          requester={firstParam(search['caller'])}
+          continuesDraft={firstParam(search['from']) === 'draft'}
           service={params['id'] ?? ''}
           form={params['form'] ?? ''}
         />

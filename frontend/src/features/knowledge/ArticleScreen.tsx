@@ -65,6 +65,7 @@ function ArticlePage({ article }: { article: ArticleView }) {
               edits={edits}
               html={article.html}
               placeholder={t.knowledge.addBody}
+              pictures
               sideBySide
               noHeading
             />

@@ -9,10 +9,18 @@ import type { Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { useDraft, useDraftWarning } from '@/state/drafts';
-import { stashedTicketDrafts, stashTicketDraft, restoreTicketDraft } from '@/state/ticketDrafts';
+import { withAttachedPictures } from '@/lib/pictures';
+import { useDraftWarning } from '@/state/drafts';
+import {
+  emptyTicketDraft,
+  isTicketDraft,
+  restoreTicketDraft,
+  stashedTicketDrafts,
+  stashTicketDraft,
+  useTicketDraft,
+} from '@/state/ticketDrafts';
 import { useText } from '@/state/language';
-import { type NewPerson, useAddPerson } from '@/state/newPerson';
+import { useAddPerson } from '@/state/newPerson';
 import { useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { dismissMessages, toast, toastError } from '@/state/toasts';
@@ -21,8 +29,7 @@ import { isFieldApplicable } from '@/records/fields/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '@/records/fields/spec';
 import { pushIrreversible } from '@/state/undo';
-import { attachFile, toastFailedUpload } from '@/state/uploads';
-import type { NamedFile } from '@/records/attachments/useDroppedFiles';
+import { useDraftAttachments } from '@/records/attachments/useDraftAttachments';
 import { PendingFiles } from '@/records/attachments/PendingFiles';
 import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
@@ -36,33 +43,6 @@ import { RequesterField } from './RequesterField';
 import classes from './newticket.module.css';
 import { ServiceForms } from './ServiceForms';
 import { SimilarRecords } from './SimilarRecords';
-
-interface Draft {
-  /** The new ticket's id. It is generated once, so that a retry after an error creates no duplicate. */
-  id: string;
-  values: Values;
-  /** The display names of the referenced records, by field. */
-  names: Record<string, string>;
-  template: string;
-  /** A new requester, whose person record is created together with the ticket. */
-  newcomer?: NewPerson | null;
-  /** The id of the known error that causes the incident. */
-  behind?: string;
-}
-
-/** Reports whether a stored value has the shape of an unsubmitted new-ticket form. */
-function isDraft(value: unknown): value is Draft {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'id' in value &&
-    'values' in value &&
-    'names' in value &&
-    'template' in value
-  );
-}
-
-const emptyDraft: Draft = { id: '', values: {}, names: {}, template: '' };
 
 interface NewTicketProps {
   kind: TicketKind;
@@ -133,7 +113,7 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
   const [stashed] = stashedTicketDrafts(kind);
   const warning = useDraftWarning(stashed?.key ?? '');
   if (stashed === undefined) return null;
-  const title = isDraft(stashed.value) ? stashed.value.values['title'] : '';
+  const title = isTicketDraft(stashed.value) ? stashed.value.values['title'] : '';
   return (
     <span className={classes.restored}>
       {warning ??
@@ -165,10 +145,9 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   const addPerson = useAddPerson();
   const titleInput = useRef<HTMLInputElement>(null);
   const draftWarning = useDraftWarning(`new-${kind}`);
-  const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(`new-${kind}`, emptyDraft, isDraft);
+  const [draft, setDraft, dropDraft, restored] = useTicketDraft(kind);
   const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
-  const [files, setFiles] = useState<NamedFile[]>([]);
   const serviceRecord = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
   const requesterRecord = useQuery({ ...queries.basicRecord(requester), enabled: requester !== '' }).data;
   const values: Values = {
@@ -192,6 +171,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   );
   const text = (name: string) => (typeof values[name] === 'string' ? values[name] : '');
   const restriction = { facts: { kind, category: text('category') }, chosen: text(restrictionField) };
+  const attachments = useDraftAttachments(text('description'), draft.files);
   const findOutsider = useOutsiderCheck(restriction);
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
 
@@ -206,7 +186,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
   const startNewDraft = (newTitle: string) => {
     untouched.current = false;
     stashTicketDraft(kind, draft.id);
-    setDraft({ ...emptyDraft, id: newId(), values: { title: newTitle } });
+    setDraft({ ...emptyTicketDraft, id: newId(), values: { title: newTitle } });
   };
   const setValue = (name: string, value: FieldValue, display?: string) => {
     untouched.current = false;
@@ -248,35 +228,35 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       inputToFocus?.focus();
       return;
     }
-    if (busy) return;
+    if (busy || !attachments.checkComplete()) return;
     setBusy(true);
     dismissMessages(t.restriction.removeFiles, t.restriction.removeKnownError, t.restriction.removeOnShared);
     try {
       // Files and the link are added once the ticket exists, which only the members of its team can do.
-      const hasLaterEdits = files.length > 0 || (draft.behind ?? '') !== '';
+      const hasLaterEdits = !attachments.isEmpty || (draft.behind ?? '') !== '';
       const outsider = hasLaterEdits ? await findOutsider() : undefined;
       if (outsider !== undefined) {
-        const membersOnly = files.length > 0 ? t.restriction.removeFiles : t.restriction.removeKnownError;
+        const membersOnly = attachments.isEmpty ? t.restriction.removeKnownError : t.restriction.removeFiles;
         toast({ tone: 'bad', message: outsider === 'colleague' ? t.restriction.removeOnShared : membersOnly });
         setBusy(false);
         return;
       }
       if (draft.newcomer !== undefined && draft.newcomer !== null && draft.newcomer.id === values['caller'])
         await addPerson(draft.newcomer);
-      const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => !isMissing(value)));
+      const id = draft.id || newId();
+      const description = withAttachedPictures(text('description'), id);
+      const filledValues = Object.fromEntries(
+        Object.entries({ ...values, description }).filter(([, value]) => !isMissing(value)),
+      );
       const record = await api.create(kind, {
-        id: draft.id || newId(),
+        id,
         action: 'create',
         fields: { ...filledValues, title: text('title').trim() },
       });
       pushIrreversible('create', record);
       if ((draft.behind ?? '') !== '')
         await api.link(record.id, { as: 'caused_by', to: draft.behind ?? '' }).catch(toastError);
-      for (const { file, name } of files)
-        void attachFile(client, record.id, file, name).then((attached) => {
-          if (!attached) toastFailedUpload(client, t, file);
-        });
-      setFiles([]);
+      await attachments.attachTo(record.id);
       dropDraft();
       void client.invalidateQueries({ queryKey: keys.tickets });
       void client.invalidateQueries({ queryKey: keys.syncAll });
@@ -401,6 +381,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         <MarkdownEditor
           label={descriptionSpec.label}
           showLabel
+          pictures
           value={text('description')}
           onChange={(value) => {
             setValue('description', value);
@@ -408,7 +389,13 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
           minRows={4}
         />
       )}
-      <PendingFiles files={files} onChange={setFiles} />
+      <PendingFiles
+        items={draft.files ?? []}
+        onChange={(files) => {
+          untouched.current = false;
+          setDraft({ ...draft, id: draft.id || newId(), files });
+        }}
+      />
       <div className={classes.grid}>
         {otherSpecs.map((spec) =>
           spec.name === 'caller' ? (
@@ -449,7 +436,11 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       {kind === 'request' && (
         <ServiceForms
           service={text('service')}
-          requester={text('caller') === draft.newcomer?.id ? '' : text('caller')}
+          onOpen={() => {
+            // The form reads the draft, which lacks the values that came with the address.
+            const prefilled = { title: text('title'), service: text('service'), caller: values['caller'] ?? null };
+            setDraft({ ...draft, id: draft.id || newId(), values: { ...draft.values, ...prefilled }, names });
+          }}
         />
       )}
       <Group gap={8} className={classes.actions ?? ''}>

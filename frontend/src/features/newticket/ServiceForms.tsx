@@ -5,14 +5,24 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 
 /**
- * Offers the request forms of the chosen service in place of a free-text request. `service` and
- * `requester` are ids, or empty. A form opens with the same requester.
+ * Offers the request forms of the chosen service in place of a free-text request. `service` is an id, or empty. A form continues
+ * with the draft of the request, which `onOpen` must save. A service that is not live links to what it lacks.
  */
-export function ServiceForms({ service, requester }: { service: string; requester: string }) {
+export function ServiceForms({ service, onOpen }: { service: string; onOpen: () => void }) {
   const t = useText();
-  const forms = useQuery({ ...queries.forms(service), enabled: service !== '' }).data ?? [];
+  const forms = useQuery({ ...queries.forms(service), enabled: service !== '' }).data;
+  const record = useQuery({ ...queries.basicRecord(service), enabled: forms?.length === 0 }).data;
   if (service === '') return <p className="muted">{t.newTicket.chooseService}</p>;
-  if (forms.length === 0) return null;
+  if (record?.fields.some(({ name, value }) => name === 'stage' && value !== 'live') === true)
+    return (
+      <p className="muted">
+        {t.ordering.notLive}{' '}
+        <Link to="/catalogue/$id" params={{ id: service }}>
+          {t.ordering.openService}
+        </Link>
+      </p>
+    );
+  if (forms === undefined || forms.length === 0) return null;
   return (
     <Alert role="note" variant="light" title={t.newTicket.serviceForms}>
       <Group gap="md">
@@ -21,7 +31,8 @@ export function ServiceForms({ service, requester }: { service: string; requeste
             key={form.key}
             to="/catalogue/$id/request/$form"
             params={{ id: service, form: form.key }}
-            search={requester === '' ? {} : { caller: requester }}
+            search={{ from: 'draft' }}
+            onClick={onOpen}
           >
             {t.term(form.label)}
           </Link>

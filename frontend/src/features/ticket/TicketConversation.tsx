@@ -38,6 +38,7 @@ export function TicketConversation({ ticket, edits, revealedItem }: TicketConver
                 ? undefined
                 : (text) => localiseOrder(text, ticket.answerPrices ?? [], formatCost)
             }
+            pictures
             placeholder={t.ticket.noDescription}
           />
           <EntryFiles id={ticket.id} files={ticket.descriptionFiles ?? []} text={rawText(description.value)} />

@@ -494,6 +494,70 @@ export interface Messages {
     runNowHint: string;
     carriesUpdates: string;
   };
+  checklist: {
+    title: string;
+    synonyms: string;
+    reminder: string;
+    open: string;
+    dismiss: string;
+    dismissed: string;
+    hideInMyWork: string;
+    showInMyWork: string;
+    unavailable: string;
+    unavailableHint: string;
+    progress: (values: { done: number; next: string; total: number }) => string;
+    finished: (values: { done: number; total: number }) => string;
+    status: {
+      done: string;
+      open: string;
+      skipped: string;
+    };
+    skip: string;
+    unskip: string;
+    confirmHours: string;
+    zone: (values: { zone: string }) => string;
+    liveServices: (values: { count: number }) => string;
+    mailboxNotWorking: string;
+    steps: {
+      hours: {
+        title: string;
+        why: string;
+      };
+      people: {
+        title: string;
+        why: string;
+      };
+      invite: {
+        title: string;
+        why: string;
+      };
+      mailbox: {
+        title: string;
+        why: string;
+      };
+      services: {
+        title: string;
+        why: string;
+      };
+      backup: {
+        title: string;
+        why: string;
+      };
+    };
+    links: {
+      hours: string;
+      zone: string;
+      person: string;
+      import: string;
+      directory: string;
+      invite: string;
+      mailbox: string;
+      openMailbox: string;
+      catalogue: string;
+      service: string;
+      backup: string;
+    };
+  };
   childTickets: {
     title: string;
     progress: (values: { open: number; total: number }) => string;
@@ -1108,6 +1172,14 @@ export interface Messages {
     addressFor: (values: { name: string }) => string;
     addressHint: string;
   };
+  draftFiles: {
+    pictures: string;
+    insertPicture: string;
+    notSaved: string;
+    lost: string;
+    addAgain: (values: { name: string }) => string;
+    membersOnly: string;
+  };
   durations: {
     minutes: (values: { count: number }) => string;
     hours: (values: { count: number }) => string;
@@ -1213,6 +1285,22 @@ export interface Messages {
     unit: string;
     required: string;
     unique: string;
+  };
+  email: {
+    problems: {
+      noAt: string;
+      several: string;
+      space: string;
+      noLocalPart: string;
+      localPart: string;
+      noDomain: string;
+      domainEnding: string;
+      domain: string;
+      tooLong: string;
+    };
+    inList: (values: { address: string; reason: string }) => string;
+    ofNewPerson: string;
+    ofNewPersonHint: string;
   };
   emergencyPack: {
     saveFirst: string;
@@ -2700,6 +2788,18 @@ export interface Messages {
     available: string;
     notAvailable: string;
     lastDeliveryFailed: (values: { reason: string }) => string;
+  };
+  ordering: {
+    title: string;
+    titleHint: string;
+    details: string;
+    notLive: string;
+    openService: string;
+    inPipeline: string;
+    inDemand: string;
+    retired: string;
+    noForms: string;
+    addForm: string;
   };
   pages: {
     acknowledge: string;

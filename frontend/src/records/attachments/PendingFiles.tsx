@@ -1,24 +1,26 @@
-import { ActionIcon, Button } from '@mantine/core';
-import { IconFile, IconPaperclip, IconX } from '@tabler/icons-react';
+import { Button } from '@mantine/core';
+import { IconPaperclip } from '@tabler/icons-react';
 import { useRef } from 'react';
-import { formatFileSize } from '@/lib/fileSize';
-import { useLanguage, useText } from '@/state/language';
+import { dropUnusedDraftFiles, keepDraftFile } from '@/state/draftFiles';
+import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
 import classes from './attachments.module.css';
+import { DraftFileList } from './DraftFileList';
 import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 
 interface PendingFilesProps {
-  files: readonly NamedFile[];
-  onChange: (files: NamedFile[]) => void;
+  /** the ids of the files; see `state/draftFiles.ts` */
+  items: readonly string[];
+  /** must save the ids in the form's draft */
+  onChange: (items: string[]) => void;
 }
 
 /** Lists the files of a new record's form, which the user can pick, drop or remove. The caller attaches them once the record exists. */
-export function PendingFiles({ files, onChange }: PendingFilesProps) {
+export function PendingFiles({ items, onChange }: PendingFilesProps) {
   const t = useText();
-  const language = useLanguage();
   const picker = useRef<HTMLInputElement>(null);
   const addFiles = (more: NamedFile[]) => {
-    onChange([...files, ...more]);
+    onChange([...items, ...more.map(({ file, name }) => keepDraftFile(file, name))]);
   };
   const isDraggingOver = useDroppedFiles(t.attachments.screenshot, addFiles, () => {
     toast({ tone: 'bad', message: t.attachments.noFolder });
@@ -48,28 +50,14 @@ export function PendingFiles({ files, onChange }: PendingFilesProps) {
           }}
         />
       </div>
-      {files.length > 0 && (
-        <ul className={classes.list} aria-label={t.attachments.list}>
-          {files.map(({ file, name }, i) => (
-            <li key={`${name}-${String(i)}`} className={classes.row}>
-              <IconFile size={16} stroke={1.5} aria-hidden />
-              <span>{name}</span>
-              <span className={classes.actions}>
-                <span className="muted num">{formatFileSize(file.size, language)}</span>
-                <ActionIcon
-                  size={22}
-                  aria-label={`${t.common.remove}: ${name}`}
-                  onClick={() => {
-                    onChange(files.filter((_one, at) => at !== i));
-                  }}
-                >
-                  <IconX size={14} stroke={1.5} />
-                </ActionIcon>
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
+      <DraftFileList
+        label={t.attachments.list}
+        items={items}
+        onRemove={(removed) => {
+          onChange(items.filter((item) => item !== removed));
+          dropUnusedDraftFiles();
+        }}
+      />
       {isDraggingOver && (
         <div className={classes.drop} role="status">
           {t.attachments.drop}

@@ -16,7 +16,7 @@ function isTextInput(target: EventTarget | null): boolean {
 }
 
 /** Pairs a file with its name. An unnamed image, or one called "image.png" or similar, is named with the word `screenshot` and the time. */
-function withFileName(file: File, screenshot: string): NamedFile {
+export function withFileName(file: File, screenshot: string): NamedFile {
   const nameless = file.name === '' || /^image\.(png|jpe?g)$/i.test(file.name);
   return {
     file,
@@ -26,7 +26,7 @@ function withFileName(file: File, screenshot: string): NamedFile {
 
 /**
  * Passes files that are pasted or dropped anywhere in the window to `onFiles`, unless a paste into a text input also
- * holds text. A drop that contains a folder calls `onFolder` instead. `screenshot` is used to name a pasted image.
+ * holds text or an editor has embedded them. A drop that contains a folder calls `onFolder` instead. `screenshot` is used to name a pasted image.
  * Returns whether files are being dragged over the window.
  */
 export function useDroppedFiles(
@@ -46,6 +46,7 @@ export function useDroppedFiles(
       // If the clipboard holds both text and an image, a text input gets the text.
       if (
         files.length === 0 ||
+        event.defaultPrevented ||
         (isTextInput(event.target) && event.clipboardData?.types.includes('text/plain') === true)
       )
         return;
@@ -62,7 +63,7 @@ export function useDroppedFiles(
     };
     const onDrop = (event: DragEvent) => {
       setOver(false);
-      if (!hasFiles(event)) return;
+      if (!hasFiles(event) || event.defaultPrevented) return;
       event.preventDefault();
       const items = [...(event.dataTransfer?.items ?? [])].filter((item) => item.kind === 'file');
       if (items.some((item) => item.webkitGetAsEntry()?.isDirectory === true)) {

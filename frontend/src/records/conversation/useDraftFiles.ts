@@ -2,13 +2,13 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef } from 'react';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
+import { insertPicture, isPicture, picturePath } from '@/lib/pictures';
 import { useStore } from '@/lib/store';
 import { readDraft } from '@/state/drafts';
 import { attachFile, cancelUpload, type PendingUpload, uploads } from '@/state/uploads';
 
 /** The server enforces the same limit on the files of a reply. */
 const replyBytesMax = 25 * 1024 * 1024;
-const pictureTypes = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
 
 /** A file as the draft of a reply or note remembers it. */
 export interface DraftFile {
@@ -49,15 +49,12 @@ interface Options<D extends Draft> {
   setDraft: (draft: D) => void;
 }
 
-/** Returns the API path by which Markdown text embeds an attachment as an image. */
-const picturePath = (id: string, item: string) => `/api/v1/records/${id}/attachments/${item}/content`;
-
 /** Returns a copy of an unsent reply or note with the file appended. If the draft has no id (`item`) yet, one is generated. */
 function withFile<D extends Draft>(draft: D, { item, name, size }: DraftFile): D {
   return { ...draft, item: draft.item || newId(), files: [...(draft.files ?? []), { item, name, size }] };
 }
 
-/** Calls back for each upload that starts for a record, wherever on the screen it was started, except signatures. */
+/** Calls back for each upload that starts for a record, wherever on the screen it was started, except signatures and other drafts' files. */
 function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
   const latest = useRef(started);
   useEffect(() => {
@@ -68,7 +65,7 @@ function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
     return uploads.subscribe(() => {
       for (const upload of uploads.get().filter(({ item }) => !known.has(item))) {
         known.add(upload.item);
-        if (upload.record === id && upload.signature === undefined) latest.current(upload);
+        if (upload.record === id && upload.signature === undefined && upload.ofDraft !== true) latest.current(upload);
       }
     });
   }, [id]);
@@ -95,10 +92,8 @@ export function useDraftFiles<D extends Draft>({ id, reply, textareaRef, draft, 
     const { text, files = [] } = latest.current;
     if (!typing && !picking.current && text === '' && files.length === 0) return;
     latest.current = withFile(latest.current, { item, name, size: file.size });
-    if (typing && !picking.current && pictureTypes.includes(file.type)) {
-      const newLine = field.selectionEnd === 0 || field.value[field.selectionEnd - 1] === '\n' ? '' : '\n';
-      const picture = `${newLine}![${name.replace(/[[\]\\]/g, '')}](${picturePath(id, item)})\n`;
-      field.setRangeText(picture, field.selectionEnd, field.selectionEnd, 'end');
+    if (typing && !picking.current && isPicture(file)) {
+      insertPicture(field, name, picturePath(id, item));
       latest.current = { ...latest.current, text: field.value };
     }
     setDraft(latest.current);

@@ -1,10 +1,14 @@
 import { Button, Group } from '@mantine/core';
-import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { useCallbackRef } from '@mantine/hooks';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { isErased } from '@/lib/erased';
+import { withAttachedPictures } from '@/lib/pictures';
+import { dropUnusedDraftFiles } from '@/state/draftFiles';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
+import { useDraftAttachments } from '../attachments/useDraftAttachments';
 import { Html } from '../Html';
 import { CertificateEditor, certificateField } from './CertificateEditor';
 import { DraftHint } from './DraftHint';
@@ -25,6 +29,8 @@ interface LongTextProps {
   toDisplayed?: ((text: string) => string) | undefined;
   placeholder: string;
   sideBySide?: boolean;
+  /** the editor accepts pictures, which saving attaches to the record */
+  pictures?: boolean;
   /** hides the heading because the screen provides its own */
   noHeading?: boolean;
   /** incremented to open the editor */
@@ -43,6 +49,7 @@ export function LongText({
   toDisplayed,
   placeholder,
   sideBySide = false,
+  pictures = false,
   noHeading = false,
   openSignal = 0,
 }: LongTextProps) {
@@ -57,10 +64,30 @@ export function LongText({
     handledSignal.current = openSignal;
     begin();
   }, [openSignal, begin]);
+  const typed = typeof edit.editing?.value === 'string' ? edit.editing.value : '';
+  const attachments = useDraftAttachments(typed);
+  const [uploading, setUploading] = useState(false);
+  // The user can go on typing while the pictures are being uploaded.
+  const commitLatest = useCallbackRef(() => edit.commit(withAttachedPictures(typed, recordId)));
+  const save = async () => {
+    if (uploading || !attachments.checkComplete()) return;
+    if (!attachments.isEmpty) {
+      setUploading(true);
+      const attached = await attachments.attachTo(recordId);
+      setUploading(false);
+      if (!attached) return;
+    }
+    await commitLatest();
+    dropUnusedDraftFiles();
+  };
+  const cancel = () => {
+    edit.discard();
+    dropUnusedDraftFiles();
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
-      void edit.commit();
+      void save();
     } else if (event.key === 'Escape') {
       event.preventDefault();
       event.stopPropagation();
@@ -96,7 +123,8 @@ export function LongText({
         <>
           <Editor
             label={label}
-            value={typeof edit.editing.value === 'string' ? edit.editing.value : ''}
+            value={typed}
+            pictures={pictures && !uploading}
             onChange={edit.change}
             autoFocus
             sideBySide={sideBySide}
@@ -104,8 +132,10 @@ export function LongText({
             onKeyDown={onKeyDown}
           />
           <Group gap={8} mt={8}>
-            <Button onClick={() => void edit.commit()}>{t.common.save}</Button>
-            <Button variant="subtle" color="gray" onClick={edit.discard}>
+            <Button loading={uploading} onClick={() => void save()}>
+              {t.common.save}
+            </Button>
+            <Button variant="subtle" color="gray" onClick={cancel}>
               {t.common.cancel}
             </Button>
             <span className="faint">{t.common.saveHintLong}</span>

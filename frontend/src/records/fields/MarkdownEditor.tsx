@@ -1,11 +1,16 @@
-import { SegmentedControl, Textarea } from '@mantine/core';
+import { ActionIcon, SegmentedControl, Textarea } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
+import { IconPhoto } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { queries } from '@/bridge/queries';
+import { draftPicturesIn, picturePath, withAttachedPictures, withoutDraftPicture } from '@/lib/pictures';
+import { draftFileUrl } from '@/state/draftFiles';
 import { useText } from '@/state/language';
+import { DraftFileList } from '../attachments/DraftFileList';
 import { Html } from '../Html';
 import classes from './MarkdownEditor.module.css';
+import { usePictureInput } from './usePictureInput';
 import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 
@@ -19,6 +24,8 @@ export interface MarkdownEditorProps {
   showLabel?: boolean;
   /** shows the text and the preview side by side if there is room */
   sideBySide?: boolean;
+  /** accepts pictures; whoever saves the text must attach them with `useDraftAttachments` */
+  pictures?: boolean;
   onKeyDown?: (event: KeyboardEvent) => void;
 }
 
@@ -31,12 +38,14 @@ export function MarkdownEditor({
   autoFocus = false,
   showLabel = false,
   sideBySide = false,
+  pictures = false,
   onKeyDown,
 }: MarkdownEditorProps) {
   const t = useText();
   const [mode, setMode] = useState<'write' | 'preview'>('write');
   const box = useCaretAtEnd();
   const textareaId = useId();
+  const pictureInput = usePictureInput(box, onChange);
   const area = (
     <Textarea
       ref={box}
@@ -46,6 +55,7 @@ export function MarkdownEditor({
       onChange={(e) => {
         onChange(e.currentTarget.value);
       }}
+      {...(pictures ? pictureInput.handlers : {})}
       autosize
       minRows={minRows}
       maxRows={30}
@@ -72,6 +82,16 @@ export function MarkdownEditor({
           <MarkdownPreview text={value} />
         </section>
       )}
+      {mode === 'write' && (
+        <DraftFileList
+          pictures
+          label={t.draftFiles.pictures}
+          items={draftPicturesIn(value)}
+          onRemove={(item) => {
+            onChange(withoutDraftPicture(value, item));
+          }}
+        />
+      )}
       {/* Displayed above the text but placed after it in the DOM, so that Tab from the previous field lands in the text. */}
       <div className={classes.bar}>
         {showLabel && <span className={classes.label}>{label}</span>}
@@ -90,6 +110,18 @@ export function MarkdownEditor({
           />
         )}
         <FormattingToolbar textareaId={textareaId} disabled={mode === 'preview'} />
+        {pictures && (
+          <ActionIcon
+            size={26}
+            tabIndex={-1}
+            disabled={mode === 'preview'}
+            aria-label={t.draftFiles.insertPicture}
+            title={t.draftFiles.insertPicture}
+            onClick={pictureInput.choose}
+          >
+            <IconPhoto size={16} stroke={1.5} aria-hidden />
+          </ActionIcon>
+        )}
         <span className={classes.hint}>{t.common.markdownHint}</span>
       </div>
     </div>
@@ -98,17 +130,32 @@ export function MarkdownEditor({
 
 const debounceMs = 150;
 
-/** Shows Markdown as the server renders it. */
+/** The server renders only pictures that are attachments, so the preview passes a draft's pictures off as those of this record. */
+const noRecord = '00000000-0000-0000-0000-000000000000';
+const draftPictureSource = new RegExp(` src="${picturePath(noRecord, '([0-9a-f-]{36})')}"`, 'g');
+
+/** Points the draft pictures in rendered HTML to their content on this page. */
+function withDraftPictures(html: string): string {
+  return html.replace(draftPictureSource, (_, item: string) => {
+    const url = draftFileUrl(item);
+    return url === undefined ? '' : ` src="${url}"`;
+  });
+}
+
+/** Shows Markdown as the server renders it, including the pictures that are not attached yet. */
 export function MarkdownPreview({ text }: { text: string }) {
   const t = useText();
   const [debouncedText] = useDebouncedValue(text, debounceMs);
-  const { data } = useQuery({ ...queries.preview(debouncedText), enabled: debouncedText.trim() !== '' });
+  const { data } = useQuery({
+    ...queries.preview(withAttachedPictures(debouncedText, noRecord)),
+    enabled: debouncedText.trim() !== '',
+  });
   if (debouncedText.trim() === '') return <span className="faint">{t.common.empty}</span>;
   return data === undefined ? (
     <div className="prose" style={{ whiteSpace: 'pre-wrap' }}>
       {debouncedText}
     </div>
   ) : (
-    <Html html={data.html} />
+    <Html html={withDraftPictures(data.html)} />
   );
 }

@@ -6,6 +6,8 @@ import type { FieldValue, RecordView } from '@/bridge/api.gen';
 import type { Kind, Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { newId } from '@/lib/ids';
+import { withAttachedPictures } from '@/lib/pictures';
+import { dropUnusedDraftFiles } from '@/state/draftFiles';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -14,6 +16,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import classes from './CreateForm.module.css';
+import { useDraftAttachments } from '../attachments/useDraftAttachments';
 import { fieldHelp } from '../fields/fieldHelp';
 import { isFieldApplicable } from '../fields/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
@@ -23,7 +26,7 @@ import { useKind } from '../kinds';
 import { CertificateEditor, certificateField } from '../fields/CertificateEditor';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
 import { numberOf } from '../links';
-import { NewRestriction, useOutsiderConfirmation } from '../restriction/NewRestriction';
+import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '../restriction/NewRestriction';
 import { restrictionField } from '../restriction/restriction';
 
 interface Draft {
@@ -97,7 +100,11 @@ export function CreateForm({
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
-  const [draft, setDraft, drop, restored] = useDraft<Draft>(draftKey, empty, isDraft);
+  const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(draftKey, empty, isDraft);
+  const drop = () => {
+    dropDraft();
+    dropUnusedDraftFiles();
+  };
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const [expanded, setExpanded] = useState(false);
@@ -143,6 +150,8 @@ export function CreateForm({
     chosen: rawText({ ...initial, ...draft.values }[restrictionField]),
   };
   const outsiderConfirmation = useOutsiderConfirmation(restriction);
+  const findOutsider = useOutsiderCheck(restriction);
+  const attachments = useDraftAttachments(Object.values(draft.values).map(rawText).join('\n'));
   const submit = async () => {
     setTried(true);
     // An untouched required switch counts as false.
@@ -154,17 +163,30 @@ export function CreateForm({
       unfinished.focus();
       return;
     }
+    if (!attachments.checkComplete()) return;
     setBusy(true);
     try {
-      const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => !isBlank(value)));
+      // Pictures are attached once the record exists, which only the members of its team can do.
+      if (!attachments.isEmpty && (await findOutsider()) !== undefined) {
+        toast({ tone: 'bad', message: t.draftFiles.membersOnly });
+        setBusy(false);
+        return;
+      }
+      const id = draft.id || newId();
+      const filledValues = Object.fromEntries(
+        Object.entries(values)
+          .filter(([, value]) => !isBlank(value))
+          .map(([name, value]) => [name, typeof value === 'string' ? withAttachedPictures(value, id) : value]),
+      );
       const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
       const record = await api.create(kind, {
-        id: draft.id || newId(),
+        id,
         action: 'create',
         fields: filledValues,
         ...template,
       });
       pushIrreversible('create', record);
+      await attachments.attachTo(record.id);
       drop();
       setTried(false);
       void client.invalidateQueries({ queryKey: keys.listOf(kind) });
@@ -226,6 +248,7 @@ export function CreateForm({
               <Editor
                 label={spec.label}
                 showLabel
+                pictures={defined.some(({ name }) => name === 'attachments')}
                 sideBySide={wideText}
                 minRows={wideText ? 16 : 5}
                 value={typeof value === 'string' ? value : ''}

@@ -179,6 +179,7 @@ function LoadedRecordScreen({
               edits={edits}
               html={record.html[field.name]}
               placeholder={t.record.add({ field: labelInSentence(fieldLabel(t, field.label), language) })}
+              pictures={has('attachments')}
               openSignal={openedTexts.includes(field.name) ? 1 : 0}
             />
           ))}

@@ -1,0 +1,51 @@
+import { ActionIcon } from '@mantine/core';
+import { IconFile, IconX } from '@tabler/icons-react';
+import { formatFileSize } from '@/lib/fileSize';
+import { draftFile, draftFileName, draftFileUrl } from '@/state/draftFiles';
+import { useLanguage, useText } from '@/state/language';
+import classes from './attachments.module.css';
+
+interface DraftFileListProps {
+  label: string;
+  items: readonly string[];
+  onRemove: (item: string) => void;
+  /** shows each file as a picture instead of an icon */
+  pictures?: boolean;
+}
+
+/** Lists the files of a draft, and says which of them a reload would lose or has lost. It renders nothing without files. */
+export function DraftFileList({ label, items, onRemove, pictures = false }: DraftFileListProps) {
+  const t = useText();
+  const language = useLanguage();
+  if (items.length === 0) return null;
+  return (
+    <ul className={classes.list} aria-label={label}>
+      {items.map((item) => {
+        const kept = draftFile(item);
+        const name = kept?.name ?? draftFileName(item);
+        const url = pictures ? draftFileUrl(item) : undefined;
+        return (
+          <li key={item} className={classes.draftFile}>
+            {url === undefined ? <IconFile size={16} stroke={1.5} aria-hidden /> : <img src={url} alt="" />}
+            <span className={classes.draftFileName}>
+              {name}
+              {kept?.saved !== true && (
+                <span className="muted"> · {kept === undefined ? t.draftFiles.lost : t.draftFiles.notSaved}</span>
+              )}
+            </span>
+            {kept !== undefined && <span className="muted num">{formatFileSize(kept.file.size, language)}</span>}
+            <ActionIcon
+              size={24}
+              aria-label={`${t.common.remove}: ${name}`}
+              onClick={() => {
+                onRemove(item);
+              }}
+            >
+              <IconX size={14} stroke={1.5} />
+            </ActionIcon>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,40 @@
+import { useQueryClient } from '@tanstack/react-query';
+import { draftPicturesIn } from '@/lib/pictures';
+import { draftFile, draftFileName } from '@/state/draftFiles';
+import { useText } from '@/state/language';
+import { toast } from '@/state/toasts';
+import { attachDraftFile, toastFailedUpload } from '@/state/uploads';
+
+interface DraftAttachments {
+  /** reports whether the content of all files is there, and otherwise asks the user to add the lost one again */
+  checkComplete: () => boolean;
+  /** Attaches the files to a record. It waits only for the pictures, which the saved text needs, and reports whether they are attached. */
+  attachTo: (id: string) => Promise<boolean>;
+  isEmpty: boolean;
+}
+
+/** Returns the operations on the files of a draft: the pictures that its Markdown `text` embeds, and the files that `items` lists. */
+export function useDraftAttachments(text: string, items: readonly string[] = []): DraftAttachments {
+  const t = useText();
+  const client = useQueryClient();
+  const pictures = draftPicturesIn(text);
+  const attach = async (id: string, item: string) => {
+    const kept = draftFile(item);
+    if (kept === undefined) return false;
+    const attached = await attachDraftFile(client, id, kept);
+    if (!attached) toastFailedUpload(client, t, kept.file);
+    return attached;
+  };
+  return {
+    isEmpty: pictures.length + items.length === 0,
+    checkComplete: () => {
+      const lost = [...pictures, ...items].find((item) => draftFile(item) === undefined);
+      if (lost !== undefined) toast({ tone: 'bad', message: t.draftFiles.addAgain({ name: draftFileName(lost) }) });
+      return lost === undefined;
+    },
+    attachTo: async (id) => {
+      for (const item of items) void attach(id, item);
+      return (await Promise.all(pictures.map((item) => attach(id, item)))).every(Boolean);
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import type { ClipboardEvent, DragEvent, RefObject } from 'react';
+import { draftPicturePath, insertPicture, isPicture } from '@/lib/pictures';
+import { keepDraftFile } from '@/state/draftFiles';
+import { useText } from '@/state/language';
+import { withFileName } from '../attachments/useDroppedFiles';
+
+interface PictureInput {
+  /** for the text area; they leave anything other than pictures to the page */
+  handlers: {
+    onPaste: (event: ClipboardEvent) => void;
+    onDragOver: (event: DragEvent) => void;
+    onDrop: (event: DragEvent) => void;
+  };
+  /** opens the file chooser */
+  choose: () => void;
+}
+
+/** Embeds the pictures that the user pastes, drops or chooses at the caret of a text area. They stay in the draft until it is saved. */
+export function usePictureInput(
+  textarea: RefObject<HTMLTextAreaElement | null>,
+  onChange: (text: string) => void,
+): PictureInput {
+  const t = useText();
+  const embed = (files: File[]): boolean => {
+    const field = textarea.current;
+    if (field === null || files.length === 0 || !files.every(isPicture)) return false;
+    for (const { file, name } of files.map((picture) => withFileName(picture, t.attachments.screenshot)))
+      insertPicture(field, name, draftPicturePath(keepDraftFile(file, name)));
+    onChange(field.value);
+    field.focus();
+    return true;
+  };
+  return {
+    handlers: {
+      onPaste: (event) => {
+        // Office programs copy a picture of the text together with the text.
+        if (!event.clipboardData.types.includes('text/plain') && embed([...event.clipboardData.files]))
+          event.preventDefault();
+      },
+      onDragOver: (event) => {
+        if (event.dataTransfer.types.includes('Files')) event.preventDefault();
+      },
+      onDrop: (event) => {
+        if (embed([...event.dataTransfer.files])) event.preventDefault();
+      },
+    },
+    choose: () => {
+      const chooser = Object.assign(document.createElement('input'), {
+        type: 'file',
+        multiple: true,
+        accept: 'image/png,image/jpeg,image/gif,image/webp',
+      });
+      chooser.addEventListener('change', () => {
+        embed([...(chooser.files ?? [])].filter(isPicture));
+      });
+      chooser.click();
+    },
+  };
+}
