@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"maps"
 	"net/http"
 	"slices"
 
@@ -31,6 +32,8 @@ type bulkEditInput struct {
 		Reply   string            `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
 		Macro   string            `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
 		Dry     bool              `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
+
+		Mixed bool `json:"mixed,omitempty" doc:"moves each record to its own kind's equivalent status, and skips records whose kind lacks the field"`
 	}
 }
 
@@ -122,15 +125,15 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		if !known {
 			continue // its kind needs a newer version
 		}
-		var typed, preset []record.Mutation
-		for i := range in.Body.Changes {
-			request := in.Body.Changes[i]
-			mutation, err := v.parseMutation(kind, &request)
-			if err != nil {
-				return nil, err
-			}
-			typed = append(typed, mutation)
+		typed, err := parseBulkMutations(v, kind, state, in.Body.Changes, in.Body.Mixed)
+		if err != nil && in.Body.Mixed && lacksField(kind, in.Body.Changes) {
+			rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
+			continue
 		}
+		if err != nil {
+			return nil, err
+		}
+		var preset []record.Mutation
 		if in.Body.Reply != "" {
 			if preset, err = cannedResponseMutations(v, kind, state, in.Body.Reply); err != nil {
 				return nil, err
@@ -159,6 +162,37 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 	}
 	result.Refused = append(result.Refused, rejected...)
 	return Respond(v.BulkResult(result), nil)
+}
+
+// parseBulkMutations parses the requested mutations for one record. In a mixed selection, it adapts transitions to the record's workflow.
+func parseBulkMutations(
+	v *Services, kind *record.Kind, state *record.State, requests []MutationRequest, mixed bool,
+) (mutations []record.Mutation, err error) {
+	for _, request := range requests {
+		if mixed {
+			request.With = maps.Clone(request.With)
+			maps.DeleteFunc(request.With, func(name string, _ any) bool { return !hasField(kind, name) })
+		}
+		mutation, err := v.parseMutation(kind, &request)
+		if err != nil {
+			return nil, err
+		}
+		if mixed {
+			mutation = v.Desk.Transitions().InOwnWorkflow(state, mutation, v.Tables.For(kind.Name).Kinds())
+		}
+		mutations = append(mutations, mutation)
+	}
+	return mutations, nil
+}
+
+// lacksField reports whether one of the requests names a field that a kind does not have.
+func lacksField(kind *record.Kind, requests []MutationRequest) bool {
+	return slices.ContainsFunc(requests, func(r MutationRequest) bool { return r.Field != "" && !hasField(kind, r.Field) })
+}
+
+func hasField(kind *record.Kind, name string) bool {
+	_, known := kind.Field(kind.ResolveFieldName(name))
+	return known
 }
 
 // SelectedIDs returns the record ids for a bulk operation: those in named, or those on all pages of list. It fails with fault.Invalid

@@ -25,6 +25,8 @@ type KindDetail struct {
 	Traits        []string        `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
 	// Templates prefill the form for a new record.
 	Templates []FormTemplate `json:"templates"`
+
+	SharedStatuses []SharedStatus `json:"sharedStatuses,omitempty" doc:"the statuses of all kinds that share its list"`
 }
 
 // KindPermissions says what the current user may do with records of a kind. Individual records may be more restricted.
@@ -76,17 +78,18 @@ func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error
 			})
 		}
 		list.Kinds = append(list.Kinds, KindDetail{
-			KindView:      view,
-			States:        workflowStates(v, kind.Name),
-			Asked:         requiredFields(v, kind),
-			Filters:       table.Facets(),
-			Sorts:         withoutInapplicableDue(kind, table.Orders()),
-			Dates:         withoutInapplicableDue(kind, table.Dates()),
-			NumericFields: append([]string{}, table.NumericFields()...),
-			Count:         counts[kind.Name],
-			May:           KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
-			Traits:        traitsOf(kind),
-			Templates:     v.Templates(kind.Name),
+			KindView:       view,
+			States:         workflowStates(v, kind.Name),
+			SharedStatuses: sharedStatuses(v, table.Kinds()),
+			Asked:          requiredFields(v, kind),
+			Filters:        table.Facets(),
+			Sorts:          withoutInapplicableDue(kind, table.Orders()),
+			Dates:          withoutInapplicableDue(kind, table.Dates()),
+			NumericFields:  append([]string{}, table.NumericFields()...),
+			Count:          counts[kind.Name],
+			May:            KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
+			Traits:         traitsOf(kind),
+			Templates:      v.Templates(kind.Name),
 		})
 	}
 	return Respond(list, nil)

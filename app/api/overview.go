@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/sla"
 )
 
@@ -27,6 +28,9 @@ type BoardColumn struct {
 	FacetCount
 	Phase   string `json:"phase,omitempty" doc:"for a state: open, paused, resolved or closed"`
 	Records []Row  `json:"records" doc:"the first records; filter the list to get the rest"`
+
+	Statuses []KindStatus `json:"statuses,omitempty" doc:"for a shared column: the status that it stands for in each kind"`
+	Keys     []string     `json:"keys,omitempty" doc:"for a shared column: the statuses of its records, for filtering the list"`
 }
 
 type boardInput struct {
@@ -34,6 +38,8 @@ type boardInput struct {
 	By    string `query:"by" required:"true" doc:"a filterable field with one value per record"`
 	Sort  string `query:"sort" default:"-changedAt"`
 	Limit int    `query:"limit" default:"20" minimum:"1" maximum:"200" doc:"the maximum number of records per column"`
+
+	Shared bool `query:"shared" doc:"on a board of several kinds by status, gives equivalent statuses one column"`
 }
 
 // Calendar groups records by day, using one of their date fields.
@@ -113,7 +119,10 @@ func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], er
 		}
 		board.Columns = append(board.Columns, column)
 	}
-	return Respond(board, nil)
+	if in.Shared && in.By == trait.FieldStatus {
+		board.Columns, err = sharedColumns(v, table, q, sharedStatuses(v, in.Kind), board.Columns)
+	}
+	return Respond(board, err)
 }
 
 // getCalendar responds with the selected records grouped by the day of one date field, with each day's count and first records. An

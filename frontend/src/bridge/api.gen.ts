@@ -1558,6 +1558,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/dispatch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a day's planned visits by technician, and the unplanned jobs. To plan one, set its assignee, start and end */
+        get: operations["dispatch-board"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/doctor": {
         parameters: {
             query?: never;
@@ -5168,11 +5185,15 @@ export interface components {
             /** Format: int64 */
             count: number;
             key: string;
+            /** @description for a shared column: the statuses of its records, for filtering the list */
+            keys?: string[];
             label: string;
             /** @description for a state: open, paused, resolved or closed */
             phase?: string;
             /** @description the first records; filter the list to get the rest */
             records: components["schemas"]["Row"][];
+            /** @description for a shared column: the status that it stands for in each kind */
+            statuses?: components["schemas"]["KindStatus"][];
         };
         BookInputBody: {
             /**
@@ -5271,6 +5292,8 @@ export interface components {
             list?: components["schemas"]["BulkSelection"];
             /** @description the key of a macro to apply to each record */
             macro?: string;
+            /** @description moves each record to its own kind's equivalent status, and skips records whose kind lacks the field */
+            mixed?: boolean;
             /** @description record ids; give either these or list */
             records?: string[];
             /** @description the key of a canned response to apply to each record, with its placeholders filled in */
@@ -6313,6 +6336,54 @@ export interface components {
             /** @description the team's id */
             team: string;
         };
+        DispatchBoard: {
+            /** @description sorted by name */
+            rows: components["schemas"]["DispatchRow"][];
+            /** @description the first of the jobs that need a visit, earliest due time first */
+            unplanned: components["schemas"]["DispatchJob"][];
+            /** Format: int64 */
+            unplannedTotal: number;
+        };
+        DispatchJob: {
+            assignee: components["schemas"]["Ref"] | null;
+            /** Format: int64 */
+            conflicts: number;
+            /** Format: date-time */
+            due: string | null;
+            /**
+             * Format: date-time
+             * @description a ticket's visit_end, or a task's end; an hour after the start if that is missing
+             */
+            end: string | null;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            /** @description it has edits that are not synced yet */
+            pending: boolean;
+            place: string;
+            /** @description the record is restricted, and the reader may know only its kind and number */
+            placeholder?: boolean;
+            priority: string;
+            priorityLabel: string;
+            provisional?: string;
+            restrictedTo?: components["schemas"]["Ref"];
+            /**
+             * Format: date-time
+             * @description a ticket's visit_start, or a task's start
+             */
+            start: string | null;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
+        DispatchRow: {
+            /** @description sorted by start */
+            jobs: components["schemas"]["DispatchJob"][];
+            technician: components["schemas"]["Ref"];
+        };
         DoctorReport: {
             checks: components["schemas"]["Check"][];
         };
@@ -7328,12 +7399,19 @@ export interface components {
         };
         JobVisits: {
             devices: components["schemas"]["DeviceAtJob"][];
+            /** @description the time that was logged as a duration, oldest first */
+            entries: components["schemas"]["TimeEntry"][];
             job: components["schemas"]["JobView"];
             /** @description the parts of all visits, added up */
             parts: string[];
             signatures: components["schemas"]["Signature"][];
             /** @description the statement to sign; send it back with the signature */
             statement: string;
+            /**
+             * Format: int64
+             * @description minutes of travel, work and time entries
+             */
+            total: number;
             /**
              * Format: int64
              * @description minutes of all visits
@@ -7385,6 +7463,8 @@ export interface components {
             name: string;
             prefix?: string;
             shared: boolean;
+            /** @description the statuses of all kinds that share its list */
+            sharedStatuses?: components["schemas"]["SharedStatus"][];
             /** @description the fields by which lists can be sorted */
             sorts: string[];
             /** @description empty for a kind without a workflow */
@@ -7402,6 +7482,11 @@ export interface components {
             edit: boolean;
             /** @description tables can be imported as records of this kind */
             import: boolean;
+        };
+        KindStatus: {
+            key: string;
+            kind: string;
+            label: string;
         };
         KindView: {
             fields: components["schemas"]["FieldMeta"][];
@@ -9519,6 +9604,12 @@ export interface components {
             until: string;
             url: string;
         };
+        SharedStatus: {
+            /** @description the key of the first of the statuses */
+            key: string;
+            phase: string;
+            statuses: components["schemas"]["KindStatus"][];
+        };
         ShiftView: {
             /** Format: date-time */
             end: string;
@@ -10080,6 +10171,22 @@ export interface components {
             figure: string;
             where?: string[];
         };
+        TimeEntry: {
+            /**
+             * @description empty if the entry has no date
+             * @example 2026-12-01
+             */
+            day: string;
+            /** @description the id of its record, which is of the kind visit */
+            id: string;
+            mine: boolean;
+            /** Format: int64 */
+            minutes: number;
+            note: string;
+            /** @description it has edits that are not synced yet */
+            pending: boolean;
+            technician: components["schemas"]["Ref"] | null;
+        };
         TimeSpan: {
             /** Format: date-time */
             from: string;
@@ -10467,6 +10574,9 @@ export type DirectoryRun = components['schemas']['DirectoryRun'];
 export type DiscardEditsInputBody = components['schemas']['DiscardEditsInputBody'];
 export type DiskStatus = components['schemas']['DiskStatus'];
 export type DismissTeamRemovalInputBody = components['schemas']['DismissTeamRemovalInputBody'];
+export type DispatchBoard = components['schemas']['DispatchBoard'];
+export type DispatchJob = components['schemas']['DispatchJob'];
+export type DispatchRow = components['schemas']['DispatchRow'];
 export type DoctorReport = components['schemas']['DoctorReport'];
 export type Draft = components['schemas']['Draft'];
 export type DraftInputBody = components['schemas']['DraftInputBody'];
@@ -10561,6 +10671,7 @@ export type JoinedDevice = components['schemas']['JoinedDevice'];
 export type KindDetail = components['schemas']['KindDetail'];
 export type KindList = components['schemas']['KindList'];
 export type KindPermissions = components['schemas']['KindPermissions'];
+export type KindStatus = components['schemas']['KindStatus'];
 export type KindView = components['schemas']['KindView'];
 export type KnownError = components['schemas']['KnownError'];
 export type KnownErrorList = components['schemas']['KnownErrorList'];
@@ -10756,6 +10867,7 @@ export type ServiceView = components['schemas']['ServiceView'];
 export type Settings = components['schemas']['Settings'];
 export type Setup = components['schemas']['Setup'];
 export type SetupLink = components['schemas']['SetupLink'];
+export type SharedStatus = components['schemas']['SharedStatus'];
 export type ShiftView = components['schemas']['ShiftView'];
 export type ShownWhen = components['schemas']['ShownWhen'];
 export type SignInMethod = components['schemas']['SignInMethod'];
@@ -10797,6 +10909,7 @@ export type TicketForm = components['schemas']['TicketForm'];
 export type TicketMove = components['schemas']['TicketMove'];
 export type TicketView = components['schemas']['TicketView'];
 export type Tile = components['schemas']['Tile'];
+export type TimeEntry = components['schemas']['TimeEntry'];
 export type TimeSpan = components['schemas']['TimeSpan'];
 export type TimelineLine = components['schemas']['TimelineLine'];
 export type TrackRecordView = components['schemas']['TrackRecordView'];
@@ -11485,6 +11598,8 @@ export interface operations {
                 sort?: string;
                 /** @description the maximum number of records per column */
                 limit?: number;
+                /** @description on a board of several kinds by status, gives equivalent statuses one column */
+                shared?: boolean;
             };
             header?: never;
             path?: never;
@@ -14105,6 +14220,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Diagnostics"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "dispatch-board": {
+        parameters: {
+            query?: {
+                /** @description such as 2026-12-01, in the site's time zone; defaults to today */
+                day?: string;
+                /** @description the id of a team: only its members, and its unplanned jobs */
+                team?: string;
+                /** @description only unplanned jobs whose number or title has these words; it also finds jobs that are on hold */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchBoard"];
                 };
             };
             /** @description An error, with a code and a message for users */

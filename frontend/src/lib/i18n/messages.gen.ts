@@ -3265,6 +3265,7 @@ export interface Messages {
     boardEmpty: string;
     boardHint: string;
     boardRefused: (values: { reason: string; status: string }) => string;
+    boardNoStatus: string;
     boardNoTransition: string;
     more: (values: { count: number }) => string;
     month: string;

@@ -12,7 +12,7 @@ import { useMyself } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
-import { useKind } from '@/records/kinds';
+import { useAllKinds, useKind } from '@/records/kinds';
 import { MergeForm } from '@/records/page/MergeForm';
 import { ProblemForm } from '@/records/page/ProblemForm';
 import { useToastWithUndo } from '@/records/useUndo';
@@ -68,6 +68,11 @@ export function BulkBar(props: BulkProps) {
   const mergeable = ofTickets && ids.length > 1;
   const mayMakeProblems = useKind('problem').detail?.may.create === true;
   const { bulkActions: More } = useKind(kind?.name ?? '');
+  const otherKinds = useAllKinds().flatMap(({ detail }) =>
+    detail !== undefined && detail.name !== kind?.name && wholeList.list.kind?.includes(detail.name) === true
+      ? detail
+      : [],
+  );
 
   const run = async (
     action: string,
@@ -80,7 +85,7 @@ export function BulkBar(props: BulkProps) {
     try {
       const result = await bulkEdit(client, target, {
         action,
-        ...(along ?? { changes }),
+        ...(along ?? { changes, mixed: otherKinds.length > 0 }),
       });
       const { changed, refused } = result;
       // Undo is not offered, because restoring the category would not lift the restriction.
@@ -229,6 +234,7 @@ export function BulkBar(props: BulkProps) {
         >
           <BulkEdit
             kind={kind}
+            otherKinds={otherKinds}
             target={target}
             labels={labels}
             submit={(action, changes, restricts) => void run(action, changes, undefined, restricts)}

@@ -12,12 +12,15 @@ import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
 import type { ListLabels } from './listDefinition';
+import { type StatusChoice, statusChoices } from './sharedStatuses';
 import { CategoryWarning } from '@/records/restriction/CategoryWarning';
 import { optionsQuery, restrictionField, useCategoryTeam } from '@/records/restriction/restriction';
 import { RestrictionEffects, RestrictionWarning } from '@/records/restriction/TeamReaders';
 
 interface BulkEditProps {
   kind: KindDetail;
+  /** the other kinds in the list, such as requests beside incidents */
+  otherKinds: readonly KindDetail[];
   target: BulkTarget;
   labels: ListLabels;
   /** `restricts` says that the edit sets a category that restricts the records. */
@@ -36,37 +39,47 @@ const isBulkEditable = (kind: KindDetail, field: FieldMeta): boolean =>
   !['entry', 'link'].includes(field.type) &&
   !field.name.endsWith('_reason');
 
-/** Returns the fields that any transition into a state requires. */
-function fieldsRequiredForState(kind: KindDetail, state: string): string[] {
-  return [
-    ...new Set(kind.states.flatMap(({ steps }) => steps.flatMap((step) => (step.to === state ? step.required : [])))),
-  ];
-}
-
 /** Reports whether setting the field overrides the priority, which is otherwise derived from impact and urgency. */
 const isOverride = (field: FieldMeta): boolean => field.name === 'priority' && field.readOnly;
 
 /** Returns the additional fields that are required when a field is set to a value. */
-function additionalRequiredFields(kind: KindDetail, field: FieldMeta | undefined, value: FieldValue): string[] {
+function additionalRequiredFields(
+  statuses: readonly StatusChoice[],
+  field: FieldMeta | undefined,
+  value: FieldValue,
+): string[] {
   if (field !== undefined && isOverride(field)) return ['priority_reason'];
-  return field?.rule === 'state' && typeof value === 'string' ? fieldsRequiredForState(kind, value) : [];
+  return field?.rule === 'state' ? (statuses.find(({ key }) => key === value)?.required ?? []) : [];
 }
 
 /**
  * A form that edits one field or the state of many records. It requests a dry run to preview how many will be updated and why others will
  * not, and passes the mutations to `submit` instead of saving them itself.
  */
-export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
+export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
   const [name, setName] = useState<string | null>(null);
   const [value, setValue] = useState<FieldValue>(null);
   const [display, setDisplay] = useState('');
   const [extraValues, setExtraValues] = useState<Values>({});
-  const field = kind.fields.find((one) => one.name === name);
-  const extraFields = additionalRequiredFields(kind, field, value).flatMap(
-    (one) => kind.fields.find((known) => known.name === one) ?? [],
+  const kinds = [kind, ...otherKinds];
+  const statuses = statusChoices(t, kinds);
+  const fields = kinds
+    .flatMap((one) => one.fields)
+    .filter((one, at, all) => all.findIndex((first) => first.name === one.name) === at);
+  const specOf = (one: FieldMeta) =>
+    resolveFieldSpec(
+      t,
+      meta,
+      (kinds.find((owner) => owner.fields.some((own) => own.name === one.name)) ?? kind).name,
+      one,
+    );
+  const field = fields.find((one) => one.name === name);
+  const extraFields = additionalRequiredFields(statuses, field, value).flatMap(
+    (one) => fields.find((known) => known.name === one) ?? [],
   );
+  const mixed = otherKinds.length > 0;
   // A status change needs its fields only for the records that lack them, and the preview names those.
   const isStatus = field?.rule === 'state';
   const filledValues = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
@@ -80,7 +93,13 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
   const plan = useQuery({
     queryKey: ['bulk', target, debouncedChanges],
     queryFn: () =>
-      api.bulkEdit({ ...target, action: 'edit', changes: JSON.parse(debouncedChanges) as Mutation[], dry: true }),
+      api.bulkEdit({
+        ...target,
+        action: 'edit',
+        changes: JSON.parse(debouncedChanges) as Mutation[],
+        mixed,
+        dry: true,
+      }),
     enabled: debouncedChanges !== '[]',
     gcTime: 0,
   });
@@ -96,7 +115,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
           label: t.records.bulkField,
           type: 'choice',
           rule: 'register',
-          choices: kind.fields
+          choices: fields
             .filter((one) => isBulkEditable(kind, one) || isOverride(one))
             .map((one) => ({ key: one.name, label: fieldLabel(t, one.label) })),
           target: '',
@@ -114,11 +133,9 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
       {field !== undefined && (
         <FieldInput
           key={field.name}
-          spec={resolveFieldSpec(t, meta, kind.name, {
+          spec={specOf({
             ...field,
-            ...(field.rule === 'state'
-              ? { choices: kind.states.map((state) => ({ key: state.key, label: state.label })) }
-              : {}),
+            ...(field.rule === 'state' ? { choices: statuses.map(({ key, label }) => ({ key, label })) } : {}),
           })}
           value={value}
           display={display}
@@ -135,7 +152,7 @@ export function BulkEdit({ kind, target, labels, submit }: BulkEditProps) {
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}
-          spec={resolveFieldSpec(t, meta, kind.name, { ...one, required: !isStatus })}
+          spec={specOf({ ...one, required: !isStatus })}
           value={extraValues[one.name] ?? null}
           onChange={(next) => {
             setExtraValues({ ...extraValues, [one.name]: next });

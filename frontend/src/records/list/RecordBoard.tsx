@@ -4,7 +4,7 @@ import { type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef,
 import type { Board, RecordDetail, Row } from '@/bridge/api.gen';
 import { openTab } from '@/bridge/window';
 import { queries } from '@/bridge/queries';
-import { formatLocale } from '@/lib/i18n';
+import { type Catalogue, formatLocale } from '@/lib/i18n';
 import { type RecordQuery, recordRequest, withFilter } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import { rememberNeighbours } from '@/state/listMemory';
@@ -19,9 +19,13 @@ import { fetchRecordToMove, useBoardMoves, type MoveCheck, checkMove } from './b
 import { NoRecords } from './NoRecords';
 import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
 import { groupableFields } from './LayoutSwitch';
+import { sharedLabel } from './sharedStatuses';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 
 type Column = Board['columns'][number];
+
+const columnLabel = (t: Catalogue, column: Column): string =>
+  column.statuses === undefined ? t.term(column.label) : sharedLabel(t, column.statuses);
 
 const firstCards = 20;
 const moreCards = 50;
@@ -45,7 +49,7 @@ export function RecordBoard(props: ListLayoutProps) {
   const searchBox = useRef<HTMLInputElement>(null);
   const by = query.by ?? groupableFields(kind)[0] ?? 'status';
   const { group: _group, ...request } = recordRequest(query);
-  const board = useQuery(queries.board(listing.kinds, { ...request, by, limit: firstCards }));
+  const board = useQuery(queries.board(listing.kinds, { ...request, by, shared: true, limit: firstCards }));
   const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
   const moves = useBoardMoves(by);
   const [dragged, setDragged] = useState<DraggedCard | null>(null);
@@ -71,7 +75,7 @@ export function RecordBoard(props: ListLayoutProps) {
     const record = await fetchRecordToMove(row.id);
     if (record === null) return;
     const beside = side === 1 ? columns.slice(from + 1) : columns.slice(0, from).reverse();
-    const to = beside.find((column) => checkMove(t, record, by, column.key).allowed) ?? beside[0];
+    const to = beside.find((column) => checkMove(t, record, by, column).allowed) ?? beside[0];
     setDragged(null);
     setFocused(row.id);
     if (to !== undefined) await moves.move(record, to);
@@ -144,12 +148,10 @@ export function RecordBoard(props: ListLayoutProps) {
             by={by}
             query={query}
             kinds={listing.kinds}
-            label={`${title}: ${t.term(column.label)}, ${labels.resultCount({ count: column.count })}`}
+            label={`${title}: ${columnLabel(t, column)}, ${labels.resultCount({ count: column.count })}`}
             rows={rowsOf}
             moveCheck={
-              dragged?.record === undefined || dragged.record === null
-                ? null
-                : checkMove(t, dragged.record, by, column.key)
+              dragged?.record === undefined || dragged.record === null ? null : checkMove(t, dragged.record, by, column)
             }
             isSource={dragged !== null && column.records.some((row) => row.id === dragged.row.id)}
             heldId={dragged?.row.id}
@@ -210,7 +212,7 @@ function BoardColumn({
   const pathOf = useRecordPath();
   const staffed = useKind(kinds[0] ?? '').detail?.traits.includes('staffed') === true;
   const [pages, setPages] = useState(0);
-  const { group: _group, ...request } = recordRequest(withFilter(query, by, [column.key]));
+  const { group: _group, ...request } = recordRequest(withFilter(query, by, column.keys ?? [column.key]));
   const more = useQueries({
     queries: Array.from({ length: pages }, (_, page) =>
       queries.recordPage(kinds, { ...request, fields: ['-'] }, firstCards + page * moreCards, moreCards),
@@ -253,7 +255,7 @@ function BoardColumn({
     >
       <header className={classes.columnHead}>
         {column.phase !== undefined && column.phase !== '' ? (
-          <StatusBadge status={column.key} label={column.label} phase={column.phase} />
+          <StatusBadge status={column.key} label={columnLabel(t, column)} phase={column.phase} />
         ) : (
           <strong className="ellipsis">{t.term(column.label)}</strong>
         )}

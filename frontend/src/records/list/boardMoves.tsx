@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldValue, KindDetail, RecordDetail, Transition } from '@/bridge/api.gen';
+import type { BoardColumn, FieldValue, KindDetail, RecordDetail, Transition } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { mutationsFor } from '@/state/mutations';
 import { saveEdit, useRecordEdits } from '@/state/edits';
@@ -14,11 +14,18 @@ export type MoveCheck = { allowed: true; step?: Transition } | { allowed: false;
 
 const emptyColumnKey = '-';
 
+/** Returns the value and label that a column stands for in a kind. It is undefined for a status that only other kinds have. */
+function valueIn(column: BoardColumn, kind: string): { key: string; label: string } | undefined {
+  return column.statuses === undefined ? column : column.statuses.find((status) => status.kind === kind);
+}
+
 /**
- * Returns whether a record's card may move to the Kanban column in which `field` has the value `key`, or why not. A status needs an allowed
- * workflow transition; any other field must be editable.
+ * Returns whether a record's card may move to a Kanban column by `field`, or why not. A status needs an allowed transition in the record's
+ * own workflow; any other field must be editable.
  */
-export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
+export function checkMove(t: Catalogue, record: RecordDetail, field: string, column: BoardColumn): MoveCheck {
+  const key = valueIn(column, record.kind)?.key;
+  if (key === undefined) return { allowed: false, reason: t.records.boardNoStatus };
   const state = record.fields.find((candidate) => candidate.name === field);
   if (state === undefined) return { allowed: false, reason: t.records.boardNoTransition };
   if (state.rule === 'state') {
@@ -37,7 +44,7 @@ interface PendingTransition {
 
 export interface BoardMoves {
   /** Moves a record to a column. It asks for the transition's required fields, or shows why the move is not allowed. */
-  move: (record: RecordDetail, column: { key: string; label: string }) => Promise<void>;
+  move: (record: RecordDetail, column: BoardColumn) => Promise<void>;
   /** the dialog for a transition that needs input */
   form: React.ReactNode;
 }
@@ -48,8 +55,9 @@ export function useBoardMoves(field: string): BoardMoves {
   const client = useQueryClient();
   const [pending, setPending] = useState<PendingTransition | null>(null);
   return {
-    move: async (record, { key, label }) => {
-      const check = checkMove(t, record, field, key);
+    move: async (record, column) => {
+      const check = checkMove(t, record, field, column);
+      const { key, label } = valueIn(column, record.kind) ?? column;
       const state = record.fields.find((candidate) => candidate.name === field);
       if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
       if (!check.allowed) {

@@ -87,7 +87,7 @@ it('warns when a status change of several tickets asks for a category', async ()
       { key: 'resolved', label: 'Resolved', steps: [] },
     ],
   } as unknown as KindDetail;
-  await renderWithProviders(<BulkEdit kind={kind} {...bulk} />);
+  await renderWithProviders(<BulkEdit otherKinds={[]} kind={kind} {...bulk} />);
   await choose(/Field/, 'Status');
   await choose(/Status/, 'Resolved');
   await choose(/Category/, 'Security');
