@@ -3,11 +3,11 @@ import {
   IconArrowsExchange,
   IconCheck,
   IconCircle,
+  IconCircleHalf2,
   IconClock,
   IconGitMerge,
   IconHourglass,
   IconMinus,
-  IconProgress,
 } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -190,7 +190,7 @@ function Instructions({ step }: { step: RecoveryStep }) {
 const statusBadges = {
   waiting: { tone: 'idle', icon: IconHourglass },
   ready: { tone: 'accent', icon: IconCircle },
-  begun: { tone: 'busy', icon: IconProgress },
+  begun: { tone: 'busy', icon: IconCircleHalf2 },
   done: { tone: 'good', icon: IconCheck },
   left_out: { tone: 'idle', icon: IconMinus },
 } as const;

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { IconCircleCheck, IconCircleDashed, IconPlugConnected, IconPlugConnectedX } from '@tabler/icons-react';
+import { IconCircleCheck, IconClock, IconPlugConnected, IconPlugConnectedX } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
@@ -176,7 +176,7 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
         {peer.covered ? (
           <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.upToDate} />
         ) : peer.connected ? (
-          <ToneBadge tone="idle" icon={IconCircleDashed} label={t.sync.behind} />
+          <ToneBadge tone="idle" icon={IconClock} label={t.sync.behind} />
         ) : (
           <span className="faint">{t.sync.progressUnknown}</span>
         )}
