@@ -30,6 +30,8 @@ const (
 	FieldLocation    = "location"
 	FieldMajor       = "major"        // marks a major incident, which has its own coordination and review
 	FieldPaperNumber = "paper_number" // the number of an incident that was first logged on paper
+	FieldVisitStart  = "visit_start"  // when the assignee's next field visit is planned to begin
+	FieldVisitEnd    = "visit_end"
 )
 
 // Kinds returns the record kinds of this package.
@@ -90,6 +92,8 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: trait.FieldTerms, Label: "Previous SLA terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: trait.FieldAlertLog, Label: "Alert log", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
+		{Name: FieldVisitStart, Label: "Visit start", Rule: record.RuleRegister, Type: record.TypeInstant},
+		{Name: FieldVisitEnd, Label: "Visit end", Rule: record.RuleRegister, Type: record.TypeInstant},
 	}, sitemove.Fields(), kind.Fields)
 	kind.RestrictedWith = []string{FieldMergedInto}
 	return trait.Compose(

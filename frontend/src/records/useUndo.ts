@@ -3,10 +3,11 @@ import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { BulkEditResult, FieldView, RecordEditRef, Ref } from '@/bridge/api.gen';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
+import { formatDateOrTime, parseInstant } from '@/lib/time';
 import { undoBulkEdit } from '@/state/bulk';
 import { sameValue } from '@/state/mutations';
 import { updateCachedRecord } from '@/state/edits';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { toast, toastError, dismissUndoToast } from '@/state/toasts';
 import { afterEdits, popUndo, pushUndo, refOf, applyUndo, type Undoable, undoStack } from '@/state/undo';
 import { useRecordPath } from './kinds';
@@ -44,6 +45,7 @@ export function useUndo(): () => void {
  */
 function useUndoEntry(): (entry?: Undoable) => void {
   const t = useText();
+  const language = useLanguage();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
@@ -53,7 +55,9 @@ function useUndoEntry(): (entry?: Undoable) => void {
     run: () => void navigate({ to: pathOf(record) }),
   });
   const describeField = (field: FieldView) => {
-    const value = field.display ?? (typeof field.value === 'string' ? field.value : '');
+    const text = typeof field.value === 'string' ? field.value : '';
+    const instant = field.type === 'instant' ? parseInstant(text) : null;
+    const value = instant === null ? (field.display ?? text) : formatDateOrTime(instant, language);
     const shown = sameValue(field.value, null) ? t.common.noValue : value.length > shownMax ? '' : t.term(value);
     return [fieldLabel(t, field.label), shown].filter((part) => part !== '').join(': ');
   };

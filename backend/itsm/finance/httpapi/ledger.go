@@ -121,8 +121,8 @@ func partPrice(r *api.ReadContext, name string, day sla.Date) int64 {
 	return 0
 }
 
-// visitPayments returns the cost of work, travel and stock parts for the visits that ended in a period, and the minutes without an
-// hourly rate.
+// visitPayments returns the cost of work, travel and stock parts for the visits and time entries that ended in a period, and the minutes
+// without an hourly rate.
 func visitPayments(r *api.ReadContext, p metrics.Period) (payments []finance.Payment, unpriced int64) {
 	budgets := CostModels(r, p.To.Location())
 	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {
@@ -132,7 +132,8 @@ func visitPayments(r *api.ReadContext, p metrics.Period) (payments []finance.Pay
 			Record: job, Source: finance.Work, Services: []record.ID{service},
 			On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location())),
 		}
-		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
+		// A leader of an earlier release derives no work time from a time entry.
+		parts, minutes := work, cmp.Or(state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel), state.Integer(visit.FieldLogged))
 		if work.Cents = finance.MultiplyCents(
 			finance.CostModelOn(budgets, service, work.On).HourlyRate, big.NewRat(minutes, 60),
 		); work.Cents == 0 {

@@ -12,7 +12,9 @@ import (
 
 // Module returns what the ticket area adds to the API.
 func Module() api.Module {
-	presenter := api.Presenter{PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}}
+	presenter := api.Presenter{
+		PreferredByNumber: true, ChoiceKinds: map[string]string{ticket.FieldCategory: ticket.Category}, PDFSection: printTimeSpent,
+	}
 	return api.Module{
 		Routes:  register,
 		Classes: routeClasses,
@@ -38,6 +40,7 @@ type routes struct{ *api.Server }
 // register adds all of the area's routes.
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
+	s.registerDispatch(router)
 	s.registerHandover(router)
 	s.registerChildTickets(router)
 	s.registerSiteMoves(router)
@@ -54,7 +57,7 @@ var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
 		"answer-parts", "answer-survey", "config-effects", "list-attention", "list-clock-notices", "list-handovers", "list-jobs",
 		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "start-ticket", "survey",
-		"take-ticket", "visit-report",
+		"take-ticket", "visit-report", "dispatch-board",
 	},
 	api.ForToken: {"get-ticket", "list-tickets", "ticket-form"},
 }

@@ -53,6 +53,7 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 		p.Markdown(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale), true)
 	}
 	printTimes(p, &visits, localizer, day)
+	printTimeEntries(p, &visits, localizer)
 	printWork(v, p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
 		p.Heading(localizer.Text(i18n.T("visit.partsUsed", "Parts used")))

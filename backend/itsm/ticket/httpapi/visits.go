@@ -85,6 +85,8 @@ type JobVisits struct {
 	Visits     []VisitView   `json:"visits" doc:"sorted by start time, including the visits for the record's tasks"`
 	Travel     int64         `json:"travel" doc:"minutes of all visits"`
 	Work       int64         `json:"work" doc:"minutes of all visits"`
+	Entries    []TimeEntry   `json:"entries" doc:"the time that was logged as a duration, oldest first"`
+	Total      int64         `json:"total" doc:"minutes of travel, work and time entries"`
 	Parts      []string      `json:"parts" doc:"the parts of all visits, added up"`
 	Statement  string        `json:"statement" doc:"the statement to sign; send it back with the signature"`
 	Signatures []Signature   `json:"signatures"`
@@ -138,14 +140,15 @@ func jobsForDay(v *api.Services, now time.Time) (DayOfJobs, error) {
 	day := DayOfJobs{Today: []JobView{}, Others: []JobView{}}
 	midnight := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	tomorrow := midnight.AddDate(0, 0, 1)
-	mine := map[string][]string{trait.FieldAssignee: {v.Actor.Person.String()}, query.FacetPhase: {string(workflow.Open)}}
-	for _, kind := range []string{ticket.Incident, task.Task} { // requests share the list of incidents
+	mine := inPhases(workflow.Open, workflow.Paused)
+	mine[trait.FieldAssignee] = []string{v.Actor.Person.String()}
+	for _, kind := range jobKinds {
 		for _, id := range v.Tables.For(kind).Matching(mine) {
 			state, err := v.Store.View(id)
 			if err != nil {
 				return day, err
 			}
-			if state == nil || state.Archived {
+			if state == nil || state.Archived || isWaitingWithoutVisit(v, state, midnight) {
 				continue
 			}
 			job, err := jobView(v, state)
@@ -163,6 +166,12 @@ func jobsForDay(v *api.Services, now time.Time) (DayOfJobs, error) {
 	day.Others = inRouteOrder(day.Others)
 	day.Others = day.Others[:min(len(day.Others), maxOtherJobs)]
 	return day, nil
+}
+
+// isWaitingWithoutVisit reports whether a job is on hold and has no visit planned from today on. Tickets often wait for their visit.
+func isWaitingWithoutVisit(v *api.Services, state *record.State, today time.Time) bool {
+	slot := visit.NewSlot(state.Time(ticket.FieldVisitStart), state.Time(ticket.FieldVisitEnd))
+	return v.Desk.PhaseOf(state) == string(workflow.Paused) && slot.NeedsPlanning(today)
 }
 
 // isJobForDay reports whether a job belongs to a day. A job with a planned start does if that is before the day's end. Any other job does
@@ -212,7 +221,8 @@ func jobView(v *api.Services, state *record.State) (JobView, error) {
 			job.About, about = &linked, other
 		}
 	}
-	job.Start = api.TimeOrNil(state.Shown(trait.FieldStart).AsInstant())
+	start, _ := slotFields(state.Kind)
+	job.Start = api.TimeOrNil(state.Shown(start).AsInstant())
 	if row, listed := v.Tables.Row(state.ID); listed {
 		job.Due = api.TimeOrNil(row.Due)
 	}
@@ -295,7 +305,8 @@ func loadVisits(v *api.Services, of record.ID) (reports []visit.Report, pending 
 // loadVisitViews returns the technicians' field service visits for a ticket or task, in their API form.
 func loadVisitViews(v *api.Services, of record.ID) ([]VisitView, error) {
 	reports, pending, err := loadVisits(v, of)
-	return visitViews(v, reports, pending), err
+	onSite, _ := splitTimeEntries(reports)
+	return visitViews(v, onSite, pending), err
 }
 
 // visitViews converts visit reports to their views. pending marks the visits that have tentative edits.
@@ -353,7 +364,7 @@ func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[re
 // jobVisits returns a job with its assets and all its visits, their total times and parts, the statement to sign, and the signatures
 // with their validity. Signatures that were given before the ticket moved to this site are left out.
 func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
-	view := JobVisits{Parts: []string{}, Signatures: []Signature{}}
+	view := JobVisits{Entries: []TimeEntry{}, Parts: []string{}, Signatures: []Signature{}}
 	var err error
 	if view.Job, err = jobView(v, state); err != nil {
 		return view, err
@@ -361,15 +372,20 @@ func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	if view.Devices, err = jobDevices(v, state); err != nil {
 		return view, err
 	}
-	reports, pending, err := loadAllVisits(v, state)
+	all, pending, err := loadAllVisits(v, state)
 	if err != nil {
 		return view, err
 	}
+	reports, entries := splitTimeEntries(all) // customers sign only for the work on site
+	for _, entry := range entries {
+		view.Entries = append(view.Entries, timeEntryView(v, entry, pending[entry.ID]))
+	}
+	view.Total = visit.TotalMinutes(all)
 	view.Visits = visitViews(v, reports, pending)
 	for _, entry := range view.Visits {
 		view.Travel, view.Work = view.Travel+entry.Travel, view.Work+entry.Work
 	}
-	for _, part := range visit.SumParts(reports) {
+	for _, part := range visit.SumParts(all) {
 		view.Parts = append(view.Parts, part.String())
 	}
 	view.Statement = visit.Statement(reports, func(r visit.Report) string { return technicianName(v, r) })

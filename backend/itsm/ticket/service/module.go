@@ -40,6 +40,7 @@ func Module() desk.Module {
 				Check: func(c *desk.GuardContext) (*record.Reason, error) { return refuseMerge(c.Desk, c.Reader, c.Mutations) },
 			},
 			{Stage: desk.Overrides, Check: guardManualDueTime},
+			{Stage: desk.Overrides, Check: guardLoggedTime},
 		},
 		Effects: []desk.Effect{
 			{Stage: desk.AfterApproval, Derive: recordFormerTerms},

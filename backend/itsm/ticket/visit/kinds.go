@@ -1,4 +1,5 @@
-// Package visit defines field service visits: one technician's travel to a job, the work on site and the parts used.
+// Package visit defines field service visits: one technician's travel to a job, the work on site and the parts used. A time entry is
+// a visit that has a duration and a day instead of times, so that everything that counts visits also counts logged time.
 package visit
 
 import (
@@ -22,7 +23,12 @@ const (
 	FieldWorkDone   = "work_done"  // the technician's description of the work
 	FieldParts      = "parts"      // see Part
 	FieldFromStock  = "from_stock" // the supplies from which parts were taken
+	// FieldLogged is the duration of a time entry, whose day is in FieldLeft. Earlier releases thus take it for a finished visit.
+	FieldLogged = "logged_minutes"
 )
+
+// MaxLoggedMinutes limits one time entry to a day.
+const MaxLoggedMinutes = 24 * 60
 
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
@@ -41,14 +47,16 @@ func Kinds() []record.Kind {
 			{Name: FieldWorkDone, Label: "Work performed", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldParts, Label: "Parts used", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldFromStock, Label: "Taken from stock", Rule: record.RuleSet, Type: record.TypeRef, Target: "supply"},
+			{Name: FieldLogged, Label: "Logged time (minutes)", Rule: register, Type: record.TypeInteger},
 		},
 	})}
 }
 
-// DerivedFields computes the travel and work minutes from a visit's times.
+// DerivedFields computes the travel and work minutes from a visit's times, or from the duration of a time entry.
 func DerivedFields(value func(field string) record.Value) map[string]record.Value {
 	times := Times{
 		SetOff: value(FieldDeparted).AsInstant(), Arrived: value(FieldArrived).AsInstant(), Left: value(FieldLeft).AsInstant(),
+		Logged: value(FieldLogged).AsInteger(),
 	}
 	return map[string]record.Value{FieldTravel: minutesValue(times.TravelMinutes()), FieldWork: minutesValue(times.WorkMinutes())}
 }

@@ -15,13 +15,22 @@ import (
 // Times are when a technician departed, arrived and left. Each may be zero; a technician who is already on site has no departure.
 type Times struct {
 	SetOff, Arrived, Left clock.Stamp
+	Logged                int64 // the minutes of a time entry
 }
+
+// IsTimeEntry reports whether the work was logged as a duration, and not timed on site.
+func (t Times) IsTimeEntry() bool { return t.Logged > 0 && t.SetOff == 0 && t.Arrived == 0 }
 
 // TravelMinutes returns the minutes from departure to arrival, or 0 if either is missing or they are out of order.
 func (t Times) TravelMinutes() int64 { return minutesBetween(t.SetOff, t.Arrived) }
 
-// WorkMinutes returns the minutes from arrival to leaving, or 0 if either is missing or they are out of order.
-func (t Times) WorkMinutes() int64 { return minutesBetween(t.Arrived, t.Left) }
+// WorkMinutes returns the minutes of a time entry, or else those from arrival to leaving: 0 if either is missing or they are out of order.
+func (t Times) WorkMinutes() int64 {
+	if t.IsTimeEntry() {
+		return t.Logged
+	}
+	return minutesBetween(t.Arrived, t.Left)
+}
 
 // minutesBetween truncates both times to the minute before subtracting, as a person reading a clock would.
 func minutesBetween(from, to clock.Stamp) int64 {
@@ -64,7 +73,7 @@ func Read(state *record.State) Report {
 		ID: state.ID, Technician: state.Shown(FieldTechnician).AsRef(), Done: state.Shown(FieldWorkDone).AsText(),
 		Times: Times{
 			SetOff: state.Shown(FieldDeparted).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(),
-			Left: state.Shown(FieldLeft).AsInstant(),
+			Left: state.Shown(FieldLeft).AsInstant(), Logged: state.Shown(FieldLogged).AsInteger(),
 		},
 	}
 	for _, element := range state.Fields[FieldParts].Elements {
@@ -72,6 +81,14 @@ func Read(state *record.State) Report {
 	}
 	slices.Sort(r.Parts)
 	return r
+}
+
+// TotalMinutes returns the travel and work time of all the visits and time entries.
+func TotalMinutes(reports []Report) (total int64) {
+	for _, r := range reports {
+		total += r.TravelMinutes() + r.WorkMinutes()
+	}
+	return total
 }
 
 // Sort orders visits by their start. Visits that have not started come last.
@@ -85,6 +102,11 @@ func Sort(reports []Report) {
 // Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
 // visit.
 func (r Report) Summary(locale i18n.Locale, site string) string {
+	if r.IsTimeEntry() {
+		return r.withDetails(locale.Text(i18n.T(
+			"visit.entrySummary", "Time logged by site {{.site}}: {{.work}} min.", "site", site, "work", r.WorkMinutes(),
+		)))
+	}
 	return r.withDetails(locale.Text(i18n.T(
 		"visit.summary", "Field visit by site {{.site}}. Travel time: {{.travel}} min, work time: {{.work}} min.", "site", site, "travel",
 		r.TravelMinutes(), "work", r.WorkMinutes(),

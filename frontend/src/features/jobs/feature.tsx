@@ -1,13 +1,14 @@
-import { IconRoute } from '@tabler/icons-react';
+import { IconCalendarUser, IconRoute } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { NavCount } from '@/ui/NavCount';
 import { recordScreens } from '@/records/page/screens';
 import { DayScreen } from './DayScreen';
+import { DispatchScreen } from './dispatch/DispatchScreen';
 import { JobScreen } from './JobScreen';
 
-/** Visits are recorded in the field, and their list serves as the timesheet. */
+/** Visits are recorded in the field or logged as time entries, and their list serves as the timesheet. */
 const visits: KindConfig = {
   kind: 'visit',
   icon: IconRoute,
@@ -29,10 +30,19 @@ export const jobs: Feature = {
       key: 'd',
       badge: JobsToday,
     },
+    {
+      to: '/dispatch',
+      label: (t) => t.dispatch.title,
+      synonyms: (t) => t.dispatch.synonyms,
+      icon: IconCalendarUser,
+      group: 'operations',
+      usedWith: ['visit.edit'],
+    },
   ],
   screens: [
     { path: '/jobs', show: DayScreen },
     { path: '/jobs/$id', show: ({ params }) => <JobScreen id={params['id'] ?? ''} /> },
+    { path: '/dispatch', show: DispatchScreen },
     ...recordScreens(visits),
   ],
 };

@@ -26,6 +26,7 @@ import { Tasks } from '@/records/page/Tasks';
 import { Links } from '@/records/page/Links';
 import { CategoryProperty } from '@/records/restriction/CategoryProperty';
 import { isShownAsRestriction } from '@/records/restriction/restriction';
+import { TimeSpent } from '@/records/visits/TimeSpent';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
 import { isMovedOrMerged } from './redirect';
@@ -194,6 +195,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <div id={sectionIds.attachments}>
         <Attachments id={ticket.id} />
       </div>
+      <TimeSpent record={ticket} mayEdit={mayChange} />
       <Links record={ticket} mayEdit={mayChange} />
     </aside>
   );

@@ -1172,6 +1172,37 @@ export interface Messages {
     addressFor: (values: { name: string }) => string;
     addressHint: string;
   };
+  dispatch: {
+    title: string;
+    synonyms: string;
+    previousDay: string;
+    nextDay: string;
+    date: string;
+    team: string;
+    allTeams: string;
+    zone: (values: { zone: string }) => string;
+    timeline: string;
+    hint: string;
+    load: (values: { count: number; duration: string }) => string;
+    overlap: string;
+    overlapsWith: (values: { job: string; time: string }) => string;
+    noTechnicians: string;
+    noTechniciansHint: string;
+    unplanned: string;
+    unplannedCount: (values: { count: number }) => string;
+    search: string;
+    allPlanned: string;
+    more: (values: { count: number }) => string;
+    formTitle: (values: { number: string }) => string;
+    technician: string;
+    becomesAssignee: string;
+    start: string;
+    tooShort: string;
+    plan: string;
+    remove: string;
+    planned: (values: { number: string; technician: string; time: string }) => string;
+    removed: (values: { number: string }) => string;
+  };
   draftFiles: {
     pictures: string;
     insertPicture: string;
@@ -4526,6 +4557,21 @@ export interface Messages {
     lastReplyBy: string;
     requesterRepliedLast: string;
     repliedLast: (values: { person: string }) => string;
+  };
+  timeEntries: {
+    title: string;
+    log: string;
+    duration: string;
+    durationExample: string;
+    invalidDuration: string;
+    date: string;
+    inFuture: string;
+    note: string;
+    save: string;
+    correct: (values: { date: string; duration: string }) => string;
+    delete: (values: { date: string; duration: string }) => string;
+    deleted: (values: { duration: string }) => string;
+    visits: (values: { count: number }) => string;
   };
   tour: {
     myWork: string;

@@ -1,0 +1,50 @@
+package module_test
+
+import (
+	"testing"
+
+	"holdfast/app/apptest"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
+)
+
+func TestLoggedTimeCountsLikeVisitTime(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	me, job := p.Actor().Person.String(), p.ReportIncident(t).String()
+	entry := func(minutes int) apptest.Fields {
+		return apptest.Fields{
+			"title": "Printer", "visit_for": job, "technician": me, "left_at": "2025-05-05", "logged_minutes": minutes,
+			"work_done": "Awkward customer",
+		}
+	}
+	p.Create(t, "visit", apptest.Fields{
+		"title": "Printer", "visit_for": job, "technician": me, "arrived_at": "2025-05-04T10:00:00Z", "left_at": "2025-05-04T10:30:00Z",
+	})
+	before := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	corrected, deleted := p.Create(t, "visit", entry(15)), p.Create(t, "visit", entry(5))
+	p.Set(t, corrected, "logged_minutes", 90)
+	technician := p.Create(t, "person", apptest.Fields{"title": "Tom", "roles": []string{"technician"}})
+	p.Settle(t)
+	p.As(technician).Edit(t, deleted, apptest.Fields{"op": "archive"})
+	for _, minutes := range []int{-5, 24*60 + 1} {
+		refusal := p.Request(t, "POST", "/records/visit", apptest.Fields{"fields": entry(minutes)})
+		apptest.AssertContains(t, refusal.Body.String(), "24 hours")
+	}
+	p.Settle(t)
+
+	got := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
+	if got.Total != 120 || len(got.Entries) != 1 || got.Entries[0].Day != "2025-05-05" || !got.Entries[0].Mine {
+		t.Errorf("%d minutes in total, with the entries %+v", got.Total, got.Entries)
+	}
+	if got.Statement != before.Statement || len(got.Visits) != 1 || got.Job.Visit.ID != before.Job.Visit.ID {
+		t.Error("a time entry is taken for a visit on site")
+	}
+	if minutes := p.Record(t, corrected).Integer("work_minutes"); minutes != 90 {
+		t.Errorf("the timesheet has %d minutes", minutes)
+	}
+	apptest.AssertContains(t, p.ReportText(t, "cost?from=2025-01-01&to=2026-01-01"), "2 h of work")
+	for _, path := range []string{"/paper", "/visits/report"} {
+		text := p.PDFText(t, "/records/"+job+path, "time")
+		apptest.AssertContainsVerbatim(t, text, "Total time spent: 2 h")
+		apptest.AssertOmits(t, text, "Awkward")
+	}
+}

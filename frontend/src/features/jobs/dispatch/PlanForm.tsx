@@ -1,0 +1,124 @@
+import { Alert, Button, Group, Select, Stack, TextInput } from '@mantine/core';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { type SubmitEvent, useState } from 'react';
+import type { DispatchJob } from '@/bridge/api.gen';
+import { fromLocalInput, toLocalInput } from '@/lib/time';
+import { useLanguage, useText } from '@/state/language';
+import { numberOf, RecordLink } from '@/records/links';
+import { DateInput } from '@/ui/inputs/DateInput';
+import { MinutesInput } from '@/ui/inputs/NumberInputs';
+import { daySlot, formatSlot, minuteMs, overlappingJobs, overlaps, type Plan, slotOf } from './slots';
+import { boardQuery, type SavePlan } from './usePlanning';
+
+const usualStart = '09:00';
+const usualMinutes = 60;
+
+interface PlanFormProps {
+  job: DispatchJob;
+  /** the day and the team that the board shows */
+  day: string;
+  team: string;
+  mayPlan: boolean;
+  savePlan: SavePlan;
+  close: () => void;
+}
+
+/** Plans, moves or removes a job's visit without dragging, and warns of the technician's other visits at that time. */
+export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormProps) {
+  const t = useText();
+  const language = useLanguage();
+  const saved = slotOf(job);
+  const savedStart = saved === null ? '' : toLocalInput(new Date(saved.start));
+  const [technician, setTechnician] = useState(job.assignee?.id ?? null);
+  const [date, setDate] = useState(saved !== null && overlaps(saved, daySlot(day)) ? savedStart.slice(0, 10) : day);
+  const [time, setTime] = useState(savedStart.slice(11) || usualStart);
+  const [minutes, setMinutes] = useState<number | null>(
+    saved === null ? usualMinutes : Math.round((saved.end - saved.start) / minuteMs),
+  );
+  const board = useQuery({ ...boardQuery({ day: date || day, team, q: '' }), placeholderData: keepPreviousData });
+  const rows = board.data?.rows ?? [];
+  const people = new Map([...rows.map((row) => row.technician), job.assignee ?? []].flat().map((one) => [one.id, one]));
+  // A time that occurs twice when daylight saving ends keeps its meaning unless it is edited.
+  const start = `${date}T${time}` === savedStart ? saved?.start : fromLocalInput(`${date}T${time}`)?.getTime();
+  const plan: Plan | null =
+    technician === null || start === undefined || minutes === null || minutes < 1
+      ? null
+      : { technician, start, end: start + minutes * minuteMs };
+  const row = rows.find((candidate) => candidate.technician.id === technician);
+  const overlapping = plan === null ? [] : overlappingJobs(row?.jobs ?? [], plan, job.id);
+
+  const save = async (next: Plan | null) => {
+    if (await savePlan(job, () => next)) close();
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (plan !== null) void save(plan);
+  };
+  return (
+    <form onSubmit={submit}>
+      <Stack gap="sm">
+        <p>
+          <RecordLink record={job} />
+          {job.place !== '' && <span className="muted"> · {job.place}</span>}
+        </p>
+        <Select
+          label={t.dispatch.technician}
+          description={t.dispatch.becomesAssignee}
+          required
+          searchable
+          autoSelectOnBlur
+          selectFirstOptionOnChange
+          openOnFocus={false}
+          allowDeselect={false}
+          data={[...people.values()].map(({ id, title }) => ({ value: id, label: title }))}
+          value={technician}
+          onChange={setTechnician}
+        />
+        <Group grow align="flex-start" gap="xs">
+          <DateInput label={t.dispatch.date} required value={date} onChange={setDate} />
+          <TextInput
+            type="time"
+            label={t.dispatch.start}
+            required
+            value={time}
+            onChange={(event) => {
+              setTime(event.currentTarget.value);
+            }}
+          />
+          <MinutesInput
+            label={t.timeEntries.duration}
+            required
+            value={minutes}
+            onChange={setMinutes}
+            error={minutes === 0 ? t.dispatch.tooShort : undefined}
+          />
+        </Group>
+        {overlapping.map((other) => {
+          const slot = slotOf(other);
+          return (
+            <Alert key={other.id} variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+              {t.dispatch.overlapsWith({
+                job: `${numberOf(other)} ${other.title}`,
+                time: slot === null ? '' : formatSlot(slot, language),
+              })}
+            </Alert>
+          );
+        })}
+        <Group gap="xs">
+          <Button type="submit" disabled={!mayPlan}>
+            {t.dispatch.plan}
+          </Button>
+          <Button variant="default" onClick={close}>
+            {t.common.cancel}
+          </Button>
+          {saved !== null && (
+            <Button variant="subtle" color="gray" ml="auto" disabled={!mayPlan} onClick={() => void save(null)}>
+              {t.dispatch.remove}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </form>
+  );
+}

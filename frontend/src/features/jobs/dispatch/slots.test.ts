@@ -1,0 +1,54 @@
+import { afterEach, expect, it } from 'vitest';
+import type { DispatchJob } from '@/bridge/api.gen';
+import { adoptZone } from '@/lib/zone';
+import { daySlot, hourMs, hoursOf, layOutVisits, positionIn, snapSlot } from './slots';
+
+afterEach(() => {
+  adoptZone(undefined);
+});
+
+const at = (time: string) => `2026-12-01T${time}:00Z`;
+const job = (id: string, start: string, end: string, statusPhase = 'open'): DispatchJob => ({
+  id,
+  kind: 'incident',
+  title: id,
+  statusPhase,
+  start: at(start),
+  end: at(end),
+  due: null,
+  place: '',
+  assignee: null,
+  priority: '',
+  priorityLabel: '',
+  pending: false,
+  conflicts: 0,
+});
+
+it('gives the days on which the clocks change 23 and 25 hours', () => {
+  adoptZone('Europe/Paris');
+  expect(['2026-03-29', '2026-06-01', '2026-10-25'].map((day) => hoursOf(daySlot(day)).length)).toEqual([23, 24, 25]);
+  const noon = Date.parse('2026-10-25T12:00:00+01:00');
+  expect(positionIn(daySlot('2026-10-25'), { start: noon, end: noon + hourMs })).toEqual({
+    left: '52.000%',
+    width: '4.000%',
+  });
+});
+
+it('snaps to quarters of an hour and keeps a visit on the day', () => {
+  adoptZone('UTC');
+  const start = (time: string) => new Date(snapSlot(daySlot('2026-12-01'), Date.parse(time), hourMs).start);
+  expect(start(at('09:08'))).toEqual(new Date(at('09:15')));
+  expect(start(at('23:59'))).toEqual(new Date(at('23:45')));
+  expect(start('2026-11-30T20:00:00Z')).toEqual(new Date('2026-11-30T23:15:00Z'));
+});
+
+it('stacks and marks overlapping visits, but not adjacent or finished ones', () => {
+  const bars = layOutVisits([
+    job('a', '09:00', '10:00'),
+    job('b', '09:30', '11:00'),
+    job('c', '11:00', '12:00'),
+    job('d', '11:00', '12:00', 'resolved'),
+  ]);
+  expect(bars.map(({ lane }) => lane)).toEqual([0, 1, 0, 1]);
+  expect(bars.map(({ isOverlapping }) => isOverlapping)).toEqual([true, true, false, false]);
+});

@@ -1,0 +1,116 @@
+import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { type KeyboardEvent, type SubmitEvent, useRef, useState } from 'react';
+import type { TimeEntry } from '@/bridge/api.gen';
+import { dayOf } from '@/lib/days';
+import { newId } from '@/lib/ids';
+import { parseMinutes } from '@/lib/minutes';
+import { formatDurationMinutes } from '@/lib/time';
+import { useNow } from '@/state/clock';
+import { useDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import { DateInput } from '@/ui/inputs/DateInput';
+import type { EntryValues } from './useTimeEntries';
+
+const maxMinutes = 24 * 60;
+
+interface Draft {
+  duration: string;
+  day: string;
+  text: string;
+}
+
+const isDraft = (value: unknown): value is Draft =>
+  typeof value === 'object' && value !== null && 'duration' in value && 'day' in value && 'text' in value;
+
+interface TimeEntryFormProps {
+  draftKey: string;
+  /** the entry to correct; omitted for a new one */
+  entry?: TimeEntry;
+  autoFocus: boolean;
+  /** `before` is the entry as it was when the form opened. A new entry has its id there, so that sending it twice creates only one. */
+  save: (values: EntryValues, before: EntryValues & { id: string }) => Promise<boolean>;
+  close: () => void;
+}
+
+/** Asks for a duration, a date and a note. What is typed is kept as a draft until it is saved or cancelled. */
+export function TimeEntryForm({ draftKey, entry, autoFocus, save, close }: TimeEntryFormProps) {
+  const t = useText();
+  const today = dayOf(useNow());
+  const [before] = useState(() => entry ?? { id: newId(), minutes: 0, day: today, note: '' });
+  const initial = {
+    duration: before.minutes === 0 ? '' : formatDurationMinutes(t, before.minutes),
+    day: before.day,
+    text: before.note,
+  };
+  const [draft, setDraft, dropDraft] = useDraft(draftKey, initial, isDraft);
+  const [isChecked, setChecked] = useState(false);
+  const durationInput = useRef<HTMLInputElement>(null);
+  const minutes = parseMinutes(draft.duration) ?? 0;
+  const isValid = minutes >= 1 && minutes <= maxMinutes;
+  const isInFuture = draft.day > today && draft.day !== before.day;
+  const finish = () => {
+    dropDraft();
+    close();
+  };
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    setChecked(true);
+    if (!isValid) durationInput.current?.focus();
+    else if (!isInFuture && (await save({ minutes, day: draft.day, note: draft.text.trim() }, before))) finish();
+  };
+  const closeOnEscape = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    close();
+  };
+  return (
+    // Escape bubbles up from the fields.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <form onSubmit={(event) => void submit(event)} onKeyDown={closeOnEscape}>
+      <Stack gap="xs" my="xs">
+        <Group grow align="flex-start" gap="xs">
+          <TextInput
+            ref={durationInput}
+            label={t.timeEntries.duration}
+            placeholder={t.timeEntries.durationExample}
+            description={isValid ? formatDurationMinutes(t, minutes) : undefined}
+            inputWrapperOrder={['label', 'input', 'description', 'error']}
+            error={isChecked && !isValid ? t.timeEntries.invalidDuration : undefined}
+            withAsterisk
+            autoComplete="off"
+            autoFocus={autoFocus}
+            value={draft.duration}
+            onChange={(event) => {
+              setDraft({ ...draft, duration: event.currentTarget.value });
+            }}
+          />
+          <DateInput
+            label={t.timeEntries.date}
+            required
+            error={isInFuture ? t.timeEntries.inFuture : undefined}
+            value={draft.day}
+            onChange={(day) => {
+              setDraft({ ...draft, day });
+            }}
+          />
+        </Group>
+        <TextInput
+          label={t.timeEntries.note}
+          autoComplete="off"
+          value={draft.text}
+          onChange={(event) => {
+            setDraft({ ...draft, text: event.currentTarget.value });
+          }}
+        />
+        <Group gap="xs">
+          <Button type="submit" size="compact-sm">
+            {t.timeEntries.save}
+          </Button>
+          <Button variant="default" size="compact-sm" onClick={finish}>
+            {t.common.cancel}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
