@@ -1,12 +1,12 @@
-import { Button, Checkbox, Group, Kbd, Radio, Stack, Textarea, TextInput } from '@mantine/core';
+import { Button, Group, Kbd } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FormCost, FormQuestion, RequestForm } from '@/bridge/api.gen';
+import type { RequestForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { useCostFormat } from '@/entities/ticket/useCostFormat';
+import { FormCostSummary, FormQuestions } from '@/entities/catalogue/FormQuestions';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
@@ -119,8 +119,6 @@ function RequestFormPage({
   const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
-  const formatCost = useCostFormat();
-  const noCost = check === undefined || check.costPending === true ? t.requests.costPending : t.requests.free;
   const requester = draft.caller ?? me;
   const newcomer = carried?.newcomer?.id === requester?.id ? (carried?.newcomer ?? undefined) : undefined;
   const approvers = check?.approvers ?? form.approvers;
@@ -183,7 +181,6 @@ function RequestFormPage({
     setBusy(false);
   };
   const { send, onKey } = useSubmission(submit);
-  const visibleQuestions = form.questions.filter((question) => check?.asked.includes(question.key) === true);
   return (
     <Page title={t.term(form.label)} narrow>
       {/* Ctrl+Enter submits from any input in the form. */}
@@ -219,32 +216,15 @@ function RequestFormPage({
             }}
           />
         )}
-        {visibleQuestions.map((question) => {
-          const errorCode = check?.wrong[question.key];
-          const errorMessages = {
-            ...t.requests.wrong,
-            out_of_bounds:
-              question.max === undefined
-                ? t.requests.atLeast({ minimum: question.min ?? 0 })
-                : t.requests.between({ minimum: question.min ?? 0, maximum: question.max }),
-          };
-          return (
-            <div key={question.key} data-question={question.key}>
-              <Question
-                question={question}
-                answer={draft.answers[question.key] ?? ''}
-                onAnswer={(answer) => {
-                  updateDraft({ answers: { ...draft.answers, [question.key]: answer } });
-                }}
-                error={
-                  errorCode !== undefined && (submitted || errorCode !== 'missing')
-                    ? errorMessages[errorCode]
-                    : undefined
-                }
-              />
-            </div>
-          );
-        })}
+        <FormQuestions
+          questions={form.questions}
+          state={check}
+          answers={draft.answers}
+          submitted={submitted}
+          onAnswer={(key, answer) => {
+            updateDraft({ answers: { ...draft.answers, [key]: answer } });
+          }}
+        />
         {carried !== undefined && (
           <CarriedTicket draft={carried} onChange={setTicket} showsTitle={form.titleQuestion === undefined} />
         )}
@@ -254,16 +234,7 @@ function RequestFormPage({
             updateDraft({ restrictedTo: team ?? '' });
           }}
         />
-        <div className={classes.cost} role="status">
-          <span>
-            {t.requests.cost}: <strong>{check?.cost === undefined ? noCost : formatCost(check.cost)}</strong>
-          </span>
-          {approvers.length > 0 && (
-            <span className="muted">
-              {t.requests.approvers({ approvers: approvers.map((approver) => t.term(approver)).join(', ') })}
-            </span>
-          )}
-        </div>
+        <FormCostSummary state={check} approvers={approvers} />
         <Group gap={8}>
           <Button type="submit" loading={busy}>
             {t.requests.send}
@@ -276,63 +247,4 @@ function RequestFormPage({
       </form>
     </Page>
   );
-}
-
-interface QuestionProps {
-  question: FormQuestion;
-  answer: string;
-  onAnswer: (answer: string) => void;
-  error: string | undefined;
-}
-
-/** Narrows only the input, because the label of a short answer may be wider than it. */
-const narrowInput = { input: { width: 180 } };
-
-/** Renders the input for one question of a request form, according to its type, with any price in the label. */
-function Question({ question, answer, onAnswer, error }: QuestionProps) {
-  const t = useText();
-  const formatCost = useCostFormat();
-  const labelWithPrice = (label: string, cost: FormCost | undefined) =>
-    cost === undefined ? label : `${label} (${formatCost(cost)})`;
-  const common = {
-    label: labelWithPrice(t.term(question.label), question.cost),
-    description: question.hint,
-    withAsterisk: question.required,
-    error,
-  };
-  const onInput = (event: { currentTarget: { value: string } }) => {
-    onAnswer(event.currentTarget.value);
-  };
-  switch (question.type) {
-    case 'choice':
-      return (
-        <Radio.Group {...common} value={answer} onChange={onAnswer}>
-          <Stack gap={6} mt={6}>
-            {(question.choices ?? []).map((choice) => (
-              <Radio key={choice.key} value={choice.key} label={labelWithPrice(t.term(choice.label), choice.cost)} />
-            ))}
-          </Stack>
-        </Radio.Group>
-      );
-    case 'flag':
-      return (
-        <Checkbox
-          label={common.label}
-          description={common.description}
-          error={error}
-          checked={answer === 'yes'}
-          onChange={(event) => {
-            onAnswer(event.currentTarget.checked ? 'yes' : '');
-          }}
-        />
-      );
-    case 'long':
-      return <Textarea {...common} autosize minRows={3} maxRows={16} value={answer} onChange={onInput} />;
-    case 'date':
-      return <TextInput {...common} type="date" styles={narrowInput} value={answer} onChange={onInput} />;
-    case 'number':
-      return <TextInput {...common} inputMode="numeric" styles={narrowInput} value={answer} onChange={onInput} />;
-    case 'text':
-      return <TextInput {...common} value={answer} onChange={onInput} />;
-  }
 }
