@@ -30,7 +30,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 900,
     rollupOptions: {
       output: {
-        manualChunks: (id: string) => (id.includes('/node_modules/') && !id.includes('.css') ? 'vendor' : undefined),
+        manualChunks: (id: string) =>
+          /\/node_modules\/(?!@codemirror|@lezer)/.test(id) && !id.includes('.css') ? 'vendor' : undefined,
       },
     },
   },

@@ -104,7 +104,7 @@ for (const language of ['en', 'de'] as const) {
       governance: '/governance',
       privacy: '/governance/privacy',
       import: '/import',
-      configuration: '/configuration?file=priorities.yaml',
+      configuration: '/configuration',
       sync: '/sync',
       settings: '/settings',
     };

@@ -70,7 +70,7 @@ const above = (ticket: string): Screenshot[] => [
 ];
 
 /** Places that show nothing but what others show too. */
-const alike: ReadonlySet<string> = new Set(['tickets', 'requests', 'configuration-problem']);
+const alike: ReadonlySet<string> = new Set(['tickets', 'requests']);
 
 /** A site with a colleague, something to decide, and a broken draft of the configuration. */
 async function troubled(a: Desktop, b: Desktop): Promise<Screenshot[]> {

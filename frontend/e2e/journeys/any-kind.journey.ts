@@ -99,7 +99,7 @@ journey('a kind without its own permissions uses those of tickets until a role n
   const configuration = new Configuration(a.page);
   await a.frame.goTo('Configuration');
   await configuration.openFile('roles.yaml');
-  await configuration.edit('roles.yaml', (text) => text.replace('"site.*", config', '"site.*", "loan.*", config'));
+  await configuration.edit((text) => text.replace('"site.*", config', '"site.*", "loan.*", config'));
   await configuration.review();
   await configuration.publish('Leave loans to service managers');
   await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();

@@ -1,9 +1,6 @@
 import { Configuration } from '../pages/configuration';
 import { expect, journey } from '../support/world';
 
-const rule = 'automation/printers.yaml';
-const plan = 'recurring/tapes.yaml';
-
 journey('a rule is created in a form, tested on past tickets and applied to the next one', async ({ world }) => {
   const { device, page, frame } = await world.site('A');
   const me = await device.call<{ person: { id: string } }>('GET', '/me');
@@ -14,9 +11,9 @@ journey('a rule is created in a form, tested on past tickets and applied to the 
   await report('Printer smells of smoke');
   const configuration = new Configuration(page);
   await frame.goTo('Configuration');
-  await configuration.newFile(rule);
-  const form = page.getByRole('group', { name: 'Form' });
-  await form.getByRole('textbox', { name: 'Rule name' }).fill('Printers are tagged');
+  await configuration.open('Automation rules');
+  await configuration.add('Add rule', 'Printers are tagged');
+  const { form } = configuration;
   await form.getByRole('combobox', { name: 'Trigger' }).click();
   await page.getByRole('option', { name: 'Record is created' }).click();
   await page.keyboard.press('Escape');
@@ -30,16 +27,18 @@ journey('a rule is created in a form, tested on past tickets and applied to the 
   await page.keyboard.press('Enter');
   await action.getByRole('textbox', { name: 'Reply to requester' }).fill('We look after “{title}”.');
   await page.keyboard.press('Tab');
-  await expect(configuration.text(rule)).toHaveValue(/We look after/);
+  await configuration.expectYaml(/We look after/);
   await form.getByRole('button', { name: 'Test on past tickets' }).click();
   await expect(form.getByRole('link', { name: /smells of smoke/ })).toBeVisible();
   await configuration.save();
-  await configuration.newFile(plan);
+  await configuration.open('Recurring tickets');
+  await configuration.add('Add recurring ticket', 'Tapes');
+  await configuration.show('YAML');
   await configuration.edit(
-    plan,
     () =>
       'label: Tapes\nevery: week\ndays: [monday]\nat: "08:00"\ncalendar: office\nfields: {title: Change the tapes}\n',
   );
+  await configuration.show('Form');
   await expect(form.getByRole('region', { name: 'Next occurrences' }).getByRole('listitem')).toHaveCount(10);
   await configuration.review();
   await configuration.publish('Printers and tapes');

@@ -2,7 +2,6 @@ import { Configuration } from '../pages/configuration';
 import { NewTicket } from '../pages/newTicket';
 import { expect, journey } from '../support/world';
 
-const file = 'categories.yaml';
 const drones = '  - key: drones\n    label: Drones and robots\n';
 
 journey(
@@ -11,23 +10,27 @@ journey(
     const { a, b } = await world.office();
     const configuration = new Configuration(a.page);
     await a.frame.goTo('Configuration');
-    await configuration.openFile(file);
+    await configuration.open('Categories');
+    await configuration.show('YAML');
 
-    await configuration.edit(file, (text) =>
-      text.replace('  - key: hardware\n    label: Hardware', '  - key: hardware\n    colour: Hardware'),
-    );
-    await expect(configuration.problem(file, 5)).toBeVisible();
-    await configuration.problem(file, 5).click();
-    await expect(configuration.text(file)).toBeFocused();
+    const text = await configuration.read();
+    await configuration.write(text.replace('    label: Hardware', '    colour: Hardware'));
+    await expect(configuration.problem('Categories', 5)).toBeVisible(); // before it is saved
+    await expect(a.page.locator('.cm-lintRange-error').first()).toBeVisible();
+    await configuration.save();
     await configuration.review();
     await expect(configuration.publishButton).toBeDisabled();
-    await a.page.getByRole('tab', { name: 'Files' }).click();
-    await configuration.openFile(file);
+    await configuration.problem('Categories', 5).click();
+    await expect(configuration.code).toBeFocused();
+    await expect.poll(() => a.page.evaluate(() => getSelection()?.toString())).toBe('  - key: hardware');
+    await a.page.keyboard.press('Tab');
+    expect(await configuration.read()).toContain('\n    - key: hardware');
+    await a.page.keyboard.press('Escape');
+    await a.page.keyboard.press('Tab');
+    await expect(configuration.code).not.toBeFocused();
 
-    await configuration.edit(file, (text) =>
-      text.replace('    colour: Hardware', '    label: Hardware').replace('categories:\n', `categories:\n${drones}`),
-    );
-    await expect(a.page.getByRole('button', { name: /^Go to categories\.yaml/ })).toHaveCount(0);
+    await configuration.edit(() => text.replace('categories:\n', `categories:\n${drones}`));
+    await expect(a.page.getByRole('button', { name: /^Go to Categories/ })).toHaveCount(0);
     await configuration.review();
     await configuration.publish('Offer drones as a category');
     await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();

@@ -2,60 +2,68 @@ import { Configuration } from '../pages/configuration';
 import { expect, journey } from '../support/world';
 
 interface Kinds {
-  kinds: { name: string; states: { key: string; steps: { to: string }[] }[] }[];
+  kinds: {
+    name: string;
+    states: { key: string; steps: { to: string }[] }[];
+    fields: { name: string; choices?: { label: string }[] }[];
+  }[];
 }
 
 journey('an administrator configures the service desk without YAML, and comments are kept', async ({ world }) => {
   const a = await world.site('A', { starter: true });
   const configuration = new Configuration(a.page);
-  const form = a.page.getByRole('group', { name: 'Form' });
-  const enter = async (name: string, text: string) => {
-    const field = form.getByRole('textbox', { name, exact: true });
-    await field.fill(text);
-    await field.press('Enter');
-  };
-  await a.frame.goTo('Configuration');
+  const { form } = configuration;
+  for (const title of ['Parking', 'Fax']) await a.device.call('POST', '/records/category', { fields: { title } });
 
-  await configuration.openFile('categories.yaml');
-  await enter('Name: Hardware', 'Devices');
-  await expect(configuration.text('categories.yaml')).toHaveValue(/- key: hardware\n +label: Devices/);
-  await enter('New category', 'Coffee machine');
-  await expect(configuration.text('categories.yaml')).toHaveValue(/- key: coffee_machine\n +label: Coffee machine/);
+  await a.page.goto(new URL('/records/category', a.page.url()).href);
+  await configuration.enter('Name: Hardware', 'Devices');
+  await configuration.enter('New category', 'Coffee machine');
+  await form.getByRole('button', { name: 'Move to the list: Parking' }).click();
+  await configuration.enter('Name: Parking', 'Car park');
+  await form.getByRole('button', { name: 'Archive: Fax' }).click();
+  await form
+    .getByRole('group', { name: /no longer offered/ })
+    .getByRole('button', { name: 'Archive' })
+    .click();
+  await expect(form.getByRole('region', { name: 'Imported categories' })).toHaveCount(0);
+  await configuration.expectYaml(
+    /- key: hardware\n +label: Devices/,
+    /- key: coffee_machine\n +label: Coffee machine/,
+    /- key: Parking\n +label: Car park/,
+  );
   await configuration.save();
 
-  await configuration.openFile('priorities.yaml');
+  await configuration.open('Priorities');
   await form.getByRole('combobox', { name: 'Impact: Low, Urgency: High' }).click();
   await a.page.getByRole('option', { name: 'High', exact: true }).click();
-  const priorities = configuration.text('priorities.yaml');
-  await expect(priorities).toHaveValue(/# One row per impact[^\n]*\nmatrix:\n.*\n.*\n +- \["2", "4", "5"\]/);
+  await configuration.expectYaml(/# One row per impact[^\n]*\nmatrix:\n.*\n.*\n +- \["2", "4", "5"\]/);
   await configuration.save();
 
-  await a.page.getByRole('button', { name: 'New file in replies' }).click();
-  await a.page.getByRole('navigation', { name: 'Files' }).getByRole('textbox', { name: 'Name' }).fill('Thank you!');
-  await a.page.keyboard.press('Enter');
-  await enter('Response name', 'Thank you');
+  await configuration.open('Canned responses');
+  await configuration.add('Add canned response', 'Thank you');
   const text = form.getByRole('textbox', { name: 'Text' });
   await text.fill('Hello ');
   await form.getByRole('button', { name: 'Requester’s name' }).click();
   await text.press('Tab');
-  const reply = configuration.text('replies/thank-you.yaml');
-  await expect(reply).toHaveValue(/^label: Thank you\ntext: "?Hello \{caller\}"?\n$/);
-  await reply.fill((await reply.inputValue()).replace('label: Thank you', 'label: Thanks # short'));
+  await configuration.show('YAML');
+  const reply = await configuration.read();
+  expect(reply).toMatch(/^label: Thank you\ntext: "?Hello \{caller\}"?\n$/);
+  await configuration.write(reply.replace('label: Thank you', 'label: Thanks # short'));
+  await configuration.show('Form');
   await expect(form.getByRole('textbox', { name: 'Response name' })).toHaveValue('Thanks');
   await configuration.save();
 
-  await configuration.openFile('workflows/incident.yaml');
-  await enter('New status', 'Waits for parts');
+  await configuration.open('Workflows', 'Incidents');
+  await configuration.enter('New status', 'Waits for parts');
   await form.getByRole('button', { name: 'Waits for parts', exact: true }).waitFor();
   await form.getByRole('button', { name: 'In progress', exact: true }).click();
   await form.getByRole('combobox', { name: 'Add transition to…' }).click();
   await a.page.getByRole('option', { name: 'Waits for parts' }).click();
-  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/from: in_progress\n +to: waits_for_parts/);
+  await configuration.expectYaml(/from: in_progress\n +to: waits_for_parts/);
   await form.getByRole('button', { name: 'Waits for parts', exact: true }).click();
   await form.getByRole('combobox', { name: 'Add transition to…' }).click();
   await a.page.getByRole('option', { name: 'In progress' }).click();
-  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/from: waits_for_parts\n +to: in_progress/);
-  await expect(configuration.text('workflows/incident.yaml')).toHaveValue(/^# The incident workflow/);
+  await configuration.expectYaml(/from: waits_for_parts\n +to: in_progress/, /^# The incident workflow/);
   await configuration.save();
 
   await configuration.review();
@@ -63,7 +71,9 @@ journey('an administrator configures the service desk without YAML, and comments
   await expect(configuration.outcome.filter({ hasText: /^(Published|Submitted)/ })).toBeVisible();
   await expect(async () => {
     const { kinds } = await a.device.call<Kinds>('GET', '/kinds');
-    const states = kinds.find((kind) => kind.name === 'incident')?.states ?? [];
+    const { states = [], fields = [] } = kinds.find((kind) => kind.name === 'incident') ?? {};
+    const categories = fields.find((field) => field.name === 'category')?.choices ?? [];
+    expect(categories.map(({ label }) => label).slice(-2)).toEqual(['Coffee machine', 'Car park']);
     expect(states.find((state) => state.key === 'waits_for_parts')?.steps.map((step) => step.to)).toEqual([
       'in_progress',
     ]);
@@ -75,19 +85,18 @@ journey('text that is typed while a configuration file is being saved is kept', 
   const configuration = new Configuration(a.page);
   await a.frame.goTo('Configuration');
   await configuration.openFile('roles.yaml');
-  const text = configuration.text('roles.yaml');
-  const first = `${await text.inputValue()}# first\n`;
+  const first = `${await configuration.read()}# first\n`;
   const second = `${first}# second\n`;
   await a.page.route('**/api/v1/config/file*', async (route) => {
-    if (route.request().method() === 'PUT') await text.fill(second);
+    if (route.request().method() === 'PUT') await configuration.write(second);
     await route.continue();
   });
 
-  await text.fill(first);
-  await text.press('Control+s');
+  await configuration.write(first);
+  await configuration.code.press('Control+s');
   await expect(a.page.getByRole('button', { name: 'Review and publish' })).toBeVisible();
   await expect(a.page.getByRole('button', { name: 'Save to draft' })).toBeEnabled();
-  await expect(text).toHaveValue(second);
+  expect(await configuration.read()).toBe(second);
 
   await configuration.save();
   expect((await a.device.call<{ text: string }>('GET', '/config/file?path=roles.yaml')).text).toBe(second);

@@ -8,7 +8,7 @@ journey('an administrator builds a role in the matrix and checks what a person c
   const create = async (kind: string, fields: object) =>
     (await a.device.call<{ id: string }>('POST', `/records/${kind}`, { fields })).id;
   await a.frame.goTo('Configuration');
-  await a.page.getByRole('tab', { name: 'Roles' }).click();
+  await configuration.open('Roles');
   await expect(box('The implementer of a change is not its only approver')).toBeChecked();
   await box('Nobody approves or records their own access grant').click();
   await expect(box('Nobody approves or records their own access grant')).not.toBeChecked();

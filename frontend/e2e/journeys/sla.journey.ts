@@ -2,8 +2,6 @@ import { Buffer } from 'node:buffer';
 import { Configuration } from '../pages/configuration';
 import { expect, journey } from '../support/world';
 
-const calendar = 'calendars/office.yaml';
-const level = 'sla/standard.yaml';
 const comment = '# Dates with different hours.';
 const holidays = `BEGIN:VCALENDAR
 VERSION:2.0
@@ -37,14 +35,13 @@ journey('SLA policies are edited without YAML, with a preview of their effect be
   const a = await world.site('A', { starter: true, sample: true });
   const configuration = new Configuration(a.page);
   await a.frame.goTo('Configuration');
-  await configuration.openFile(calendar);
-  const form = a.page.getByRole('group', { name: 'Form' });
-  const text = configuration.text(calendar);
+  await configuration.open('Business hours and holidays', 'Business hours');
+  const { form } = configuration;
   await expect(form.getByRole('region', { name: 'Upcoming business hours' }).getByRole('listitem')).toHaveCount(10);
 
   await form.getByRole('textbox', { name: 'Saturday' }).fill('9-12');
   await form.getByRole('textbox', { name: 'Saturday' }).press('Enter');
-  await expect(text).toHaveValue(/saturday: \[09:00-12:00\]/);
+  await configuration.expectYaml(/saturday: \[09:00-12:00\]/);
   await form.getByRole('textbox', { name: 'Sunday' }).fill('in the morning');
   await form.getByRole('textbox', { name: 'Sunday' }).press('Enter');
   await expect(form.getByText('Enter hours such as 08:00-18:00.')).toBeVisible();
@@ -55,22 +52,24 @@ journey('SLA policies are edited without YAML, with a preview of their effect be
   await (await chosen).setFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(holidays) });
   await expect(a.page.getByRole('checkbox', { name: 'FR · 2 days' })).toBeChecked();
   await a.page.getByRole('button', { name: 'Import 2 days' }).click();
-  await expect(text).toHaveValue(/date: 2027-05-17\n +name: Lundi de Pentecôte/);
-  await expect(text).toHaveValue(/from: 08-15\n +to: 08-15\n +name: Assomption/);
-  await expect(text).toHaveValue(new RegExp(comment));
+  await configuration.expectYaml(
+    /date: 2027-05-17\n +name: Lundi de Pentecôte/,
+    /from: 08-15\n +to: 08-15\n +name: Assomption/,
+    new RegExp(comment),
+  );
   await configuration.save();
 
-  await configuration.openFile(level);
+  await configuration.open('SLA policies', 'Standard');
   const resolution = form.getByRole('textbox', { name: 'Resolution, Critical' });
   await resolution.fill('90 min');
   await resolution.press('Enter');
-  await expect(configuration.text(level)).toHaveValue(/resolution: 90 minutes/);
+  await configuration.expectYaml(/resolution: 90 minutes/);
   await expect(form.getByRole('region', { name: 'Effect on open tickets' }).getByRole('status')).toBeVisible();
   await configuration.save();
   await form.getByRole('button', { name: 'Approvals, escalations, teams and suppliers' }).click();
   await form.getByRole('region', { name: 'Team and supplier agreements (OLAs)' }).getByRole('combobox').click();
   await a.page.getByRole('option').first().click();
-  await expect(configuration.text(level.replace('sla/', 'levels/'))).toHaveValue(/agreements:[^]*within:/);
+  await configuration.expectYaml(/agreements:[^]*within:/);
   await configuration.save();
   await configuration.review();
   await expect(a.page.getByRole('region', { name: 'Effect on open tickets' }).getByRole('status')).toBeVisible();

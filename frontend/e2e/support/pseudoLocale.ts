@@ -14,7 +14,7 @@ export interface ScreenText {
 /** Returns the texts of the visible elements, except rendered Markdown, code and keyboard keys. */
 export function readTexts(page: Page): Promise<ScreenText[]> {
   return page.evaluate(() => {
-    const verbatim = '.prose, pre, code, kbd, textarea';
+    const verbatim = '.prose, pre, code, kbd, textarea, .cm-editor';
     const labels = 'label, legend, button, h1, h2, h3, h4, th, nav a, [role="tab"], [role="columnheader"]';
     const cells = 'td, [role="cell"], [role="gridcell"]';
 

@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { Configuration } from '../pages/configuration';
 import { Exchange } from '../pages/exchange';
 import { Frame } from '../pages/frame';
 import { TicketList } from '../pages/ticketList';
@@ -112,21 +111,18 @@ export function mainScreenshots(ids: {
     { name: 'sync-decisions', show: showPath('/sync?tab=decisions') },
     { name: 'sync-devices', show: showPath('/sync?tab=devices') },
     { name: 'sync-invites', show: showPath('/sync?tab=invites') },
+    { name: 'configuration', show: showPath('/configuration') },
     {
-      name: 'configuration',
-      show: showPath('/configuration?file=priorities.yaml', (page) =>
-        new Configuration(page).text('priorities.yaml').waitFor(),
-      ),
+      name: 'configuration-form',
+      show: showPath('/configuration?file=priorities.yaml', (page) => page.locator('main table').waitFor()),
     },
     {
       name: 'configuration-problem',
-      show: showPath('/configuration?file=categories.yaml', (page) =>
-        new Configuration(page).text('categories.yaml').waitFor(),
-      ),
+      show: showPath('/configuration/categories?view=yaml', (page) => page.locator('.cm-content').waitFor()),
     },
-    { name: 'configuration-changes', show: showPath('/configuration?tab=changes') },
-    { name: 'configuration-history', show: showPath('/configuration?tab=history') },
-    { name: 'configuration-runbooks', show: showPath('/configuration?tab=runbooks') },
+    { name: 'configuration-changes', show: showPath('/configuration/changes') },
+    { name: 'configuration-history', show: showPath('/configuration/history') },
+    { name: 'configuration-runbooks', show: showPath('/configuration/runbooks') },
     { name: 'import', show: showPath('/import') },
     { name: 'settings', show: showPath('/settings') },
     { name: 'error', show: showPath('/nowhere') },

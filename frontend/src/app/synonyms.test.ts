@@ -13,7 +13,7 @@ it.each([
   ['kpi', '/figures'],
   ['queue', '/tickets'],
   ['BCP', '/continuity'],
-  ['SLA', '/configuration'],
+  ['SLA', '/configuration/sla'],
   ['CAB', '/changes'],
   ['KB', '/knowledge'],
   ['invent', '/stock'],

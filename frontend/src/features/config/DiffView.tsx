@@ -9,6 +9,7 @@ import { readStored, writeStored } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { Loaded } from '@/ui/states';
 import classes from './config.module.css';
+import { useFileTitle } from './fileNames';
 
 type Mode = 'inline' | 'beside';
 
@@ -59,13 +60,15 @@ export function DiffView({ from, to }: { from: string; to: string }) {
 function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
   const { added, removed } = countDiffLines(file.lines);
+  const title = useFileTitle()(file.path);
   const status = labelOf(t.config.status, file.status);
   return (
-    <section className={classes.diff} aria-label={file.path}>
+    <section className={classes.diff} aria-label={title}>
       <h3>
-        <span className="mono">{file.path}</span>{' '}
+        {title}{' '}
         <span className="muted">
           {status} · {t.config.lines({ added, removed })}
+          {title !== file.path && ` · ${file.path}`}
         </span>
       </h3>
       <div className={classes.diffScroll}>

@@ -22,11 +22,11 @@ interface DraftChangesProps {
   outcome: Publication | null;
   setOutcome: (outcome: Publication | null) => void;
   open: (path: string, line?: number) => void;
-  openFiles: () => void;
+  openOverview: () => void;
 }
 
 /** Compares the draft with the published configuration and offers to publish or discard it. */
-export function DraftChanges({ state, outcome, setOutcome, open, openFiles }: DraftChangesProps) {
+export function DraftChanges({ state, outcome, setOutcome, open, openOverview }: DraftChangesProps) {
   const t = useText();
   const changed = state.draft.changed > 0;
   return (
@@ -45,7 +45,7 @@ export function DraftChanges({ state, outcome, setOutcome, open, openFiles }: Dr
           icon={IconGitCommit}
           title={t.config.nothingTitle}
           hint={t.config.nothingHint}
-          action={{ label: t.config.openFiles, run: openFiles }}
+          action={{ label: t.configPages.openOverview, run: openOverview }}
         />
       )}
       {changed && (

@@ -24,7 +24,18 @@ it.each([
   const saved = vi.spyOn(api, 'saveConfigFile').mockReturnValue(new Promise(vi.fn()));
   mockApi({ 'GET /config/file': { path, text: rule('Old', '{title}'), commit: 'c' } });
   await renderWithProviders(
-    <FileEditor path={path} exists problems={[]} jump={null} onUnsaved={vi.fn()} onRemoved={vi.fn()} open={vi.fn()} />,
+    <FileEditor
+      path={path}
+      name="Old"
+      exists
+      problems={[]}
+      notices={[]}
+      showsCode={false}
+      showCode={vi.fn()}
+      initialLine={0}
+      onRemoved={vi.fn()}
+      open={vi.fn()}
+    />,
   );
   const user = userEvent.setup();
   for (const [label, text] of Object.entries(typed)) {

@@ -1,64 +1,61 @@
-import { Button } from '@mantine/core';
+import { Button, SegmentedControl } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useId, useRef, useState } from 'react';
+import { Activity, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ConfigFile, ConfigProblem, ConfigStatus } from '@/bridge/api.gen';
+import type { ConfigFile, ConfigFileInfo, ConfigProblem, ConfigStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useDraft, useDraftWarning } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { ConfirmButton } from '@/ui/ConfirmButton';
-import { MarkdownPreview } from '@/records/fields/MarkdownEditor';
 import { Loaded } from '@/ui/states';
-import { CodeField } from './CodeField';
+import type { Jump } from './CodeEditor';
+import { CodeView } from './CodeView';
 import classes from './config.module.css';
+import { DeleteButton } from './DeleteButton';
 import { FileForm, type FileFormHandle, hasForm } from './FileForm';
-import levels from './sla.module.css';
-
-/** Unsaved text, with the version of the file on which it is based. */
-interface UnsavedText {
-  text: string;
-  /** The commit at which editing began; `from` is the file's text at that time. */
-  base: string;
-  from: string;
-}
-
-/** Reports whether a stored value is the unsaved text of a configuration file with its base version, or null for none. */
-function isUnsavedText(value: unknown): value is UnsavedText | null {
-  if (value === null) return true;
-  return (
-    typeof value === 'object' &&
-    value !== undefined &&
-    ['text', 'base', 'from'].every((name) => typeof (value as Record<string, unknown>)[name] === 'string')
-  );
-}
-
-export const draftKeyPrefix = 'config/file/';
-/** Returns the key under which the unsaved text of a configuration file is stored on this device. */
-export const draftKey = (path: string): string => draftKeyPrefix + path;
+import { NoticeList, ProblemList } from './ProblemList';
+import { isDeletable } from './topicList';
+import { draftKey, isUnsavedText, type UnsavedText } from './unsavedText';
 
 interface FileEditorProps {
   path: string;
+  /** The name under which the page shows the file. */
+  name: string;
   /** Whether the file exists in the draft. If not, the editor starts a new file. */
   exists: boolean;
+  /** The problems and notices of the whole draft. */
   problems: readonly ConfigProblem[];
-  jump: { line: number; count: number } | null;
-  onUnsaved: (path: string, dirty: boolean) => void;
+  notices: readonly ConfigProblem[];
+  /** Whether the code editor is chosen instead of the form. A file without a form always shows it. */
+  showsCode: boolean;
+  showCode: (isShown: boolean) => void;
+  /** The line to select in the code editor at first, or 0. */
+  initialLine: number;
   onRemoved: () => void;
-  open: (path: string) => void;
+  open: (path: string, line?: number) => void;
 }
 
 /** Edits one file of the draft. Typed text stays on this device until it is saved. */
 export function FileEditor(props: FileEditorProps) {
-  const query = useQuery({ ...queries.configFile(props.path), enabled: props.exists });
-  const outline = useQuery(queries.configOutline(props.path));
-  if (props.exists) return <Loaded query={query}>{(file) => <Editor {...props} file={file} initialText="" />}</Loaded>;
+  const { path, exists } = props;
+  const saved = useQuery({ ...queries.configFile(path), enabled: exists });
+  const outline = useQuery(queries.configOutline(path));
+  const blank = outline.data === undefined ? undefined : { path, text: '', commit: '' };
+  // One element serves both cases, so that the form keeps its state when a new file is saved.
   return (
-    <Loaded query={outline}>
-      {({ begin }) => <Editor {...props} file={{ path: props.path, text: '', commit: '' }} initialText={begin} />}
+    <Loaded query={exists ? saved : { data: blank, error: outline.error, refetch: outline.refetch }}>
+      {(file) => <Editor {...props} file={file} initialText={exists ? '' : (outline.data?.begin ?? '')} />}
     </Loaded>
   );
+}
+
+/** Adds or removes a file that was just saved, so that its editor does not treat it as new, or as existing, until the list is fetched. */
+function withFile(files: ConfigFileInfo[], path: string, text: string): ConfigFileInfo[] {
+  if (text === '') return files.filter((file) => file.path !== path);
+  return files.some((file) => file.path === path)
+    ? files
+    : [...files, { path, kind: '', size: text.length, changed: true }];
 }
 
 /**
@@ -79,7 +76,9 @@ function useSaveFile(path: string, onSaved: (text: string, commit: string) => vo
           commit,
         }));
       client.setQueryData(keys.config, (old: ConfigStatus | undefined) =>
-        old === undefined ? old : { ...old, problems: problems ?? [], notices: notices ?? [] },
+        old === undefined
+          ? old
+          : { ...old, files: withFile(old.files, path, text), problems: problems ?? [], notices: notices ?? [] },
       );
       void client.invalidateQueries({ queryKey: keys.configAll });
       onSaved(text, commit);
@@ -90,35 +89,6 @@ function useSaveFile(path: string, onSaved: (text: string, commit: string) => vo
   });
 }
 
-/** Describes the schema of a file, which need not exist yet. */
-function FileSchema({ path }: { path: string }) {
-  const t = useText();
-  const { data } = useQuery(queries.configOutline(path));
-  if (data === undefined || data.means === '') return null;
-  return (
-    <details className={classes.schema}>
-      <summary>{t.config.schema}</summary>
-      <p>{data.means}</p>
-      {data.outline !== '' && <pre className="mono">{data.outline}</pre>}
-      <dl className={classes.keys}>
-        {data.keys?.map((key) => (
-          <div key={key.path}>
-            <dt className="mono">{key.path}</dt>
-            <dd>
-              {key.meaning}
-              {key.values?.map((value) => (
-                <div key={value.name}>
-                  <code>{value.name}</code>: {value.meaning}
-                </div>
-              ))}
-            </dd>
-          </div>
-        ))}
-      </dl>
-    </details>
-  );
-}
-
 interface EditorProps extends FileEditorProps {
   file: ConfigFile;
   /** The initial text of a new file. */
@@ -126,14 +96,24 @@ interface EditorProps extends FileEditorProps {
 }
 
 /**
- * Edits a file as text, beside its form if it has one, and can save or delete it. A file that does not exist yet
- * starts as `initialText`. Unsaved text is kept as a local draft, with a warning if the file has changed meanwhile;
- * `onUnsaved` is told whether there is any. `jump` selects a line, and `open` opens another file.
+ * Edits a file in its form or as code, and can save or delete it. A file that does not exist yet starts as `initialText`. Unsaved text is
+ * kept as a local draft, with a warning if the file has changed meanwhile.
  */
-function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemoved, open }: EditorProps) {
+function Editor({
+  file,
+  initialText,
+  name,
+  exists,
+  problems,
+  notices,
+  initialLine,
+  onRemoved,
+  open,
+  ...view
+}: EditorProps) {
   const t = useText();
-  const keysId = useId();
-  const bar = useRef<HTMLDivElement>(null);
+  const showsCode = view.showsCode || !hasForm(file.path);
+  const [jump, setJump] = useState<Jump | null>(initialLine > 0 ? { line: initialLine } : null);
   const form = useRef<FileFormHandle>(null);
   const awaitsForm = useRef(false);
   const [isTypingInForm, setTypingInForm] = useState(false);
@@ -147,9 +127,6 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
     if (typed === null || typed.text === saved || saved === '') discardUnsaved();
     else setTyped({ text: typed.text, base: commit, from: saved });
   });
-  useEffect(() => {
-    onUnsaved(file.path, dirty);
-  }, [onUnsaved, file.path, dirty]);
   const write = (next: string) => {
     setTyped(
       next === (exists ? file.text : initialText)
@@ -186,43 +163,41 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
     });
   };
   const canSave = dirty || isTypingInForm;
-  const errorsByLine = new Map<number, string>();
-  for (const { line, what } of problems)
-    errorsByLine.set(line, [errorsByLine.get(line), what].filter((message) => message !== undefined).join(' '));
-  const code = (
-    <CodeField
-      label={t.config.editorLabel({ path: file.path })}
-      describedBy={keysId}
-      text={text}
-      onChange={write}
-      errors={errorsByLine}
-      jump={jump}
-      onSave={save}
-      onLeave={() => {
-        bar.current?.focus();
-      }}
-    />
-  );
+  const chooseView = async (chosen: string) => {
+    await form.current?.settledText();
+    setJump(null);
+    view.showCode(chosen === 'yaml');
+  };
+  const goTo = (path: string, line: number) => {
+    if (path === file.path) {
+      setJump({ line });
+      view.showCode(true);
+    } else open(path, line);
+  };
   return (
     <div className={classes.editor}>
-      <div className={classes.editorBar} ref={bar} tabIndex={-1} role="group" aria-label={file.path}>
-        <b className="mono">{file.path}</b>
+      <div className={classes.editorBar}>
+        {hasForm(file.path) && (
+          <SegmentedControl
+            size="xs"
+            aria-label={t.configPages.view}
+            value={showsCode ? 'yaml' : 'form'}
+            onChange={(chosen) => void chooseView(chosen)}
+            data={[
+              { value: 'form', label: t.sla.form },
+              { value: 'yaml', label: t.configPages.yaml },
+            ]}
+          />
+        )}
+        {showsCode && <span className="muted mono">{file.path}</span>}
         {dirty && (
           <span className={classes.unsaved} title={draftWarning ?? t.config.unsavedLong}>
             {t.config.unsaved}
           </span>
         )}
         <span className={classes.editorActions}>
-          {exists && !dirty && (
-            <ConfirmButton
-              variant="subtle"
-              label={t.config.removeFile}
-              message={t.config.confirmRemove}
-              danger
-              onConfirm={() => {
-                saving.mutate({ text: '', base: file.commit }, { onSuccess: onRemoved });
-              }}
-            />
+          {exists && !dirty && isDeletable(file.path) && (
+            <DeleteButton path={file.path} name={name} onDeleted={onRemoved} />
           )}
           {dirty && typed !== null && (
             <Button variant="subtle" color="gray" onClick={discardUnsaved}>
@@ -265,24 +240,27 @@ function Editor({ file, initialText, exists, problems, jump, onUnsaved, onRemove
           {t.config.emptyRemoves}
         </div>
       )}
-      {hasForm(file.path) ? (
-        <div className={levels.beside}>
+      {hasForm(file.path) && (
+        <Activity mode={showsCode ? 'hidden' : 'visible'}>
           <FileForm ref={form} onTyping={setTypingInForm} path={file.path} text={text} write={write} open={open} />
-          {code}
-        </div>
-      ) : (
-        code
+        </Activity>
       )}
-      <div id={keysId} className={classes.keysHint}>
-        {t.config.editorKeys}
-      </div>
-      {file.path.endsWith('.md') ? (
-        <section className={classes.preview} aria-label={t.common.preview}>
-          <MarkdownPreview text={text} />
-        </section>
+      {showsCode ? (
+        <CodeView
+          path={file.path}
+          text={text}
+          isDirty={dirty}
+          problems={problems}
+          jump={jump}
+          write={write}
+          save={save}
+        >
+          {(current) => <ProblemList problems={current} open={goTo} />}
+        </CodeView>
       ) : (
-        <FileSchema path={file.path} />
+        <ProblemList problems={problems} open={goTo} />
       )}
+      <NoticeList notices={notices.filter((notice) => notice.file === file.path)} open={goTo} />
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { type Catalogue, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';
+import { RequestFormBuilder } from './builder/RequestFormBuilder';
 import { ChatPosts } from './ChatPosts';
 import { CalendarForm } from './CalendarForm';
 import { CategoriesForm } from './CategoriesForm';
@@ -25,6 +26,8 @@ import { PolicyForm } from './PolicyForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
 import { RestrictionsForm } from './RestrictionsForm';
+import { TemplateForm } from './TemplateForm';
+import { folderOf, slaOptionsPath } from './topicList';
 import { DryRun } from './DryRun';
 import { CannedResponseForm } from './CannedResponseForm';
 
@@ -48,8 +51,18 @@ interface FormDefinition {
 const withKeyLabels = (problem: string, labels: Record<string, string>): string =>
   problem.replaceAll(/(?<=[“„])\w+(?=[”“])/g, (key) => lookUp(labels, key) ?? key);
 
-/** The frequently edited files, each with the form that is shown beside its text. */
+/** The files that have a form. */
 const forms: readonly FormDefinition[] = [
+  {
+    pathPattern: /^forms\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <RequestFormBuilder value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^templates\/(kinds\/)?[^/]+\.yaml$/,
+    show: ({ path, form, change }) => (
+      <TemplateForm value={form.value} change={change} ticketsOnly={folderOf(path) === 'templates/'} />
+    ),
+  },
   {
     pathPattern: /^calendars\/[^/]+\.yaml$/,
     show: ({ form, change }) => <CalendarForm value={form.value} nextOpenings={form.opens ?? []} change={change} />,
@@ -58,7 +71,7 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^sla\/[^/]+\.yaml$/,
     show: ({ path, form, change, open }) => (
-      <PolicyForm value={form.value} change={change} optionsPath={path.replace(/^sla\//, 'levels/')} open={open} />
+      <PolicyForm value={form.value} change={change} optionsPath={slaOptionsPath(path)} open={open} />
     ),
     due: true,
   },

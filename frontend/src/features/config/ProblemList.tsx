@@ -2,6 +2,7 @@ import { IconAlertTriangle, IconInfoCircle, type Icon } from '@tabler/icons-reac
 import type { ConfigProblem } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './config.module.css';
+import { useFileTitle } from './fileNames';
 
 type OpenAtLine = (path: string, line: number) => void;
 
@@ -47,6 +48,7 @@ interface FindingsProps {
 /** Lists validation problems or notices, each with a button that opens its file at the line. Renders nothing if there are none. */
 function Findings({ findings, tone, icon: Picture, title, hint, open }: FindingsProps) {
   const t = useText();
+  const titleOf = useFileTitle();
   if (findings.length === 0) return null;
   return (
     <section className={classes.findings} data-tone={tone} aria-label={title}>
@@ -61,9 +63,9 @@ function Findings({ findings, tone, icon: Picture, title, hint, open }: Findings
               onClick={() => {
                 open(finding.file, finding.line);
               }}
-              aria-label={t.config.jump({ file: finding.file, line: finding.line })}
+              aria-label={t.config.jump({ file: titleOf(finding.file), line: finding.line })}
             >
-              {finding.file}, {t.config.line({ count: finding.line })}
+              {titleOf(finding.file)}, {t.config.line({ count: finding.line })}
             </button>
             <span>
               {finding.what}

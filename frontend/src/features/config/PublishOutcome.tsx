@@ -4,6 +4,7 @@ import type { Publication } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import type { Tone } from '@/ui/tokens';
 import classes from './config.module.css';
+import { useFileTitle } from './fileNames';
 
 const appearance: Record<Publication['state'], [Tone, Icon]> = {
   published: ['good', IconCircleCheck],
@@ -23,6 +24,7 @@ interface PublishOutcomeProps {
 /** Describes the result of publishing, with links to any problems or conflicting files. */
 export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
   const t = useText();
+  const titleOf = useFileTitle();
   const [tone, OutcomeIcon] = appearance[outcome.state];
   const failed = outcome.state === 'conflict' || outcome.state === 'refused';
   const problems = outcome.problems ?? [];
@@ -46,7 +48,7 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
                     open(problem.file, problem.line);
                   }}
                 >
-                  {problem.file}, {t.config.line({ count: problem.line })}
+                  {titleOf(problem.file)}, {t.config.line({ count: problem.line })}
                 </button>{' '}
                 {problem.what}
                 {problem.allowed !== undefined &&
@@ -66,7 +68,7 @@ export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
                     open(path);
                   }}
                 >
-                  {path}
+                  {titleOf(path)}
                 </button>
               </li>
             ))}

@@ -2,7 +2,7 @@ import { Button, Checkbox, TextInput } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RoleEdit, RoleMatrix, RoleView } from '@/bridge/api.gen';
-import { loaderOf, post } from '@/bridge/http';
+import { post } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { useApplicableAreas } from '@/records/permissions';
 import { useText } from '@/state/language';
@@ -12,14 +12,14 @@ import { Loaded } from '@/ui/states';
 import { ProblemList } from './ProblemList';
 import { RightsMatrix } from './RightsMatrix';
 import { RoleDialog } from './RoleDialog';
+import { roleMatrixQuery } from './roleMatrixQuery';
 import classes from './roles.module.css';
 
-const matrixKey = [...keys.configAll, 'roles'];
 const rules = ['change_approval', 'access_grants', 'require_permission'] as const;
 
 /** Edits the roles, their rights and the access rules. Each edit is saved in the configuration draft. */
 export function Roles({ open }: { open: (path: string, line: number) => void }) {
-  const query = useQuery({ queryKey: matrixKey, queryFn: loaderOf('/config/roles', {}) });
+  const query = useQuery(roleMatrixQuery);
   return (
     <Loaded query={query}>
       {(matrix) =>
@@ -42,7 +42,7 @@ function Editor({ matrix }: { matrix: RoleMatrix }) {
     scope: { id: 'roles' }, // Edits reach the draft in the order of the clicks.
     mutationFn: (body: RoleEdit) => post('/config/roles', { body }),
     onSuccess: (next) => {
-      client.setQueryData(matrixKey, next);
+      client.setQueryData(roleMatrixQuery.queryKey, next);
       void client.invalidateQueries({ queryKey: keys.configAll });
     },
     onError: toastError,

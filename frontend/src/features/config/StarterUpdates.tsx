@@ -4,10 +4,13 @@ import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
+import classes from './config.module.css';
+import { useFileTitle } from './fileNames';
 
 /** Offers to add the starter configuration files that came with newer versions and that this site lacks. */
 export function StarterUpdates() {
   const t = useText();
+  const titleOf = useFileTitle();
   const client = useQueryClient();
   const { data } = useQuery({ queryKey: keys.starterUpdates, queryFn: ({ signal }) => api.starterUpdates(signal) });
   const applyUpdates = useMutation({
@@ -18,13 +21,11 @@ export function StarterUpdates() {
   const files = data?.files ?? [];
   if (files.length === 0) return null;
   return (
-    <section aria-label={t.starterUpdates.title}>
+    <section className={classes.starter} aria-label={t.starterUpdates.title}>
       <p>{t.starterUpdates.summary({ count: files.length })}</p>
       <ul>
         {files.map((file) => (
-          <li key={file} className="mono">
-            {file}
-          </li>
+          <li key={file}>{titleOf(file)}</li>
         ))}
       </ul>
       <Button

@@ -1,11 +1,31 @@
-import { IconTool } from '@tabler/icons-react';
-import type { Catalogue } from '@/lib/i18n';
-import { firstParam } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/records/feature';
-import { ConfigScreen } from './ConfigScreen';
-import { topics } from './topicList';
+import { IconCategory, IconTool } from '@tabler/icons-react';
+import type { Feature, NavEntry } from '@/records/feature';
+import { addressOf, overviewAddress, pages, topicAddress } from './addresses';
+import {
+  ChangesScreen,
+  FilesScreen,
+  HistoryScreen,
+  OverviewScreen,
+  RolesScreen,
+  RunbooksScreen,
+  TopicScreen,
+} from './screens';
+import { topics, topicSynonyms } from './topicList';
 
-const configurationLabel = (t: Catalogue) => t.navigation.configuration;
+const categories = addressOf('categories.yaml').to;
+
+const destinations: readonly Omit<NavEntry, 'icon'>[] = [
+  { to: pages.roles, label: (t) => t.roles.matrix, synonyms: (t) => t.roles.synonyms },
+  ...topics.map((topic): Omit<NavEntry, 'icon'> => ({
+    to: topicAddress(topic),
+    label: (t) => t.configTopics[topic.id],
+    synonyms: (t) => topicSynonyms(t, topic),
+  })),
+  { to: pages.runbooks, label: (t) => t.config.runbooks },
+  { to: pages.changes, label: (t) => t.configPages.palette.draft },
+  { to: pages.history, label: (t) => t.configPages.palette.history },
+  { to: pages.files, label: (t) => t.configPages.palette.files },
+];
 
 export const config: Feature = {
   kinds: [
@@ -13,14 +33,22 @@ export const config: Feature = {
       kind: 'repository',
       icon: IconTool,
       texts: (t) => t.kinds.repository,
-      list: { to: '/configuration' },
-      page: '/configuration',
+      list: { to: overviewAddress },
+      page: overviewAddress,
+    },
+    // Imports create categories as records. They are managed together with the configured ones, and have no list or form of their own.
+    {
+      kind: 'category',
+      icon: IconCategory,
+      texts: (t) => t.kinds.category,
+      list: { to: categories },
+      page: categories,
     },
   ],
   navEntries: [
     {
-      to: '/configuration',
-      label: configurationLabel,
+      to: overviewAddress,
+      label: (t) => t.navigation.configuration,
       synonyms: (t) => t.synonyms.screens.configuration,
       icon: IconTool,
       group: 'administration',
@@ -28,34 +56,16 @@ export const config: Feature = {
       key: 'f',
     },
   ],
-  paletteEntries: [
-    {
-      to: '/configuration',
-      search: { tab: 'roles' },
-      label: (t) => t.roles.matrix,
-      synonyms: (t) => t.roles.synonyms,
-      icon: IconTool,
-    },
-    ...topics.map(({ path, label, synonyms }) => ({
-      to: '/configuration',
-      search: { file: path },
-      label,
-      synonyms,
-      icon: IconTool,
-    })),
+  paletteEntries: destinations.map((destination) => ({ ...destination, icon: IconTool })),
+  screens: [
+    { path: overviewAddress, show: OverviewScreen },
+    { path: pages.roles, show: RolesScreen },
+    { path: pages.changes, show: ChangesScreen },
+    { path: pages.history, show: HistoryScreen },
+    { path: pages.runbooks, show: RunbooksScreen },
+    { path: pages.files, show: FilesScreen },
+    { path: '/configuration/$topic', show: TopicScreen },
+    { path: '/configuration/$topic/$entry', show: TopicScreen },
+    { path: '/configuration/$topic/$folder/$entry', show: TopicScreen },
   ],
-  screens: [{ path: '/configuration', show: Configuration }],
 };
-
-/** Connects the configuration screen's open file and tab to the URL. */
-function Configuration({ search, setSearch }: ScreenProps) {
-  return (
-    <ConfigScreen
-      file={firstParam(search['file'])}
-      tab={firstParam(search['tab'])}
-      navigate={(to) => {
-        setSearch({ ...to });
-      }}
-    />
-  );
-}

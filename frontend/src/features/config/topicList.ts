@@ -1,56 +1,78 @@
-import type { Message } from '@/lib/i18n';
+import { type Catalogue, lookUp } from '@/lib/i18n';
 
-/** A subject of the configuration, such as SLAs or macros. */
+export const topicGroups = ['tickets', 'serviceLevels', 'automation', 'services', 'access', 'documents'] as const;
+
+/** A subject of the configuration that has a page of its own, such as SLAs or macros. */
 export interface Topic {
+  /** The id of its label in `configTopics`, and of its description and synonyms. */
+  id: keyof Catalogue['configTopics'];
+  /** The last part of its address. */
+  slug: string;
+  group: (typeof topicGroups)[number];
   /** The topic's file, or its folder with a trailing slash. */
   path: string;
-  label: Message;
-  /** Other names under which the command palette finds the topic, separated by commas. */
-  synonyms: Message;
+  /** A second folder, whose entries have `slug` in their address. New entries go there if `forNew` is set. */
+  second?: { slug: string; path: string; forNew?: true };
+  /** Set if an entry is named after the record type that it is for, and not by a label. */
+  perKind?: true;
 }
 
 export const topics: readonly Topic[] = [
-  { path: 'automation/', label: (t) => t.configTopics.automation, synonyms: (t) => t.synonyms.configTopics.automation },
-  { path: 'chat-rules/', label: (t) => t.configTopics.chatRules, synonyms: (t) => t.synonyms.configTopics.chatRules },
-  { path: 'recurring/', label: (t) => t.configTopics.recurring, synonyms: (t) => t.synonyms.configTopics.recurring },
+  { id: 'categories', slug: 'categories', group: 'tickets', path: 'categories.yaml' },
+  { id: 'priorities', slug: 'priorities', group: 'tickets', path: 'priorities.yaml' },
   {
-    path: 'changes/periods/',
-    label: (t) => t.configTopics.changesPeriods,
-    synonyms: (t) => t.synonyms.configTopics.changesPeriods,
+    id: 'workflows',
+    slug: 'workflows',
+    group: 'tickets',
+    path: 'workflows/',
+    second: { slug: 'kinds', path: 'workflows/kinds/', forNew: true },
+    perKind: true,
   },
-  { path: 'replies/', label: (t) => t.configTopics.replies, synonyms: (t) => t.synonyms.configTopics.replies },
-  { path: 'macros/', label: (t) => t.configTopics.macros, synonyms: (t) => t.synonyms.configTopics.macros },
+  { id: 'fields', slug: 'custom-fields', group: 'tickets', path: 'fields/', perKind: true },
   {
-    path: 'categories.yaml',
-    label: (t) => t.configTopics.categories,
-    synonyms: (t) => t.synonyms.configTopics.categories,
+    id: 'templates',
+    slug: 'templates',
+    group: 'tickets',
+    path: 'templates/',
+    second: { slug: 'kinds', path: 'templates/kinds/', forNew: true },
   },
-  {
-    path: 'priorities.yaml',
-    label: (t) => t.configTopics.priorities,
-    synonyms: (t) => t.synonyms.configTopics.priorities,
-  },
-  {
-    path: 'restrictions/defaults.yaml',
-    label: (t) => t.configTopics.restrictions,
-    synonyms: (t) => t.synonyms.configTopics.restrictions,
-  },
-  { path: 'calendars/', label: (t) => t.configTopics.calendars, synonyms: (t) => t.synonyms.configTopics.calendars },
-  { path: 'sla/', label: (t) => t.configTopics.sla, synonyms: (t) => t.synonyms.configTopics.sla },
-  {
-    path: 'computers/sign-in.yaml',
-    label: (t) => t.configTopics.signIn,
-    synonyms: (t) => t.synonyms.configTopics.signIn,
-  },
-  {
-    path: 'access/exports.yaml',
-    label: (t) => t.configTopics.exports,
-    synonyms: (t) => t.synonyms.configTopics.exports,
-  },
-  { path: 'workflows/', label: (t) => t.configTopics.workflows, synonyms: (t) => t.synonyms.configTopics.workflows },
-  { path: 'fields/', label: (t) => t.configTopics.fields, synonyms: (t) => t.synonyms.configTopics.fields },
-  { path: 'forms/', label: (t) => t.configTopics.forms, synonyms: (t) => t.synonyms.configTopics.forms },
-  { path: 'templates/', label: (t) => t.configTopics.templates, synonyms: (t) => t.synonyms.configTopics.templates },
+  { id: 'sla', slug: 'sla', group: 'serviceLevels', path: 'sla/', second: { slug: 'options', path: 'levels/' } },
+  { id: 'calendars', slug: 'calendars', group: 'serviceLevels', path: 'calendars/' },
+  { id: 'changesPeriods', slug: 'maintenance-windows', group: 'serviceLevels', path: 'changes/periods/' },
+  { id: 'automation', slug: 'automation', group: 'automation', path: 'automation/' },
+  { id: 'chatRules', slug: 'chat-rules', group: 'automation', path: 'chat-rules/' },
+  { id: 'recurring', slug: 'recurring', group: 'automation', path: 'recurring/' },
+  { id: 'macros', slug: 'macros', group: 'automation', path: 'macros/' },
+  { id: 'replies', slug: 'canned-responses', group: 'automation', path: 'replies/' },
+  { id: 'forms', slug: 'request-forms', group: 'services', path: 'forms/' },
+  { id: 'classes', slug: 'asset-classes', group: 'services', path: 'classes/' },
+  { id: 'choices', slug: 'choice-lists', group: 'services', path: 'choices.yaml' },
+  { id: 'restrictions', slug: 'restrictions', group: 'access', path: 'restrictions/defaults.yaml' },
+  { id: 'exports', slug: 'exports', group: 'access', path: 'access/exports.yaml' },
+  { id: 'signIn', slug: 'sign-in', group: 'access', path: 'computers/sign-in.yaml' },
+  { id: 'mailWording', slug: 'email-templates', group: 'documents', path: 'mail/wording.yaml' },
+  { id: 'letterhead', slug: 'letterhead', group: 'documents', path: 'paper/letterhead.yaml' },
 ];
 
 export const isFolder = (path: string): boolean => path.endsWith('/');
+
+export const topicSynonyms = (t: Catalogue, { id }: Topic): string => lookUp(t.synonyms.configTopics, id) ?? '';
+
+export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+
+/** Returns a file's name without its folder and extension, which is the key of what it defines. */
+export const keyOf = (path: string): string => path.replaceAll(/^.*\/|\.(yaml|md)$/g, '');
+
+/** Returns the topic that a file or folder belongs to. */
+export const topicOf = (path: string): Topic | undefined =>
+  topics.find((topic) => topic.path === path || [topic.path, topic.second?.path].includes(folderOf(path)));
+
+/** Reports whether a file holds the further options of an SLA policy, and so is not an entry of its own. */
+export const isSlaOptions = (path: string): boolean => folderOf(path) === 'levels/';
+
+export const slaOptionsPath = (policyPath: string): string => `levels/${keyOf(policyPath)}.yaml`;
+
+export const slaPolicyPath = (optionsPath: string): string => `sla/${keyOf(optionsPath)}.yaml`;
+
+/** Reports whether a file can be deleted. A topic's only file and the workflows of tickets cannot. */
+export const isDeletable = (path: string): boolean => topicOf(path)?.path !== path && folderOf(path) !== 'workflows/';

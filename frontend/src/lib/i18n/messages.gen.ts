@@ -726,8 +726,6 @@ export interface Messages {
   config: {
     title: string;
     tabs: string;
-    files: string;
-    changes: string;
     history: string;
     runbooks: string;
     publishedBy: (values: { person: string }) => string;
@@ -745,7 +743,6 @@ export interface Messages {
     confirmDiscard: (values: { count: number }) => string;
     nothingTitle: string;
     nothingHint: string;
-    openFiles: string;
     problems: (values: { count: number }) => string;
     problemsHint: string;
     notices: (values: { count: number }) => string;
@@ -756,7 +753,6 @@ export interface Messages {
     jump: (values: { file: string; line: number }) => string;
     saveFile: string;
     saved: string;
-    choose: string;
     editorLabel: (values: { path: string }) => string;
     changed: string;
     unsaved: string;
@@ -765,16 +761,12 @@ export interface Messages {
     editorKeys: string;
     unused: string;
     newFile: string;
-    newFileIn: (values: { folder: string }) => string;
     newFilePath: string;
-    newFileName: string;
     newFileHint: string;
     invalidPath: string;
     invalidName: string;
     fileExists: string;
     nameExists: string;
-    removeFile: string;
-    confirmRemove: string;
     removed: string;
     emptyRemoves: string;
     nothingToSave: string;
@@ -826,6 +818,86 @@ export interface Messages {
       nothing: string;
     };
   };
+  configPages: {
+    draft: string;
+    allFiles: string;
+    openOverview: string;
+    view: string;
+    yaml: string;
+    editYaml: string;
+    continue: string;
+    entryOf: (values: { name: string; topic: string }) => string;
+    slaOptions: (values: { name: string }) => string;
+    delete: string;
+    confirmDelete: string;
+    confirmDeleteUnsaved: string;
+    addRunbook: string;
+    palette: {
+      draft: string;
+      history: string;
+      files: string;
+    };
+    groups: {
+      tickets: string;
+      serviceLevels: string;
+      automation: string;
+      services: string;
+      access: string;
+      documents: string;
+    };
+    about: {
+      categories: string;
+      priorities: string;
+      workflows: string;
+      fields: string;
+      templates: string;
+      sla: string;
+      calendars: string;
+      changesPeriods: string;
+      automation: string;
+      chatRules: string;
+      recurring: string;
+      macros: string;
+      replies: string;
+      forms: string;
+      classes: string;
+      choices: string;
+      roles: string;
+      restrictions: string;
+      exports: string;
+      signIn: string;
+      mailWording: string;
+      letterhead: string;
+      runbooks: string;
+      files: string;
+    };
+    add: {
+      workflows: string;
+      fields: string;
+      templates: string;
+      sla: string;
+      calendars: string;
+      changesPeriods: string;
+      automation: string;
+      chatRules: string;
+      recurring: string;
+      macros: string;
+      replies: string;
+      forms: string;
+      classes: string;
+    };
+    importedCategories: {
+      title: string;
+      hint: string;
+      adopt: string;
+      confirmArchive: string;
+    };
+    template: {
+      purpose: string;
+      values: string;
+      tasks: string;
+    };
+  };
   configTopics: {
     automation: string;
     recurring: string;
@@ -844,6 +916,10 @@ export interface Messages {
     exports: string;
     signIn: string;
     restrictions: string;
+    classes: string;
+    choices: string;
+    mailWording: string;
+    letterhead: string;
   };
   connections: {
     runNow: string;
@@ -1569,6 +1645,85 @@ export interface Messages {
     source_token: string;
     step_runbook: string;
     extent: string;
+  };
+  formBuilder: {
+    name: string;
+    description: string;
+    services: string;
+    servicesHint: string;
+    allServices: string;
+    noService: string;
+    chooseService: string;
+    liveService: (values: { name: string }) => string;
+    serviceNotLive: (values: { name: string }) => string;
+    unknownService: (values: { name: string }) => string;
+    openService: string;
+    questions: string;
+    questionsHint: string;
+    questionCount: (values: { count: number }) => string;
+    newQuestion: string;
+    question: string;
+    type: string;
+    types: {
+      text: string;
+      long: string;
+      choice: string;
+      number: string;
+      date: string;
+      flag: string;
+    };
+    required: string;
+    conditional: string;
+    options: string;
+    option: string;
+    newOption: string;
+    minimum: string;
+    maximum: string;
+    price: string;
+    monthly: string;
+    unitPrice: string;
+    unitMonthly: string;
+    askOnlyIf: string;
+    createOnlyIf: string;
+    addCondition: string;
+    anyAnswer: string;
+    answersTo: (values: { question: string }) => string;
+    conditionOn: (values: { question: string }) => string;
+    mustStayBelow: (values: { item: string; needs: string }) => string;
+    request: string;
+    requestTitle: string;
+    insertAnswer: string;
+    subcategory: string;
+    currency: string;
+    onceWord: string;
+    monthlyWord: string;
+    approvalHint: string;
+    newGroup: string;
+    deadline: string;
+    members: {
+      title: string;
+      owner: string;
+      colleagues: string;
+      role: string;
+      team: string;
+      people: string;
+    };
+    quorum: string;
+    quorumAny: string;
+    quorumCount: (values: { count: number }) => string;
+    quorumAll: string;
+    threshold: string;
+    advisory: string;
+    tasks: string;
+    tasksHint: string;
+    newTask: string;
+    taskTitle: string;
+    instructions: string;
+    team: string;
+    requestTeam: string;
+    after: string;
+    done: string;
+    previewHint: string;
   };
   formatting: {
     toolbar: string;
@@ -2491,7 +2646,6 @@ export interface Messages {
       plural: string;
       create: string;
       emptyTitle: string;
-      emptyHint: string;
     };
     channel: {
       singular: string;

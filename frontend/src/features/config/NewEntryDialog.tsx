@@ -1,0 +1,97 @@
+import { Button, Group, Select, Stack, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api } from '@/bridge/api';
+import { siteZone } from '@/lib/zone';
+import { useAllKinds } from '@/records/kinds';
+import { writeDraft } from '@/state/drafts';
+import { useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { Dialog } from '@/ui/Dialog';
+import { newEntryPath, newEntryValue } from './newEntry';
+import { keyOf, type Topic } from './topicList';
+import { draftKey, type UnsavedText } from './unsavedText';
+import { useOpenFile } from './useOpenFile';
+
+interface NewEntryDialogProps {
+  topic: Topic;
+  title: string;
+  /** The topic's existing entries. */
+  entries: readonly { path: string; name: string }[];
+  onClose: () => void;
+}
+
+/** Asks for the name or record type of a new entry and opens its page. The entry is unsaved text until it is saved there. */
+export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialogProps) {
+  const t = useText();
+  const open = useOpenFile();
+  const [typed, setTyped] = useState('');
+  const [submitted, setSubmitted] = useState(false);
+  const name = typed.trim();
+  const kinds = useAllKinds()
+    .filter(({ detail }) => (topic.id === 'workflows' ? (detail?.states.length ?? 0) > 0 : detail?.may.create === true))
+    .filter(({ kind }) => !entries.some(({ path }) => keyOf(path) === kind))
+    .map(({ kind, texts }) => ({ value: kind, label: texts(t).plural }));
+  const starting = useMutation({
+    mutationFn: async () => {
+      const taken = entries.map((entry) => entry.path);
+      const path = newEntryPath(topic, name, taken);
+      const value = newEntryValue(topic, name, siteZone());
+      if (value !== undefined) {
+        const { text } = await api.configForm({ path, text: '', value });
+        writeDraft(draftKey(path), { text, base: '', from: '' } satisfies UnsavedText);
+      }
+      return path;
+    },
+    onSuccess: (path) => {
+      open(path);
+    },
+    onError: toastError,
+  });
+  const isTaken = topic.perKind !== true && entries.some((entry) => entry.name.toLowerCase() === name.toLowerCase());
+  const error = name === '' ? t.requests.wrong.missing : isTaken ? t.config.nameExists : undefined;
+  const shownError = submitted ? error : undefined;
+  return (
+    <Dialog opened onClose={onClose} title={title}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          setSubmitted(true);
+          if (error === undefined && !starting.isPending) starting.mutate();
+        }}
+      >
+        <Stack gap="sm">
+          {topic.perKind === true ? (
+            <Select
+              label={t.editors.recordType}
+              searchable
+              data={kinds}
+              value={typed === '' ? null : typed}
+              error={shownError}
+              onChange={(kind) => {
+                setTyped(kind ?? '');
+              }}
+            />
+          ) : (
+            <TextInput
+              label={t.common.name}
+              autoComplete="off"
+              value={typed}
+              error={shownError}
+              onChange={(event) => {
+                setTyped(event.currentTarget.value);
+              }}
+            />
+          )}
+          <Group gap={8}>
+            <Button type="submit">{t.configPages.continue}</Button>
+            <Button variant="subtle" color="gray" onClick={onClose}>
+              {t.common.cancel}
+            </Button>
+          </Group>
+        </Stack>
+      </form>
+    </Dialog>
+  );
+}

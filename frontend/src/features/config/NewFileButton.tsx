@@ -1,0 +1,77 @@
+import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { IconPlus } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { queries } from '@/bridge/queries';
+import { configPathFor, normaliseConfigPath } from '@/lib/configPath';
+import { useText } from '@/state/language';
+import { Dialog } from '@/ui/Dialog';
+import { useOpenFile } from './useOpenFile';
+
+const pathPattern = /^([a-z0-9_-]+\/)*[a-z0-9_.-]+\.(yaml|md)$/;
+
+/**
+ * Asks for a new file's name in `folder`, or for its whole path if `folder` is empty. A valid, unused path opens the code editor; the file
+ * is not created until it is saved.
+ */
+export function NewFileButton({ label, folder }: { label: string; folder: string }) {
+  const t = useText();
+  const open = useOpenFile();
+  const files = useQuery(queries.config()).data?.files ?? [];
+  const [isAsking, setAsking] = useState(false);
+  const [typed, setTyped] = useState('');
+  const [submitted, setSubmitted] = useState(false);
+  const asksForPath = folder === '';
+  const path = asksForPath ? normaliseConfigPath(typed) : configPathFor(folder, typed);
+  const [invalid, taken] = asksForPath
+    ? [t.config.invalidPath, t.config.fileExists]
+    : [t.config.invalidName, t.config.nameExists];
+  const error = !pathPattern.test(path) ? invalid : files.some((file) => file.path === path) ? taken : undefined;
+  const close = () => {
+    setAsking(false);
+  };
+  return (
+    <>
+      <Button
+        variant="default"
+        leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />}
+        onClick={() => {
+          setAsking(true);
+        }}
+      >
+        {label}
+      </Button>
+      <Dialog opened={isAsking} onClose={close} title={label}>
+        <form
+          noValidate
+          onSubmit={(event) => {
+            event.preventDefault();
+            setSubmitted(true);
+            if (error === undefined) open(path, 1);
+          }}
+        >
+          <Stack gap="sm">
+            <TextInput
+              {...(asksForPath
+                ? { label: t.config.newFilePath, placeholder: t.config.newFileHint }
+                : { label: t.common.name })}
+              value={typed}
+              autoComplete="off"
+              spellCheck={false}
+              error={submitted ? error : undefined}
+              onChange={(event) => {
+                setTyped(event.currentTarget.value);
+              }}
+            />
+            <Group gap={8}>
+              <Button type="submit">{t.configPages.continue}</Button>
+              <Button variant="subtle" color="gray" onClick={close}>
+                {t.common.cancel}
+              </Button>
+            </Group>
+          </Stack>
+        </form>
+      </Dialog>
+    </>
+  );
+}

@@ -1,0 +1,151 @@
+import { Select, TagsInput } from '@mantine/core';
+import { useAllKinds, useKind } from '@/records/kinds';
+import { useText } from '@/state/language';
+import { CommitTextarea } from './ActionFields';
+import { CommitInput } from './CommitInput';
+import classes from './editors.module.css';
+import {
+  getMapping,
+  getMappings,
+  getString,
+  getStrings,
+  type Mapping,
+  moveItem,
+  replaceAt,
+  type UpdateValue,
+  withValue,
+} from './formValue';
+import { NewItem, ReorderButtons } from './OrderedList';
+import { PresetFields } from './PresetFields';
+
+const ticketKinds = ['incident', 'request'];
+
+interface TemplateFormProps {
+  value: Mapping;
+  change: UpdateValue;
+  /** Set for the files directly in templates/, which can only create tickets. */
+  ticketsOnly: boolean;
+}
+
+/** Edits a template: its name and record type, and the field values, tags and tasks with which a new record starts. */
+export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) {
+  const t = useText();
+  const texts = t.configPages.template;
+  const kind = getString(value, 'kind');
+  const { detail } = useKind(kind);
+  const kinds = useAllKinds()
+    .filter((one) => one.kind === kind || (ticketsOnly ? ticketKinds.includes(one.kind) : one.detail?.may.create))
+    .map((one) => ({ value: one.kind, label: one.texts(t).singular }));
+  const fields = getMapping(value, 'fields');
+  const hasDescription = detail?.fields.some(({ name }) => name === 'description') === true;
+  const tasks = getMappings(value, 'tasks');
+  const set = (name: string, next: unknown) => {
+    change((current) => withValue(current, name, next));
+  };
+  const setFields = (next: (all: Mapping) => Mapping) => {
+    change((current) => ({ ...current, fields: next(getMapping(current, 'fields')) }));
+  };
+  const setTasks = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {
+    change((current) => withValue(current, 'tasks', next(getMappings(current, 'tasks'))));
+  };
+  return (
+    <>
+      <div className={classes.pair}>
+        <CommitInput
+          label={t.common.name}
+          visible
+          value={getString(value, 'label')}
+          commit={(text) => (text === '' ? false : void set('label', text))}
+        />
+        <Select
+          size="xs"
+          label={t.editors.recordType}
+          searchable
+          allowDeselect={false}
+          value={kind}
+          data={kinds}
+          onChange={(next) => {
+            if (next !== null) set('kind', next);
+          }}
+        />
+        <CommitInput
+          label={texts.purpose}
+          visible
+          value={getString(value, 'description')}
+          commit={(text) => void set('description', text)}
+        />
+        <TagsInput
+          size="xs"
+          label={t.fields.tags}
+          value={getStrings(value, 'tags')}
+          onChange={(next) => {
+            set('tags', next);
+          }}
+        />
+      </div>
+      {detail !== undefined && (
+        <section className={classes.section} aria-label={texts.values}>
+          <h3 className={classes.title}>{texts.values}</h3>
+          {hasDescription && (
+            <CommitTextarea
+              label={t.formBuilder.description}
+              value={getString(fields, 'description')}
+              commit={(text) => {
+                setFields((all) => withValue(all, 'description', text));
+              }}
+            />
+          )}
+          <PresetFields
+            detail={{ ...detail, fields: detail.fields.filter(({ name }) => name !== 'description') }}
+            fields={hasDescription ? withValue(fields, 'description', '') : fields}
+            change={setFields}
+          />
+        </section>
+      )}
+      <section className={classes.section} aria-label={texts.tasks}>
+        <h3 className={classes.title}>{texts.tasks}</h3>
+        <ol className={classes.items}>
+          {tasks.map((task, i) => {
+            const title = getString(task, 'title');
+            const setTask = (name: string, text: string) => {
+              setTasks((all) => replaceAt(all, i, withValue(all[i] ?? {}, name, text)));
+            };
+            return (
+              <li key={i} className={classes.item}>
+                <CommitInput
+                  label={`${t.common.name}: ${title}`}
+                  value={title}
+                  commit={(text) => (text === '' ? false : void setTask('title', text))}
+                />
+                <CommitInput
+                  label={`${t.formBuilder.instructions}: ${title}`}
+                  placeholder={t.formBuilder.instructions}
+                  value={getString(task, 'description')}
+                  commit={(text) => void setTask('description', text)}
+                />
+                <ReorderButtons
+                  itemName={title}
+                  at={i}
+                  count={tasks.length}
+                  minItems={0}
+                  move={(from, to) => {
+                    setTasks((all) => moveItem(all, from, to));
+                  }}
+                  remove={(at) => {
+                    setTasks((all) => all.filter((_, other) => other !== at));
+                  }}
+                />
+              </li>
+            );
+          })}
+        </ol>
+        <NewItem
+          label={t.formBuilder.newTask}
+          add={(title) => {
+            setTasks((all) => [...all, { title }]);
+          }}
+        />
+      </section>
+    </>
+  );
+}
