@@ -45,7 +45,7 @@ export function FieldsForm({ value, change }: { value: Mapping; change: UpdateVa
         <p className={classes.hint}>{t.editors.fieldsHint}</p>
         <ol className={classes.items}>
           {fields.map((field, i) => (
-            <li key={getString(field, 'key')} className={classes.section}>
+            <li key={getString(field, 'key')} className={classes.field}>
               <CustomFieldEditor
                 field={field}
                 kinds={kinds}

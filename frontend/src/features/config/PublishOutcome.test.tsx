@@ -41,7 +41,7 @@ it('links to each problem and each conflicting file', async () => {
   });
   await user.click(screen.getByRole('button', { name: 'roles.yaml, line 7' }));
   expect(open).toHaveBeenLastCalledWith('roles.yaml', 7);
-  await user.click(screen.getByRole('button', { name: 'choices.yaml' }));
+  await user.click(screen.getByRole('button', { name: 'Choice lists' }));
   expect(open).toHaveBeenLastCalledWith('choices.yaml');
   await user.click(screen.getByRole('button', { name: 'Close this message' }));
   expect(close).toHaveBeenCalledOnce();
