@@ -34,6 +34,9 @@ async function* openNewForms(page: Page): AsyncGenerator<string> {
   }
 }
 
+/** Reports whether a route edits the configuration, and so shows its labels as they are stored. */
+const isEditor = (route: string) => route.startsWith('/configuration/');
+
 /** Adds one example of each problem to the page, and returns the texts that the page then has. */
 async function readWithPlantedProblems(page: Page): Promise<ScreenText[]> {
   await page.evaluate(() => {
@@ -70,15 +73,16 @@ journey('no screen shows hard-coded or truncated text, raw keys or Go durations'
       routes.push(route);
       if (route.startsWith('/manual')) continue;
       for (const shown of await readTexts(page)) {
-        const key = JSON.stringify(shown);
+        const key = JSON.stringify([shown, isEditor(route)]);
         if (!seen.has(key)) seen.set(key, { ...shown, route });
       }
     }
   }
 
   const data = await siteData.list();
+  const editorData = await siteData.list(true);
   const findings = [...seen.values()].flatMap((shown) => {
-    const problem = findProblem(shown, data);
+    const problem = findProblem(shown, isEditor(shown.route) ? editorData : data);
     return problem === undefined ? [] : [`${shown.route}: ${problem}: ${shown.text.slice(0, 160)}`];
   });
   expect.soft(findings).toEqual([]);

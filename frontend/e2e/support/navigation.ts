@@ -18,14 +18,18 @@ const linksIn = (page: Page, selector: string) =>
   page.locator(selector).evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
 
 const recordId = /[0-9a-f]{8}-[0-9a-f-]{27}/;
+const configurationEntry = /(?<=^\/configuration\/[^/]+\/).+/;
 
-/** Visits every sidebar entry, every screen that they link to, and one record of each kind. New screens are found automatically. */
+/**
+ * Visits every sidebar entry, every screen that they link to, one record of each kind and one entry of each configuration topic. New
+ * screens are found automatically.
+ */
 export async function* crawlScreens(page: Page): AsyncGenerator<string> {
   await waitForScreen(page);
   const queue = await linksIn(page, 'nav a[href^="/"]');
   const seen = new Set<string>();
   for (const path of queue) {
-    const route = path.replace(/\?.*/, '').replace(recordId, 'ID');
+    const route = path.replace(/\?.*/, '').replace(recordId, 'ID').replace(configurationEntry, 'ENTRY');
     if (seen.has(route)) continue;
     seen.add(route);
     await navigateInApp(page, path);

@@ -75,6 +75,8 @@ const normalise = (text: string): string => text.replace(/\s+/g, ' ').trim();
 /** The texts that people entered or configured, which are never translated. */
 export class SiteData {
   private readonly phrases = new Set<string>();
+  /** The built-in labels that the configuration files contain. */
+  private readonly storedTerms = new Set<string>();
   private readonly reading: Promise<void>[] = [];
 
   /** Collects the values of all further API responses to a page. */
@@ -100,14 +102,17 @@ export class SiteData {
       const { text } = await device.call<{ text: string }>('GET', `/config/file?path=${encodeURIComponent(path)}`);
       this.add(path.split('/'), 'name');
       this.add(text.replace(/^[ #-]*(?:\w+: )?/gm, ''), '');
-      this.add(text.replace(/\w+:\s|^[ #-]+/gm, '\n').split(/["{}[\],]/), '');
+      const values = text.replace(/\w+:\s|^[ #-]+/gm, '\n').split(/["{}[\],]/);
+      this.add(values, '');
+      for (const value of values.flatMap((part) => part.split('\n')).map(normalise))
+        if (terms.has(value)) this.storedTerms.add(value);
     }
   }
 
-  /** Returns the collected texts, longest first. */
-  async list(): Promise<string[]> {
+  /** Returns the collected texts, longest first. `inEditor` adds the labels that a configuration form shows as they are stored. */
+  async list(inEditor = false): Promise<string[]> {
     await Promise.all(this.reading);
-    return [...this.phrases].sort((a, b) => b.length - a.length);
+    return [...this.phrases, ...(inEditor ? this.storedTerms : [])].sort((a, b) => b.length - a.length);
   }
 
   private add(value: unknown, property: string): void {

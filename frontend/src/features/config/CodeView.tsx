@@ -44,7 +44,7 @@ export function CodeView({ path, text, isDirty, problems, jump, write, save, chi
   );
   return (
     <>
-      <Suspense fallback={<div className={classes.code} />}>
+      <Suspense fallback={<div className={classes.code} aria-busy />}>
         <CodeEditor
           label={t.config.editorLabel({ path })}
           describedBy={keysId}

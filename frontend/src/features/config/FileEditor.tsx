@@ -242,7 +242,15 @@ function Editor({
       )}
       {hasForm(file.path) && (
         <Activity mode={showsCode ? 'hidden' : 'visible'}>
-          <FileForm ref={form} onTyping={setTypingInForm} path={file.path} text={text} write={write} open={open} />
+          <FileForm
+            ref={form}
+            onTyping={setTypingInForm}
+            isShown={!showsCode}
+            path={file.path}
+            text={text}
+            write={write}
+            open={open}
+          />
         </Activity>
       )}
       {showsCode ? (

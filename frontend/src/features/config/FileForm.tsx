@@ -159,6 +159,8 @@ interface FileFormProps {
   ref: Ref<FileFormHandle>;
   /** Reports whether an input may hold text that is not in the file yet. Inputs pass their text on when they lose the focus. */
   onTyping: (isTyping: boolean) => void;
+  /** False while the code editor is shown instead. The hidden form keeps its state, but loads nothing. */
+  isShown: boolean;
   path: string;
   text: string;
   write: (text: string) => void;
@@ -170,7 +172,7 @@ interface FileFormProps {
  * is applied to `text`, preserving comments, and passed to `write`; nothing is saved. Unparsable text gets a notice
  * instead of the form. `onTyping` reports input that is not in the text yet, and `ref` can wait for pending edits.
  */
-export function FileForm({ ref, onTyping, path, text, write, open }: FileFormProps) {
+export function FileForm({ ref, onTyping, isShown, path, text, write, open }: FileFormProps) {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery({ ...queries.configForm(path, text), placeholderData: keepPreviousData, gcTime: 60_000 });
@@ -202,7 +204,8 @@ export function FileForm({ ref, onTyping, path, text, write, open }: FileFormPro
   };
   const form = query.data;
   const definition = findForm(path);
-  if (form === undefined || definition === undefined) return <div className={classes.form} />;
+  if (form === undefined || definition === undefined)
+    return <div className={classes.form} aria-busy={isShown && query.isFetching} />;
   const readable = Object.keys(form.value).length > 0 || text.trim() === '';
   const problems = form.problems ?? [];
   return (
