@@ -34,6 +34,8 @@ type bulkEditInput struct {
 		Dry     bool              `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
 
 		Mixed bool `json:"mixed,omitempty" doc:"moves each record to its own kind's equivalent status, and skips records whose kind lacks the field"`
+
+		StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status if the edit assigns or answers it"`
 	}
 }
 
@@ -151,6 +153,7 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		preset, keptByPreset := v.Desk.Transitions().KeepExistingInPreset(state, preset)
 		intent := desk.Intent{
 			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptByPreset),
+			StartsWork: in.Body.StartWork,
 		}
 		intents = append(intents, intent)
 	}

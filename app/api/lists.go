@@ -127,13 +127,15 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 	}
 	view := v.pageView(table, kind, q, page)
 	if kind == identity.Person {
-		err = addEmails(v, page.Rows, view.Rows)
+		err = addPersonDetails(v, page.Rows, view.Rows)
 	}
 	return Respond(view, err)
 }
 
-// addEmails copies the email address of each of the people to the row at the same position. The list's table does not hold addresses.
-func addEmails(v *Services, people []query.Row, rows []Row) error {
+// addPersonDetails copies the email address and current absence of each of the people to the row at the same position. The list's table
+// holds neither.
+func addPersonDetails(v *Services, people []query.Row, rows []Row) error {
+	records := v.Desk.Records()
 	for i := range people {
 		person, err := v.Store.View(people[i].ID)
 		if err != nil {
@@ -141,9 +143,10 @@ func addEmails(v *Services, people []query.Row, rows []Row) error {
 		}
 		if person != nil {
 			rows[i].Email = person.Shown(identity.FieldEmail).AsText()
+			rows[i].AbsentUntil = records.AbsentUntil(person, v.Actor.Site, v.Now())
 		}
 	}
-	return nil
+	return records.Err()
 }
 
 // searchIDs returns all records that match a search, so that lists can count and filter them. A record matches if it contains the text

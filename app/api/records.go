@@ -31,6 +31,8 @@ type createInput struct {
 		Fields map[string]any `json:"fields" doc:"values by field; a set takes a list of them"`
 		// Template only records where the fields came from. Their values are still sent in Fields, as the user left them.
 		Template string `json:"template,omitempty" doc:"the template from which the fields came; its tasks are created with the record"`
+
+		StartWork bool `json:"startWork,omitempty" doc:"move a ticket that is created with an assignee out of its initial status"`
 	}
 }
 
@@ -56,6 +58,8 @@ type editInput struct {
 	Body struct {
 		Action  string            `json:"action,omitempty"`
 		Changes []MutationRequest `json:"changes" minItems:"1"`
+
+		StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status if the edit assigns or answers it"`
 	}
 }
 
@@ -168,6 +172,9 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	}
 	creation.Tasks = v.Config.Published().Tasks(in.Kind, template)
 	state, err := v.Desk.Create(ctx, v.Actor, creation)
+	if err == nil && in.Body.StartWork && state != nil && len(state.Shown(trait.FieldAssignee)) > 0 {
+		state, err = v.Desk.Transitions().StartWork(ctx, v.Actor, state.ID)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -327,7 +334,7 @@ func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordVie
 	if err != nil {
 		return nil, err
 	}
-	state, err = applyEdit(ctx, v, state, in.Body.Action, in.Body.Changes)
+	state, err = applyEdit(ctx, v, state, in)
 	if err != nil {
 		return nil, err
 	}
@@ -335,8 +342,8 @@ func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordVie
 }
 
 // applyEdit parses the requested mutations, checks them against the approval rules, saves them as one edit and returns the new state.
-// action names the user's operation, such as "merge", and is stored with the edit; "" means "edit". An unknown kind is fault.NewerFormat.
-func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []MutationRequest) (*record.State, error) {
+// The action, such as "merge", is stored with the edit; "" means "edit". An unknown kind is fault.NewerFormat.
+func applyEdit(ctx context.Context, v *Services, state *record.State, in *editInput) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return nil, fault.New(
@@ -344,7 +351,7 @@ func applyEdit(ctx context.Context, v *Services, state *record.State, action str
 			i18n.T("api.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
 		)
 	}
-	intent := desk.Intent{Record: state.ID, Action: action}
+	intent, requests := desk.Intent{Record: state.ID, Action: in.Body.Action, StartsWork: in.Body.StartWork}, in.Body.Changes
 	for i := range requests {
 		members, err := extractSetAdditions(v, kind, &requests[i])
 		if err != nil {

@@ -140,6 +140,7 @@ type Row struct {
 	Tags          []string   `json:"tags"`
 	Roles         []string   `json:"roles,omitempty" doc:"the labels of a person's roles"`
 	Email         string     `json:"email,omitempty" doc:"in the list of people: the person's email address"`
+	AbsentUntil   string     `json:"absentUntil,omitempty" doc:"in the list of people: the last day of the person's current absence, as 2027-07-16"`
 	Inactive      bool       `json:"inactive,omitempty" doc:"the person is inactive"`
 	CreatedAt     time.Time  `json:"createdAt"`
 	ChangedAt     time.Time  `json:"changedAt"`

@@ -21,11 +21,12 @@ func assignedState(machine *workflow.Machine) string {
 
 // assignmentTransition returns the transition from the initial to the assigned state when a record gets an assignee, provided that it has
 // the required fields and the author's roles allow it. When the assignee of a record in the assigned state is removed, it returns the
-// transition back. It returns nil for imports and for edits that change an existing record's status themselves.
+// transition back. It returns nil for imports, for edits that change an existing record's status themselves, and for an automatic
+// assignment, after which nobody has seen the record yet.
 func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.desk.WorkflowOf(state)
-	if !known || !hasWorkflow || e.Action == ActionImport {
+	if _, isAutomatic := trait.AutomaticAssignment(state); !known || !hasWorkflow || e.Action == ActionImport || isAutomatic {
 		return nil
 	}
 	to := assignedState(machine)
@@ -55,6 +56,38 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 	return []record.Mutation{{
 		Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(to), Seen: state.SeenIn(status),
 	}}
+}
+
+// overridingAutomaticAssignments returns the edit as if its author had seen the automatic assignment of each record whose assignee it sets.
+// Their choice then replaces that assignee, where it would otherwise cause a sync conflict or be parked as a lost claim.
+func overridingAutomaticAssignments(r record.Reader, e *record.Edit) (*record.Edit, error) {
+	for i := range e.Mutations {
+		m := e.Mutations[i]
+		if !setsField(&m, trait.FieldAssignee) || m.Op != record.OpSet && m.Op != record.OpClaim && m.Op != record.OpTransition {
+			continue
+		}
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		assignment, isAutomatic := trait.AutomaticAssignment(state)
+		if !isAutomatic {
+			continue
+		}
+		if m.Op == record.OpClaim {
+			m.Base = state.Shown(trait.FieldAssignee)
+		}
+		if !slices.Contains(m.Seen, assignment.Edit) {
+			m.Seen = append(slices.Clip(m.Seen), assignment.Edit)
+		}
+		informed := *e
+		informed.Mutations = slices.Clone(e.Mutations)
+		informed.Mutations[i], e = m, &informed
+	}
+	return e, nil
 }
 
 // Claim assigns a ticket to the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the leader

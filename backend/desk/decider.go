@@ -63,6 +63,10 @@ func (d *Decider) decide(
 			return record.NoOpOutcome(edit, received), nil, err
 		}
 	}
+	edit, err := overridingAutomaticAssignments(committed, edit)
+	if err != nil {
+		return nil, nil, err
+	}
 	return record.Evaluate(committed, timedDecider{d, received}, d.desk.Kinds(), edit, received)
 }
 

@@ -279,6 +279,8 @@ type Intent struct {
 	Blobs     []record.Hash
 	// Kept are the values that KeepExisting left out. The preview of a bulk edit counts them.
 	Kept []record.Pair
+	// StartsWork also moves a new ticket out of its initial status if the edit assigns or answers it.
+	StartsWork bool
 }
 
 // Create validates and saves a creation together with its planned tasks, and returns the new record. If the id already exists, it returns
@@ -347,7 +349,7 @@ func (d *Desk) Edit(ctx context.Context, actor Actor, intent Intent) (*record.St
 	return d.store.View(intent.Record)
 }
 
-// EditDrafts validates an intent and returns its draft, followed by the drafts that cascade to other records.
+// EditDrafts validates an intent and returns its draft, followed by those that cascade to other records or start work.
 func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	const op = "desk.Change"
 	state, err := d.Find(op, intent.Record)
@@ -370,11 +372,20 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
+	drafts, err := withCascade(d, actor, state, draft)
+	if err != nil || !intent.StartsWork {
+		return drafts, err
+	}
+	return d.Transitions().WithStartOfWork(state, drafts)
+}
+
+// withCascade returns the draft of an edit, followed by the drafts that cascade to other records.
+func withCascade(d *Desk, actor Actor, state *record.State, draft record.Draft) ([]record.Draft, error) {
 	cascade := d.RulesOf(state.Kind).Cascade
 	if cascade == nil {
 		return withTeamMirror(d, state, draft)
 	}
-	following, err := cascade(d, actor, state, intent.Mutations)
+	following, err := cascade(d, actor, state, draft.Mutations)
 	if err != nil {
 		return nil, err
 	}

@@ -24,6 +24,8 @@ func BuiltIn() Module {
 		},
 		Effects: []Effect{{Stage: AfterEdit, Derive: mirrorTeams}},
 		Guards:  []Guard{{Stage: WholeEdit, Check: guardImplementer}, {Stage: ImportUpdate, Check: guardImplementer}},
+
+		IsRedundant: isOutdatedStart,
 	}
 }
 

@@ -29,12 +29,13 @@ func (d *Desk) UndoIntent(
 			i18n.T("desk.newerRecord", "This record was created by a newer version of Holdfast. Update this device to edit it."),
 		)
 	}
+	start := startOfWorkAfter(edit, rows) // it is undone together with its cause
 	before := map[string]record.Value{}
 	var order []string
 	var mutations []record.Mutation
 	for _, row := range rows {
 		field, defined := kind.Field(row.Field)
-		if row.Edit != edit || !defined || derived(state.Kind, field) {
+		if row.Edit != edit && row.Edit != start || !defined || derived(state.Kind, field) {
 			continue
 		}
 		switch field.Rule {
@@ -63,7 +64,7 @@ func (d *Desk) UndoIntent(
 	step := -1
 	for _, name := range order {
 		values := state.Fields[name].Values
-		if len(values) > 1 || len(values) == 1 && values[0].Edit != edit {
+		if len(values) > 1 || len(values) == 1 && values[0].Edit != edit && values[0].Edit != start {
 			return Intent{}, name, nil
 		}
 		field, _ := kind.Field(name)

@@ -18,6 +18,7 @@ import (
 	peoplemodule "holdfast/backend/itsm/people/module"
 	problemmodule "holdfast/backend/itsm/problem/module"
 	reportingmodule "holdfast/backend/itsm/reporting/module"
+	routingmodule "holdfast/backend/itsm/routing/module"
 	ticketmodule "holdfast/backend/itsm/ticket/module"
 )
 
@@ -41,5 +42,6 @@ var areas = sync.OnceValue(func() []area.Module {
 		reportingmodule.Module(),
 		governancemodule.Module(),
 		financemodule.Module(),
+		routingmodule.Module(),
 	}, trialAreas()...)
 })

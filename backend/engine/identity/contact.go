@@ -22,12 +22,14 @@ func ContactStale(person *record.State, now time.Time) bool {
 }
 
 // TouchesOnlyOwnContact reports whether the mutations only set the author's own emergency contact, paging channels, language, notification
-// preferences or subscription to status mail. Everyone may do that.
+// preferences or subscription to status mail, or edit their own absences. Everyone may do that.
 func TouchesOnlyOwnContact(author record.ID, mutations []record.Mutation) bool {
 	fields := []string{
 		FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldNotificationPreferences, FieldStatusMail, FieldPageChannels,
 	}
 	return len(mutations) > 0 && !slices.ContainsFunc(mutations, func(m record.Mutation) bool {
-		return m.Record != author || m.Op != record.OpSet || len(m.With) > 0 || !slices.Contains(fields, m.Field)
+		isContact := m.Op == record.OpSet && slices.Contains(fields, m.Field)
+		isAbsence := (m.Op == record.OpAdd || m.Op == record.OpRemove) && m.Field == FieldAbsences
+		return m.Record != author || len(m.With) > 0 || !isContact && !isAbsence
 	})
 }

@@ -74,6 +74,16 @@ func IsAdmissionEvidence(field string) bool {
 	return false
 }
 
+// FieldAssignmentMethod says how a team's tickets get their assignee. Empty means AssignManually.
+const FieldAssignmentMethod = "assignment_method"
+
+// The values of FieldAssignmentMethod.
+const (
+	AssignManually   = "manual"
+	AssignRoundRobin = "round_robin"
+	AssignByLoad     = "load_balancing"
+)
+
 // What a device is enrolled as.
 const (
 	RoleDesktop = "desktop"
@@ -129,6 +139,7 @@ func Kinds() []record.Kind {
 			{Name: FieldRoles, Label: "Roles", Rule: record.RuleSet, Type: record.TypeChoice, Facet: true},
 			{Name: FieldActive, Label: "Active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
 			{Name: FieldDeputy, Label: "Deputy", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
+			{Name: FieldAbsences, Label: "Absences", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldEmergencyPhone, Label: "Emergency phone", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact details confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
 		}, slices.Concat(contactFields(), subscriptionFields())...)},
@@ -140,6 +151,13 @@ func Kinds() []record.Kind {
 			{Name: FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
 			{Name: FieldHoldsRestricted, Label: "Holds restricted records", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
+			{
+				Name: FieldAssignmentMethod, Label: "Automatic assignment", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Filter: true, Choices: []record.Choice{
+					{Key: AssignManually, Label: "Off (manual)"}, {Key: AssignRoundRobin, Label: "Round robin"},
+					{Key: AssignByLoad, Label: "Load balancing"},
+				},
+			},
 			directoryGrantsField(),
 		}},
 		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: []record.Definition{

@@ -218,6 +218,9 @@ func (in *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
 	if q.Limit < 1 {
 		return nil, nil
 	}
+	if q.Similar {
+		return in.similar(ctx, q)
+	}
 	all, err := in.search(ctx, q, (*topHits).sort)
 	hits := make([]Hit, len(all))
 	for i, f := range all {

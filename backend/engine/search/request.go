@@ -14,6 +14,9 @@ type Request struct {
 	Limit int
 	// Exact leaves out hits that match only with a typo.
 	Exact bool
+	// Similar makes Search find the records that share the most words with the text, instead of those that contain all of them. A hit's
+	// score is then between 0 and 1.
+	Similar bool
 	// Hides, if not nil, names the records to leave out. They count neither towards Limit nor as exact hits.
 	Hides func(record.ID) bool
 }

@@ -91,6 +91,7 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldRatings, Label: "Satisfaction ratings", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: trait.FieldTerms, Label: "Previous SLA terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: trait.FieldAlertLog, Label: "Alert log", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldAssignmentLog, Label: "Assignment reason", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		{Name: FieldVisitStart, Label: "Visit start", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldVisitEnd, Label: "Visit end", Rule: record.RuleRegister, Type: record.TypeInstant},

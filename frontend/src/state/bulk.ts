@@ -7,7 +7,7 @@ import { trackEdit, pushUndo } from './undo';
 
 /** Applies one edit to many records atomically, skipping those to which it does not apply, and makes it one step for undo. */
 export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<BulkEditResult> {
-  return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit }));
+  return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit, startWork: true }));
 }
 
 /** Waits for a bulk edit's request, puts its edits on the undo stack, refetches all queries and returns its result. */

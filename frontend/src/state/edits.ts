@@ -74,10 +74,16 @@ async function storeEdit(
     isRecord(old) ? withMutations(old, changes, options.display) : old,
   );
   try {
-    const stored = await api.edit(id, { action, changes: changes.map((change) => withSight(change, before)) });
+    const startWork = changes.some((change) => 'field' in change && change.field === 'assignee');
+    const stored = await api.edit(id, {
+      action,
+      changes: changes.map((change) => withSight(change, before)),
+      ...(startWork ? { startWork } : {}),
+    });
+    const done = startWork ? withStartOfWork(changes, fieldsOf(before), stored) : changes;
     updateCachedRecord(client, stored);
     if (options.final === true) pushIrreversible(action, stored);
-    else pushUndo({ action, done: [describeEdit(stored, changes, fieldsOf(before))] });
+    else pushUndo({ action, done: [describeEdit(stored, done, fieldsOf(before))] });
   } catch (error) {
     for (const [key, value] of before) client.setQueryData(key, value);
     void client.invalidateQueries({ queryKey }); // The edit may have been refused because the cached record is out of date.
@@ -85,6 +91,15 @@ async function storeEdit(
     return false;
   }
   return true;
+}
+
+/** Adds the transition that the program made because of an assignment, so that undoing the assignment undoes it too. */
+function withStartOfWork(changes: Mutation[], before: readonly FieldView[], stored: RecordView): Mutation[] {
+  const [from, to] = [before, stored.fields].map((fields) => fields.find(({ name }) => name === 'status')?.value);
+  const hasMoved = typeof from === 'string' && typeof to === 'string' && from !== to;
+  return hasMoved && !changes.some(({ op }) => op === 'transition')
+    ? [...changes, { op: 'transition', from, to, with: {} }]
+    : changes;
 }
 
 /**

@@ -171,3 +171,16 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 		t.Errorf("the internal thread became public: %q", entriesOf(state, "replies"))
 	}
 }
+
+func TestOnlyAnAgentsAnswerByMailStartsWork(t *testing.T) {
+	o := integrationtest.NewMailSite(t)
+	question := integrationtest.Message("Eva <eva@k.example>", "Subject: Scanner", "It jams")
+	ben, id := addBen(t, o), o.Receive(t, question)[0].ID.String()
+	o.Set(t, id, "assignee", ben)
+	assignment := mailTo(t, o.Sent(t, 2), benAtDesk)
+	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(question), "It is the one on floor 2"))
+	o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+assignment.ID+">", "This becomes a note"))
+	o.RequireStatus(t, id, "new")
+	o.Receive(t, integrationtest.Message(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
+	o.WaitForStatus(t, id, "in_progress")
+}

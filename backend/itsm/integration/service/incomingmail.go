@@ -122,18 +122,28 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	}
 	drafts, assignee := ticketservice.MessageEdits(r.desk, t.about, m), t.about.Ref(trait.FieldAssignee)
 	switch {
+	case !internal && !r.isRequester(t.about, r.sender()):
+		return connection.Replied, r.withStartOfWork(t.about, drafts)
 	case !internal:
 		return connection.Replied, drafts
 	case proven && t.occasion() == notification.Page && assignee == (record.ID{}):
 		assignment := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
 		assignment.By = m.From
-		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{assignment}})
+		taking := record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{assignment}}
+		drafts = append(drafts, r.withStartOfWork(t.about, []record.Draft{taking})...)
 	// a note notifies only whom it mentions, and somebody outside awaits an answer
 	case !r.desk.IsAgent(m.From) && assignee != (record.ID{}):
 		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
 		drafts[0].Mutations = append(drafts[0].Mutations, mention)
 	}
 	return connection.Noted, drafts
+}
+
+// withStartOfWork adds the edit that moves a new ticket out of its initial status, if the first draft is an agent's answer or assignment.
+func (r *mailRouter) withStartOfWork(state *record.State, drafts []record.Draft) []record.Draft {
+	drafts, err := r.desk.Transitions().WithStartOfWork(state, drafts)
+	r.err = cmp.Or(r.err, err)
+	return drafts
 }
 
 // isClosed reports whether a record is in the closed phase of its workflow. A record that is only resolved is not.

@@ -50,7 +50,9 @@ func Acknowledge(ctx context.Context, d *desk.Desk, actor desk.Actor, incident r
 	// assign the incident in response to the entry.
 	var claimErr error
 	if mayAssign(d, actor.Person) {
-		_, claimErr = d.Claim(ctx, actor, incident, record.ID{})
+		if _, claimErr = d.Claim(ctx, actor, incident, record.ID{}); claimErr == nil {
+			_, claimErr = d.Transitions().StartWork(ctx, actor, incident)
+		}
 	}
 	_, err = d.Store().Append(ctx, logged...)
 	return cmp.Or(err, claimErr)
@@ -83,5 +85,8 @@ func assignmentAfterAcknowledgement(s *desk.RecordCache, incident *record.State,
 	}
 	assignment := incident.SetMutation(trait.FieldAssignee, record.Ref(entry.Person))
 	assignment.By = entry.Person // so that they are not notified of their own action
-	return []record.Draft{desk.SystemDraft(incident.Space, actionTake, []record.Mutation{assignment})}
+	taking := desk.SystemDraft(incident.Space, actionTake, []record.Mutation{assignment})
+	drafts, err := d.Transitions().WithStartOfWork(incident, []record.Draft{taking})
+	s.Fail(err)
+	return drafts
 }

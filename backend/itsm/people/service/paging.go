@@ -140,6 +140,12 @@ func pagesFor(d *desk.Desk, rotaRecord, incident *record.State) bool {
 		!incident.Created.When().Time().Before(rotaRecord.Created.At.Time())
 }
 
+// IsPagedFor reports whether an on-call schedule is responsible for a record, so that giving it an assignee would stop its pages.
+func IsPagedFor(s *desk.RecordCache, state *record.State) bool {
+	return state.Kind == ticket.Incident &&
+		slices.ContainsFunc(rotasByPrecedence(s), func(schedule *record.State) bool { return pagesFor(s.Desk(), schedule, state) })
+}
+
 // scheduleOf returns the on-call schedule in a rota record as it stands at now, with the record's id. The result is cached in s.
 func scheduleOf(s *desk.RecordCache, state *record.State, now time.Time) paging.Schedule {
 	type key struct {

@@ -119,7 +119,7 @@ func (s routes) startTicket(ctx context.Context, in *api.ByID) (*api.Body[Ticket
 	if err != nil {
 		return nil, err
 	}
-	if state, err = ticketservice.StartWork(ctx, v.Desk, v.Actor, state); err != nil {
+	if state, err = v.Desk.Transitions().StartWork(ctx, v.Actor, state.ID); err != nil {
 		return nil, err
 	}
 	return api.Respond(BuildTicketView(ctx, v, state))

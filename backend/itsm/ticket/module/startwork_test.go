@@ -6,7 +6,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
-	"holdfast/backend/itsm/ticket/service"
 )
 
 func TestStartingWorkMovesOnlyANewIncident(t *testing.T) {
@@ -17,7 +16,7 @@ func TestStartingWorkMovesOnlyANewIncident(t *testing.T) {
 	h.Device = "a"
 	request := h.MustCreate(desktest.Admin, "request", fields)
 	for id, want := range map[record.ID]string{h.NewIncident().ID: "in_progress", held: "on_hold", request: "new"} {
-		_, err := service.StartWork(t.Context(), h.Desk, desktest.Admin, h.States[id])
+		_, err := h.Desk.Transitions().StartWork(t.Context(), desktest.Admin, id)
 		if got := h.Status(id); err != nil || got != want {
 			t.Errorf("the status is %s, want %s: %v", got, want, err)
 		}
@@ -29,7 +28,7 @@ func TestAnOfflineStartKeepsAColleaguesStatus(t *testing.T) {
 	incident := h.NewIncident()
 	start := desk.TransitionTo(incident, "in_progress")
 	h.ForceTransition(incident.ID, "new", "on_hold", desktest.TextPair("hold_reason", "Waiting for a part"))
-	h.Force("b", desktest.Ben, incident.ID, service.ActionStartWork, start)
+	h.Force("b", desktest.Ben, incident.ID, desk.ActionStartWork, start)
 	h.Expect(record.Applied, "")
 	if got := h.Status(incident.ID); got != "on_hold" {
 		t.Errorf("the status is %s, want on_hold", got)

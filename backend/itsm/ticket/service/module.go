@@ -49,16 +49,8 @@ func Module() desk.Module {
 		Jobs:        []desk.Job{siteMoveJob(), fulfilmentJob(), breachJob()},
 		Actions:     systemActions(),
 		Facts:       map[string]func(*desk.FactContext, *metrics.Fact) error{ticket.Incident: ticketFact, ticket.Request: ticketFact},
-		IsRedundant: isRedundant,
+		IsRedundant: isReverseMerge,
 	}
-}
-
-// isRedundant reports whether an edit is a merge or a start of work that somebody else's edit has made unnecessary.
-func isRedundant(r record.Reader, e *record.Edit) (bool, error) {
-	if isOutdated, err := isOutdatedStart(r, e); isOutdated || err != nil {
-		return isOutdated, err
-	}
-	return isReverseMerge(r, e)
 }
 
 // ticketRules returns the rules that incidents and requests share: ticket permissions, merging, SLA due times, and no automatic closing

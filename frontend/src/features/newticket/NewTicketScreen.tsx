@@ -3,7 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldValue, FormField } from '@/bridge/api.gen';
+import type { FieldSuggestion, FieldValue, FormField } from '@/bridge/api.gen';
 import type { TicketKind } from '@/bridge/ticketKinds';
 import type { Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
@@ -33,6 +33,7 @@ import { useDraftAttachments } from '@/records/attachments/useDraftAttachments';
 import { PendingFiles } from '@/records/attachments/PendingFiles';
 import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
+import { FieldSuggestions } from '@/entities/ticket/FieldSuggestions';
 import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
@@ -211,6 +212,16 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       values: { ...draft.values, ...(chosen?.fields ?? {}) },
     });
   };
+  const acceptSuggestions = (accepted: readonly FieldSuggestion[]) => {
+    untouched.current = false;
+    setDraft({
+      ...draft,
+      id: draft.id || newId(),
+      values: { ...draft.values, ...Object.fromEntries(accepted.map(({ field, value }) => [field, value])) },
+      names: { ...draft.names, ...Object.fromEntries(accepted.map(({ field, display }) => [field, display])) },
+    });
+    titleInput.current?.focus({ preventScroll: true }); // The button disappears, and the form's shortcuts need the focus.
+  };
   const back = () => {
     if (window.history.length > 1) window.history.back();
     else void navigate({ to: '/tickets' });
@@ -252,6 +263,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         id,
         action: 'create',
         fields: { ...filledValues, title: text('title').trim() },
+        ...(text('assignee') === '' ? {} : { startWork: true }),
       });
       pushIrreversible('create', record);
       if ((draft.behind ?? '') !== '')
@@ -463,6 +475,12 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
       </Group>
       <p className="faint">{draftWarning ?? t.newTicket.keys}</p>
       <div className={classes.suggestions}>
+        <FieldSuggestions
+          title={text('title')}
+          description={text('description')}
+          emptyFields={specs.filter((spec) => isMissing(values[spec.name]))}
+          onAccept={acceptSuggestions}
+        />
         {kind === 'incident' && (
           <KnownErrors
             text={text('title')}

@@ -21,6 +21,7 @@ import { PendingDot } from '@/ui/PendingDot';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { FewReadersNotice } from '@/records/restriction/FewReadersNotice';
 import { LoadedRecord } from '@/records/LoadedRecord';
+import { Absences } from './Absences';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { PersonAccess } from './PersonAccess';
@@ -30,6 +31,7 @@ const fieldsShownElsewhere = [
   'title',
   'description',
   'roles',
+  'absences',
   'number',
   'source',
   'notice_wishes',
@@ -58,6 +60,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
     .filter((name) => !fieldsShownElsewhere.includes(name));
   const description = fieldNamed(record, 'description');
   const roles = kind === 'person' ? fieldNamed(record, 'roles') : undefined;
+  const absences = fieldNamed(record, 'absences');
   return (
     <RecordPage
       record={record}
@@ -76,6 +79,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {description !== undefined && (
             <LongText recordId={record.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
           )}
+          {absences !== undefined && <Absences person={record.id} field={absences} edits={edits} />}
           {kind === 'person' && <AssignedAssets person={record} />}
           {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}

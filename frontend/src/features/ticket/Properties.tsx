@@ -31,6 +31,7 @@ import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
+import { SuggestedFields } from './SuggestedFields';
 import { TakeButton } from './TakeButton';
 import { WatchButton } from './WatchButton';
 
@@ -55,6 +56,7 @@ const excludedFields = new Set([
   'terms',
   'reminders',
   'alert_log',
+  'assignment_log',
   'ratings',
   'due_set',
   'due_reason',
@@ -170,6 +172,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <AffectedServices ticket={ticket} mayEdit={mayChange} />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.classification}</div>
+        {mayChange && <SuggestedFields ticket={ticket} edits={edits} />}
         {pick(classificationFields).map(property)}
         {shown.map(property)}
         {others.length > filled.length && (

@@ -3022,6 +3022,7 @@ export interface Messages {
     unlink: string;
     resolve: string;
     assign: string;
+    auto_assign: string;
     take: string;
     approve: string;
     attend: string;
@@ -3792,6 +3793,29 @@ export interface Messages {
     viaArea: string;
     viaEverything: string;
     followed: (values: { count: number }) => string;
+  };
+  routing: {
+    methodHelp: string;
+    absences: string;
+    absencesHint: string;
+    noAbsences: string;
+    addAbsence: string;
+    saveAbsence: string;
+    removeAbsence: (values: { period: string }) => string;
+    firstDay: string;
+    lastDay: string;
+    dayMissing: string;
+    lastBeforeFirst: string;
+    absenceOver: string;
+    period: (values: { first: string; last: string }) => string;
+    absentNow: string;
+    absentUntil: (values: { day: string }) => string;
+    suggestions: string;
+    suggestion: (values: { field: string; value: string }) => string;
+    accept: string;
+    acceptValue: (values: { field: string; value: string }) => string;
+    acceptAll: string;
+    agreement: (values: { agreeing: string; compared: number }) => string;
   };
   serviceStages: {
     live: string;

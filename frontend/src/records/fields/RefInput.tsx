@@ -6,8 +6,9 @@ import type { SearchHit } from '@/bridge/api.gen';
 import { placeholderIn } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
 import { parseEmail } from '@/lib/email';
+import { formatDay } from '@/lib/absences';
 import { useStore } from '@/lib/store';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { recentlyOpened } from '@/state/recent';
 import { numberOf } from '../links';
 import { asOptions, pickerFilter } from './refOptions';
@@ -44,6 +45,7 @@ const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provision
  */
 function useOptions(target: Target, typed: string, agentsOnly = false): OptionResults {
   const t = useText();
+  const language = useLanguage();
   const agentRoles = useQuery({ ...queries.meta(), enabled: agentsOnly }).data?.agentRoles;
   const [q] = useDebouncedValue(typed.trim(), 60);
   const kind = typeof target === 'string' ? target : '';
@@ -70,7 +72,10 @@ function useOptions(target: Target, typed: string, agentsOnly = false): OptionRe
   if (isListKind(kind))
     return {
       options: rankByLabel(
-        asOptions(listed.data?.rows ?? [], (name) => t.people.offeredInactive({ name })),
+        asOptions(listed.data?.rows ?? [], {
+          inactive: (name) => t.people.offeredInactive({ name }),
+          absent: (day) => t.routing.absentUntil({ day: formatDay(day, language) }),
+        }),
         q,
       ),
       settled,

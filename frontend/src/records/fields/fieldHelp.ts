@@ -7,6 +7,7 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
     mailbox: { title: help.senderName, imap_server: help.imap, smtp_server: help.smtp },
     portal: { house_colour: help.colour, url: help.address },
     browser_access: t.browserAccess.fieldHelp,
+    team: { assignment_method: t.routing.methodHelp },
     report: { watchers: t.reports.recipientsHelp },
     control: { empty_list: t.governance.exceptionListHelp },
   };

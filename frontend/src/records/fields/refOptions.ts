@@ -6,20 +6,29 @@ export function pickerFilter(target: string, q: string): { active?: string[] } {
   return target === 'person' && q === '' ? { active: ['yes', '-'] } : {};
 }
 
-/** Returns a person's team and email address, or "" for a row of another kind. */
-const personDetail = (row: Row) =>
-  row.kind === 'person' ? [row.team?.title, row.email].filter(Boolean).join(' · ') : '';
+/** The texts that mark a person in a picker. */
+export interface PersonMarks {
+  inactive: (name: string) => string;
+  /** `lastDay` is a day such as 2027-07-16 */
+  absent: (lastDay: string) => string;
+}
+
+/** Returns a person's current absence, team and email address, or "" for a row of another kind. */
+function personDetail(row: Row, marks: PersonMarks): string {
+  const absence = row.absentUntil === undefined ? '' : marks.absent(row.absentUntil);
+  return row.kind === 'person' ? [absence, row.team?.title, row.email].filter(Boolean).join(' · ') : '';
+}
 
 /** Converts rows to picker options, with inactive records labelled and listed last. */
-export function asOptions(rows: readonly Row[], inactive: (name: string) => string): Option[] {
+export function asOptions(rows: readonly Row[], marks: PersonMarks): Option[] {
   const activeRows = rows.filter((row) => row.inactive !== true);
   const inactiveRows = rows.filter((row) => row.inactive === true);
   return [
-    ...activeRows.map((row) => ({ value: row.id, label: row.title, detail: personDetail(row) })),
+    ...activeRows.map((row) => ({ value: row.id, label: row.title, detail: personDetail(row, marks) })),
     ...inactiveRows.map((row) => ({
       value: row.id,
-      label: inactive(row.title),
-      detail: personDetail(row),
+      label: marks.inactive(row.title),
+      detail: personDetail(row, marks),
       left: true as const,
     })),
   ];

@@ -1,6 +1,7 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { HistoryEntry, ActivityEntry, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { formatAbsence } from '@/lib/absences';
 import { groupRuns } from '@/lib/groups';
 import { type Catalogue, fieldLabel, labelFromKey, lookUp, pastActionLabel } from '@/lib/i18n';
 import { isErased } from '@/lib/erased';
@@ -316,6 +317,11 @@ function FieldChange({ row, name, meta, history }: FieldChangeProps) {
     if (row.type === 'money' && typeof value === 'number') return formatAmount(value, language, currency);
     const text = displayText(display, value);
     if (isErased(text)) return t.erasure.erased;
+    if (row.field === 'absences')
+      return text
+        .split(', ')
+        .map((absence) => formatAbsence(t, absence, language))
+        .join(', ');
     if (row.field === sampleSourcesField)
       return text
         .split(', ')

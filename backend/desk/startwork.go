@@ -1,0 +1,124 @@
+package desk
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// ActionStartWork names the edit that moves a ticket out of its initial status because an agent has assigned or answered it. It is separate
+// from the assignment or reply, so that it cannot cause them to be parked.
+const ActionStartWork = "start_work"
+
+// StartWork moves a ticket out of its initial status and returns it. It changes nothing if startDraft finds no way to do so.
+func (d Transitions) StartWork(ctx context.Context, actor Actor, id record.ID) (*record.State, error) {
+	state, err := d.Find("desk.StartWork", id)
+	if err != nil {
+		return nil, err
+	}
+	start, err := d.startDraft(state, state, actor.Person)
+	if start == nil {
+		return state, err
+	}
+	if _, err := d.store.Append(ctx, *start); err != nil {
+		return nil, err
+	}
+	return d.store.View(id)
+}
+
+// WithStartOfWork returns the drafts, followed by the edit that moves the ticket out of its initial status if the first of them assigns or
+// answers it. That edit has the same author, so a system edit that is made in a person's name is followed by another one.
+func (d Transitions) WithStartOfWork(state *record.State, drafts []record.Draft) ([]record.Draft, error) {
+	cause := &drafts[0]
+	at := slices.IndexFunc(cause.Mutations, func(m record.Mutation) bool { return m.Record == state.ID && assignsOrAnswers(&m) })
+	if at < 0 || cause.Action == ActionUndo {
+		return drafts, nil
+	}
+	edit := &record.Edit{
+		Header:  record.Header{Space: cause.Space, Author: cause.Author, Time: math.MaxInt64}, // later than every value that it meets
+		Payload: record.Payload{Mutations: cause.Mutations},
+	}
+	person := edit.By(&cause.Mutations[at])
+	start, err := d.startDraft(state, record.Fold(state.ID, state, []*record.Edit{edit}), person)
+	if start == nil {
+		return drafts, err
+	}
+	if cause.Author != person {
+		start.Author, start.Mutations[0].By = cause.Author, person
+	}
+	return append(drafts, *start), nil
+}
+
+// assignsOrAnswers reports whether a mutation gives a record an assignee, or adds a reply that counts as a response.
+func assignsOrAnswers(m *record.Mutation) bool {
+	if m.Op == record.OpAppend && m.Field == trait.FieldReplies {
+		entry := m.Value.AsNamed()
+		return len(entry[trait.ItemText]) > 0 && !entry[trait.ItemExternal].AsFlag()
+	}
+	return m.Field == trait.FieldAssignee && len(m.Value) > 0
+}
+
+// startDraft returns a person's edit that moves a ticket out of its initial status. state is the ticket as it is stored, and after as it
+// will be by then. It returns nil for any other record or status, if the person may not edit the ticket, if startStatus finds no status, or
+// while a node runs a release that would reopen a ticket which a colleague has resolved in the meantime.
+func (d Transitions) startDraft(state, after *record.State, person record.ID) (*record.Draft, error) {
+	machine, hasWorkflow := d.WorkflowOf(after)
+	if !hasWorkflow || !d.RulesOf(after.Kind).IsTicket || after.Text(trait.FieldStatus) != machine.Initial() || d.HasOutdatedNode() {
+		return nil, nil
+	}
+	offered, err := d.OfferedTransitions(after, trait.FieldStatus, person)
+	status := startStatus(machine, offered)
+	if err != nil || status == "" {
+		return nil, err
+	}
+	start := &record.Draft{
+		Space: state.Space, Author: person, Action: ActionStartWork, Mutations: []record.Mutation{TransitionTo(state, status)},
+	}
+	if err := d.Approvals().bindToSubjectVersion(state, &start.Mutations[0]); err != nil {
+		return nil, err
+	}
+	if refusal := d.CheckLocally("desk.StartWork", *start); refusal != nil {
+		start = nil // the assignment or reply is saved all the same
+	}
+	return start, nil
+}
+
+// startStatus returns the first open status that an allowed, direct transition reaches without further input, and that either requires an
+// assignee or can be resolved next. It returns "" if there is none, as for a request that must be approved first.
+func startStatus(machine *workflow.Machine, offered []OfferedTransition) string {
+	resolves := func(next workflow.Transition) bool { return machine.Phase(next.To) == workflow.Resolved }
+	for _, step := range offered {
+		if !step.Allowed || len(step.Required) > 0 || len(step.Through) > 0 || machine.Phase(step.To) != workflow.Open {
+			continue
+		}
+		if slices.Contains(machine.Required("", step.To), trait.FieldAssignee) || slices.ContainsFunc(machine.Next(step.To), resolves) {
+			return step.To
+		}
+	}
+	return ""
+}
+
+// isOutdatedStart reports whether e starts work on a ticket that has left its initial status since.
+func isOutdatedStart(r record.Reader, e *record.Edit) (bool, error) {
+	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
+	if e.Action != ActionStartWork || at < 0 {
+		return false, nil
+	}
+	transition := &e.Mutations[at]
+	state, err := r.Committed(transition.Record)
+	return state != nil && state.Shown(transition.Field).AsText() != transition.From, err
+}
+
+// startOfWorkAfter returns the edit in a record's history that started work because of another one, or else that other edit. The two are
+// saved together, so their numbers are consecutive.
+func startOfWorkAfter(cause record.EditID, rows []record.Change) record.EditID {
+	next := record.EditID{Incarnation: cause.Incarnation, Sequence: cause.Sequence + 1}
+	if slices.ContainsFunc(rows, func(row record.Change) bool { return row.Edit == next && row.Action == ActionStartWork }) {
+		return next
+	}
+	return cause
+}
