@@ -6403,6 +6403,8 @@ export interface components {
             title: string;
         };
         DispatchRow: {
+            /** @description if they are absent on the day: the last day of that absence */
+            absentUntil?: string;
             /** @description sorted by start */
             jobs: components["schemas"]["DispatchJob"][];
             technician: components["schemas"]["Ref"];

@@ -36,8 +36,9 @@ type DispatchBoard struct {
 
 // DispatchRow is a technician's day.
 type DispatchRow struct {
-	Technician api.Ref       `json:"technician"`
-	Jobs       []DispatchJob `json:"jobs" doc:"sorted by start"`
+	Technician  api.Ref       `json:"technician"`
+	Jobs        []DispatchJob `json:"jobs" doc:"sorted by start"`
+	AbsentUntil string        `json:"absentUntil,omitempty" doc:"if they are absent on the day: the last day of that absence"`
 }
 
 // DispatchJob is a ticket or task on the dispatch board.
@@ -190,7 +191,11 @@ func dispatchRows(r *api.ReadContext, jobs []*listedJob, team record.ID, from, t
 	for person, own := range planned {
 		if technician := r.Ref(person); technician != nil {
 			slices.SortFunc(own, func(a, b DispatchJob) int { return cmp.Or(a.Start.Compare(*b.Start), cmp.Compare(a.ID, b.ID)) })
-			rows = append(rows, DispatchRow{Technician: *technician, Jobs: own})
+			row := DispatchRow{Technician: *technician, Jobs: own}
+			if state := r.Cache.Get(person); state != nil {
+				row.AbsentUntil = identity.AbsentUntil(state, from)
+			}
+			rows = append(rows, row)
 		}
 	}
 	slices.SortFunc(rows, func(a, b DispatchRow) int {

@@ -22,7 +22,7 @@ func TestTheDispatchBoardShowsADayInTheSitesZone(t *testing.T) {
 	p.Set(t, p.Tables().For("site").Matching(nil)[0].String(), "zone", "Europe/Paris")
 	me, team := p.Actor().Person.String(), p.CreateTeam(t, "Field", p)
 	p.Create(t, "person", apptest.Fields{"title": "Eva", "roles": []string{"requester"}})
-	p.Create(t, "person", apptest.Fields{"title": "Zed", "roles": []string{"technician"}})
+	p.Create(t, "person", apptest.Fields{"title": "Zed", "roles": []string{"technician"}, "absences": []string{"2031-10-27/2031-10-29"}})
 	plan := func(title, start string) string {
 		return p.CreateIncident(t, apptest.Fields{"title": title, "assignee": me, "visit_start": start})
 	}
@@ -50,6 +50,12 @@ func TestTheDispatchBoardShowsADayInTheSitesZone(t *testing.T) {
 	check("", 2, "Missed", "No technician")
 	check("?day=2031-10-26&team="+team, 1, "No technician")
 	check("?q=MISS", 2, "Missed")
+
+	for day, want := range map[string]string{"2031-10-26": "", "2031-10-27": "2031-10-29", "2031-10-30": ""} {
+		if got := apptest.Get[ticketapi.DispatchBoard](t, p, "/dispatch?day="+day).Rows[1].AbsentUntil; got != want {
+			t.Errorf("on %s, Zed is absent until %q, want %q", day, got, want)
+		}
+	}
 
 	var today []string
 	for _, job := range apptest.Get[ticketapi.DayOfJobs](t, p, "/jobs").Today {

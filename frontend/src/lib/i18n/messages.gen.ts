@@ -1278,6 +1278,8 @@ export interface Messages {
     remove: string;
     planned: (values: { number: string; technician: string; time: string }) => string;
     removed: (values: { number: string }) => string;
+    absent: (values: { date: string }) => string;
+    absentWarning: (values: { date: string; technician: string }) => string;
   };
   draftFiles: {
     pictures: string;

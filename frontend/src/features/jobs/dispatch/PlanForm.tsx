@@ -3,7 +3,7 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import type { DispatchJob } from '@/bridge/api.gen';
-import { fromLocalInput, toLocalInput } from '@/lib/time';
+import { formatIsoDay, fromLocalInput, toLocalInput } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 import { DateInput } from '@/ui/inputs/DateInput';
@@ -24,7 +24,7 @@ interface PlanFormProps {
   close: () => void;
 }
 
-/** Plans, moves or removes a job's visit without dragging, and warns of the technician's other visits at that time. */
+/** Plans, moves or removes a job's visit without dragging, and warns if the technician is absent or has another visit then. */
 export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormProps) {
   const t = useText();
   const language = useLanguage();
@@ -94,6 +94,14 @@ export function PlanForm({ job, day, team, mayPlan, savePlan, close }: PlanFormP
             error={minutes === 0 ? t.dispatch.tooShort : undefined}
           />
         </Group>
+        {row?.absentUntil !== undefined && (
+          <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
+            {t.dispatch.absentWarning({
+              technician: row.technician.title,
+              date: formatIsoDay(row.absentUntil, language),
+            })}
+          </Alert>
+        )}
         {overlapping.map((other) => {
           const slot = slotOf(other);
           return (

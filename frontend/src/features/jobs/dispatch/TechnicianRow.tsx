@@ -2,7 +2,7 @@ import { UnstyledButton } from '@mantine/core';
 import { IconAlertTriangle, IconCircleCheck, IconGitMerge } from '@tabler/icons-react';
 import { type DragEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { DispatchJob, DispatchRow } from '@/bridge/api.gen';
-import { formatDurationMinutes } from '@/lib/time';
+import { formatDurationMinutes, formatIsoDay } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf } from '@/records/links';
@@ -79,6 +79,9 @@ export function TechnicianRow({ row, day, planner, savePlan, moveByKey }: Techni
         <strong className="ellipsis" title={row.technician.title}>
           {row.technician.title}
         </strong>
+        {row.absentUntil !== undefined && (
+          <span className={classes.absent}>{t.dispatch.absent({ date: formatIsoDay(row.absentUntil, language) })}</span>
+        )}
         {bars.length > 0 && (
           <span className="muted">
             {t.dispatch.load({ count: bars.length, duration: formatDurationMinutes(t, plannedMs / minuteMs) })}
@@ -91,6 +94,7 @@ export function TechnicianRow({ row, day, planner, savePlan, moveByKey }: Techni
         ref={track}
         className={classes.track}
         data-track
+        data-absent={row.absentUntil !== undefined}
         style={{ minHeight: (Math.max(0, ...bars.map(({ lane }) => lane)) + 1) * laneHeight + 4 }}
         onDragEnter={showPreview}
         onDragOver={showPreview}
