@@ -24,13 +24,13 @@ func (se *Services) CreationFromTemplate(kind, key string) (desk.Creation, error
 }
 
 // SetCreationFields parses JSON values by field name and stores them in a new record, replacing the values that it has.
-func (se *Services) SetCreationFields(c *desk.Creation, fields map[string]any) error {
-	kind, _ := se.Desk.Kinds().Kind(c.Kind)
+func SetCreationFields(v *Services, c *desk.Creation, fields map[string]any) error {
+	kind, _ := v.Desk.Kinds().Kind(c.Kind)
 	if c.Elements == nil {
 		c.Elements = map[string][]record.Value{}
 	}
 	for name, input := range fields {
-		if err := setCreationField(se, kind, c, name, input); err != nil {
+		if err := setCreationField(v, kind, c, name, input); err != nil {
 			return err
 		}
 	}

@@ -259,7 +259,7 @@ func addOwnInput(v *api.Services, c *desk.Creation, details string, fields map[s
 		delete(c.Fields, ticket.FieldSubcategory) // it belongs to the form's category
 	}
 	fromForm := maps.Clone(c.Fields)
-	if err := v.SetCreationFields(c, fields); err != nil {
+	if err := api.SetCreationFields(v, c, fields); err != nil {
 		return err
 	}
 	for _, name := range formFields {

@@ -13,7 +13,8 @@ import (
 func TestStarterServicesCanBeOrderedOnANewSite(t *testing.T) {
 	for _, language := range []string{"en", "de"} {
 		t.Run(language, func(t *testing.T) {
-			p := apptest.New(t, apptest.WithSite(api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}))
+			site := api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
+			p := apptest.New(t, apptest.WithSite(site))
 			var offered []string
 			for _, service := range apptest.Get[struct{ Rows []api.Row }](t, p, "/services").Rows {
 				forms := apptest.Get[catalogapi.RequestForms](t, p, "/forms?service="+service.ID).Forms
