@@ -20,7 +20,7 @@ export function entryName(t: Catalogue, path: string, files: readonly ConfigFile
   return kind?.plural ?? words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** Returns a function that names a file together with its topic, such as "SLA policies: Standard". A file without a topic keeps its path. */
+/** Returns a function that names a file with its topic, such as "SLA policies: Standard". A file without a topic keeps its path. */
 export function useFileTitle(): (path: string) => string {
   const t = useText();
   const files = use(DraftFiles);
