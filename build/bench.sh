@@ -2,6 +2,7 @@
 # Runs the performance benchmarks and prints one JSON line per measurement. ./build/bench.sh -only sync/node runs a subset, and
 # -list prints the measurements with their benchmarks. They are defined in build/tools/benchmarks/table.go.
 # ./build/bench.sh --peers compares the program with SQLite, PouchDB and Fossil on the same tickets; -tickets N sets their number.
+# ./build/bench.sh --interface compares opening screens with drawing their static HTML, in Chromium and WebKitGTK.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 require_toolchains
@@ -14,6 +15,14 @@ if [ "${1:-}" = --peers ]; then
   npm install --prefix "$modules" --no-audit --no-fund --silent pouchdb@9.0.0 pouchdb-find@9.0.0 express@4.21.2 express-pouchdb@4.2.0
   build_static
   exec go run ./app/scenario/peers -program "$bin/holdfast" -modules "$modules" "$@"
+fi
+if [ "${1:-}" = --interface ]; then
+  shift
+  require_packages browse webkit
+  build_static
+  cd frontend
+  HOLDFAST_BINARY=$bin/holdfast HOLDFAST_SPECIMEN=$bin/holdfast HOLDFAST_CHROMIUM=$(chromium_path) HOLDFAST_OUT=$out \
+    exec npm run --silent speed -- "$@"
 fi
 go -C build/tools build -o "$bin/benchmarks" ./benchmarks
 exec "$bin/benchmarks" -root "$top" "$@"

@@ -30,8 +30,8 @@ require_toolchains() {
     die "Node $(node --version) is too old. Install Node 20.19 or newer: https://nodejs.org"
 }
 
-# missing_packages GROUP…: prints the Debian packages that are missing. The groups are compile, window, look, browse, hosts, scripts,
-# servers, peers, install, setup and appimage.
+# missing_packages GROUP…: prints the Debian packages that are missing. The groups are compile, window, look, browse, webkit, hosts,
+# scripts, servers, peers, install, setup and appimage.
 missing_packages() {
   local what
   for what in "$@"; do
@@ -49,6 +49,10 @@ missing_packages() {
         has Xvfb || echo xvfb
         has import || echo imagemagick
         [ -n "$(fc-list 2>/dev/null)" ] || echo fontconfig fonts-dejavu-core
+        ;;
+      webkit)
+        has WebKitWebDriver || echo webkit2gtk-driver
+        has xvfb-run && has xauth || echo xvfb xauth
         ;;
       hosts)
         on_linux || continue

@@ -56,6 +56,7 @@ func New(c Config) http.Handler {
 	settings.Components.Schemas.RegisterTypeAlias(textType, reflect.TypeFor[string]())
 	operations := humago.New(mux, settings)
 	s.register(operations)
+	registerBatch(operations, mux)
 	for _, module := range c.Modules {
 		if module.Routes != nil {
 			module.Routes(operations, s)

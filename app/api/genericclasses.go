@@ -10,7 +10,7 @@ var genericRouteClasses = RouteClasses{
 		"waiting-bundles", "write-bundle",
 	},
 	ForBrowser: {
-		"edit-roles", "role-matrix",
+		"edit-roles", "role-matrix", batchOperation,
 		"attach", "begin-upload", "cancel-upload", "config-diff", "config-form", "config-log", "config-rehearsal", "config-shape",
 		"config-status", "create-invite", "device-people", "discard-config", "drafts", "edit-mark", "events", "export-history",
 		"fetch-attachment", "get-config-file", "get-file-policy", "get-person", "get-prefs", "get-site", "get-team", "history",

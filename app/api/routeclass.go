@@ -48,6 +48,7 @@ type routeRule struct {
 	class        RouteClass
 	export       string // the export permission that it needs, or ""
 	changesDraft bool   // see draftOperations
+	readsJSON    bool   // it can be part of a batch
 }
 
 // HandleFunc registers a handler behind the check.
@@ -76,7 +77,9 @@ func (m *gatedMux) classify(description *huma.OpenAPI, modules []Module) {
 	for _, operation := range operationsOf(description) {
 		id := operation.OperationID
 		class, isListed := classes[id]
-		m.rules[operation.Method+" "+operation.Path] = routeRule{class, exports[id], slices.Contains(draftOperations, id)}
+		m.rules[operation.Method+" "+operation.Path] = routeRule{
+			class: class, export: exports[id], changesDraft: slices.Contains(draftOperations, id), readsJSON: readsJSON(operation),
+		}
 		if isListed {
 			operation.Extensions = map[string]any{"x-access": routeClassNames[class]}
 		}

@@ -5,6 +5,7 @@ import './ui/global.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app/App';
+import { startBatchingReads } from './bridge/http';
 import { inBrowserSession } from './lib/browserSession';
 import { startPersonalStorage } from './state/personalStorage';
 import { printInLightTheme } from './state/print';
@@ -14,6 +15,7 @@ import { restoreZoom } from './state/zoom';
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
 if (inBrowserSession()) startPersonalStorage(); // the next person may sign in with the same browser
+startBatchingReads();
 restoreZoom();
 printInLightTheme();
 if (location.pathname === '/tickets/new') typeAheadAtStartup('new-ticket');

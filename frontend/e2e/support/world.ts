@@ -109,7 +109,7 @@ export class World {
 }
 
 /** Returns a loopback address with a currently unused port. */
-async function freeAddress(): Promise<string> {
+export async function freeAddress(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

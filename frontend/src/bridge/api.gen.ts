@@ -310,6 +310,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/batch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Run several reads in one request */
+        get: operations["read-batch"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/board": {
         parameters: {
             query?: never;
@@ -5173,6 +5190,18 @@ export interface components {
         BackupInputBody: {
             /** @description an absolute path on this computer; the file must not exist */
             file: string;
+        };
+        BatchResponse: {
+            /** @description The operation's response, or its error. */
+            body?: unknown;
+            /**
+             * Format: int64
+             * @description The HTTP status. It is 404 if the path is not that of an operation that reads JSON.
+             */
+            status: number;
+        };
+        BatchResponses: {
+            responses: components["schemas"]["BatchResponse"][];
         };
         BillingHistory: {
             inputs: components["schemas"]["BillingInput"][];
@@ -10509,6 +10538,8 @@ export type AuditSample = components['schemas']['AuditSample'];
 export type AuditView = components['schemas']['AuditView'];
 export type Backup = components['schemas']['Backup'];
 export type BackupInputBody = components['schemas']['BackupInputBody'];
+export type BatchResponse = components['schemas']['BatchResponse'];
+export type BatchResponses = components['schemas']['BatchResponses'];
 export type BillingHistory = components['schemas']['BillingHistory'];
 export type BillingInput = components['schemas']['BillingInput'];
 export type BillingVersion = components['schemas']['BillingVersion'];
@@ -11615,6 +11646,38 @@ export interface operations {
                 };
                 content: {
                     "text/html": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "read-batch": {
+        parameters: {
+            query: {
+                /** @description A GET operation's path below /api/v1, with its query. */
+                path: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BatchResponses"];
                 };
             };
             /** @description An error, with a code and a message for users */

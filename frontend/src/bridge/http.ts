@@ -1,5 +1,6 @@
 import createClient, { createFinalURL, defaultPathSerializer, type ParseAs } from 'openapi-fetch';
 import type { Failure, FailureDetail, paths, RecordView } from './api.gen';
+import { createReadBatcher } from './readBatch';
 import { heldWrites, sessionHeader, waitForSignIn } from './session';
 import { inBrowserSession } from '@/lib/browserSession';
 
@@ -184,6 +185,37 @@ export function setExpectedUser(person: string): void {
   userHeader = { 'Holdfast-User': person };
 }
 
+/** The routes that respond within milliseconds on a large site. Any other read is sent alone, because it would delay a whole batch. */
+const quickRoutes =
+  /^\/(records|tickets|kinds|meta|me|macros|mentions|approvals|places|presence|restriction|sync|known-errors|articles|pages)\b/;
+
+let readInBatch: ((path: string) => Promise<unknown>) | undefined;
+
+/** From now on, sends the quick reads of one render as one request. */
+export function startBatchingReads(): void {
+  readInBatch = createReadBatcher(async (path) => (await get('/batch', { query: { path } })).responses);
+}
+
+/** Sends a GET request, in a batch if possible, and returns the parsed response body. */
+async function read<T>(route: string, options: UntypedOptions = {}): Promise<T> {
+  if (readInBatch !== undefined && quickRoutes.test(route)) {
+    const body = await readInBatch(addressOf('', route, options));
+    options.signal?.throwIfAborted();
+    if (body !== undefined) return body as T;
+  }
+  return call('get', route, options);
+}
+
+/** Fills in a route's parameters. */
+function addressOf(baseUrl: string, route: string, params: object | undefined): string {
+  return createFinalURL(route, {
+    baseUrl,
+    params: { ...params },
+    querySerializer: serializeQuery,
+    pathSerializer: defaultPathSerializer,
+  });
+}
+
 /** Sends a request and returns the parsed response body. Keepalive is dropped for a body that is too large for it. */
 async function call<T>(
   method: Method,
@@ -213,7 +245,7 @@ type Requester<M extends Method> = <R extends Route<M>>(
   ...options: OptionalArgument<Options<R, M>>
 ) => Promise<ResponseOf<R, M>>;
 
-export const get: Requester<'get'> = (route, options?: UntypedOptions) => call('get', route, options);
+export const get: Requester<'get'> = (route, options?: UntypedOptions) => read(route, options);
 export const post: Requester<'post'> = (route, options?: UntypedOptions) => call('post', route, options);
 export const put: Requester<'put'> = (route, options?: UntypedOptions) => call('put', route, options);
 
@@ -227,15 +259,9 @@ export async function postForText(route: string, options: UntypedOptions): Promi
 export const urlOf: <R extends Route<'get'>>(route: R, ...params: OptionalArgument<ParamsOf<R> & object>) => string = (
   route,
   params?: object,
-) =>
-  createFinalURL(route, {
-    baseUrl: apiBase,
-    params: { ...params },
-    querySerializer: serializeQuery,
-    pathSerializer: defaultPathSerializer,
-  });
+) => addressOf(apiBase, route, params);
 
 /** Returns a React Query `queryFn` that calls a GET operation. */
 export function loaderOf<R extends Route<'get'>>(route: R, params: ParamsOf<R> & object) {
-  return ({ signal }: { signal: AbortSignal }) => call<ResponseOf<R>>('get', route, { ...params, signal });
+  return ({ signal }: { signal: AbortSignal }) => read<ResponseOf<R>>(route, { ...params, signal });
 }

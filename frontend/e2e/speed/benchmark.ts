@@ -1,0 +1,57 @@
+import { existsSync } from 'node:fs';
+import { test } from '@playwright/test';
+import { Device } from '../support/device';
+import { readEnvironment } from '../support/environment';
+import { type Click, measureClick, type Sample, waitForStart } from './inPage';
+import { type Tab, withWebKit } from './webKit';
+
+const tickets = 100_000;
+const rounds = 5;
+
+const { binary, out } = readEnvironment();
+const device = Device.desktop(binary, 'speed-site', out);
+
+// Creating the site takes about a minute, so it is kept for the next run.
+test.beforeAll(async () => {
+  if (!existsSync(device.folder)) await device.found('Ada Lovelace', { tickets });
+  await device.start();
+});
+test.afterAll(() => device.kill());
+
+/** Returns the clicks that open each screen in turn. `row` selects a ticket, so that none is opened twice. */
+const clicks = (row: number): [string, Click][] => [
+  ['ticket list', { selector: 'nav a[href="/tickets"]', index: 0 }],
+  ['ticket', { selector: 'main [role="rowgroup"] [role="row"]', index: row }],
+  ['assets', { selector: 'nav a[href="/assets"]', index: 0 }],
+];
+
+const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
+
+/** Loads the interface `rounds` times, opens each screen three times after each load, and prints one JSON line for each result. */
+async function measure(browser: string, tab: Tab): Promise<void> {
+  const samples = new Map<string, Sample[]>();
+  for (let round = 0; round < rounds; round++) {
+    await tab.goto(device.address);
+    await tab.evaluate(waitForStart, 1500);
+    for (const [visit, when] of ['first', 'later', 'later'].entries()) {
+      for (const [screen, click] of clicks(round * 3 + visit)) {
+        const name = `${screen}, ${when}`;
+        samples.set(name, [...(samples.get(name) ?? []), await tab.evaluate(measureClick, click)]);
+      }
+    }
+  }
+  for (const [screen, taken] of samples) {
+    const [ms = 0, staticMs = 0, requests] = (['interactive', 'static', 'requests'] as const).map((part) =>
+      Math.round(median(taken.map((sample) => sample[part]))),
+    );
+    const ratio = Number((ms / staticMs).toFixed(1));
+    process.stdout.write(`${JSON.stringify({ browser, screen, ms, staticMs, ratio, requests })}\n`);
+  }
+}
+
+test('Chromium', async ({ browser }) => {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-GB' });
+  await measure('Chromium', page as Tab);
+});
+
+test('WebKitGTK', () => withWebKit((tab) => measure('WebKitGTK', tab)));

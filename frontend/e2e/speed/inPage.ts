@@ -1,0 +1,79 @@
+/** What one opening of a screen cost. Times are in milliseconds, until the browser has painted the last change. */
+export interface Sample {
+  interactive: number;
+  static: number;
+  requests: number;
+}
+
+/** Selects the element to click: the `index`th match of `selector`. */
+export interface Click {
+  selector: string;
+  index: number;
+}
+
+/**
+ * Clicks an element and measures how long the screen takes until its content stops changing. It then draws the same content from its HTML,
+ * without scripts, and measures that. The function is sent to the browser as text, so it must not use anything outside itself.
+ */
+export async function measureClick({ selector, index }: Click): Promise<Sample> {
+  const quietMs = 400;
+  const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+  // A message that is posted from an animation frame arrives after that frame has been painted.
+  const painted = () =>
+    new Promise<number>((resolve) => {
+      requestAnimationFrame(() => {
+        const channel = new MessageChannel();
+        channel.port1.onmessage = () => {
+          resolve(performance.now());
+        };
+        channel.port2.postMessage(null);
+      });
+    });
+  const main = document.querySelector('main');
+  const target = document.querySelectorAll<HTMLElement>(selector)[index];
+  if (main === null || target === undefined) throw new Error(`The page has no match number ${String(index)} of ${selector}`);
+
+  const before = main.innerHTML;
+  let lastChange = performance.now();
+  let lastPaint = Promise.resolve(Number.NaN);
+  const observer = new MutationObserver(() => {
+    lastChange = performance.now();
+    lastPaint = painted();
+  });
+  observer.observe(main, { childList: true, characterData: true, subtree: true });
+  let requests = 0;
+  const send = window.fetch.bind(window);
+  window.fetch = (...request) => {
+    requests += 1;
+    return send(...request);
+  };
+  await painted();
+  const clicked = performance.now();
+  target.click();
+  while (performance.now() - lastChange < quietMs || main.querySelector('[aria-busy="true"]') !== null) await sleep(50);
+  observer.disconnect();
+  window.fetch = send;
+  const interactive = (await lastPaint) - clicked;
+
+  // The copy stands in for the real screen, and goes from the previous screen's content to the new one's.
+  const after = main.innerHTML;
+  const copy = main.cloneNode() as HTMLElement;
+  copy.innerHTML = before;
+  main.style.display = 'none';
+  main.after(copy);
+  await sleep(quietMs);
+  await painted();
+  const replaced = performance.now();
+  copy.innerHTML = after;
+  const drawn = (await painted()) - replaced;
+  copy.remove();
+  main.style.display = '';
+  await sleep(quietMs);
+  return { interactive, static: drawn, requests };
+}
+
+/** Waits for the first screen's heading, and then for `readingMs`, as a person would before the first click. It too is sent as text. */
+export async function waitForStart(readingMs: number): Promise<void> {
+  while (document.querySelector('main h1') === null) await new Promise((resolve) => setTimeout(resolve, 20));
+  await new Promise((resolve) => setTimeout(resolve, readingMs));
+}
