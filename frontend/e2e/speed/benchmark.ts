@@ -19,24 +19,32 @@ test.beforeAll(async () => {
 test.afterAll(() => device.kill());
 
 /** Returns the clicks that open each screen in turn. `row` selects a ticket, so that none is opened twice. */
-const clicks = (row: number): [string, Click][] => [
+const clicks = (row: number): [string, Omit<Click, 'pointingMs'>][] => [
   ['ticket list', { selector: 'nav a[href="/tickets"]', index: 0 }],
   ['ticket', { selector: 'main [role="rowgroup"] [role="row"]', index: row }],
   ['assets', { selector: 'nav a[href="/assets"]', index: 0 }],
 ];
 
+/** The visits after each start. A hand rests on its target for about 200 ms before it clicks. */
+const visits = [
+  { when: 'first', pointingMs: 200 },
+  { when: 'later', pointingMs: 200 },
+  { when: 'later', pointingMs: 200 },
+  { when: 'later, without pointing', pointingMs: 0 },
+];
+
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 
-/** Loads the interface `rounds` times, opens each screen three times after each load, and prints one JSON line for each result. */
+/** Loads the interface `rounds` times, makes the visits after each load, and prints one JSON line for each result. */
 async function measure(browser: string, tab: Tab): Promise<void> {
   const samples = new Map<string, Sample[]>();
   for (let round = 0; round < rounds; round++) {
     await tab.goto(device.address);
     await tab.evaluate(waitForStart, 1500);
-    for (const [visit, when] of ['first', 'later', 'later'].entries()) {
-      for (const [screen, click] of clicks(round * 3 + visit)) {
+    for (const [visit, { when, pointingMs }] of visits.entries()) {
+      for (const [screen, click] of clicks(round * visits.length + visit)) {
         const name = `${screen}, ${when}`;
-        samples.set(name, [...(samples.get(name) ?? []), await tab.evaluate(measureClick, click)]);
+        samples.set(name, [...(samples.get(name) ?? []), await tab.evaluate(measureClick, { ...click, pointingMs })]);
       }
     }
   }

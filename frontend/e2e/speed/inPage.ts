@@ -9,13 +9,15 @@ export interface Sample {
 export interface Click {
   selector: string;
   index: number;
+  /** how long the pointer rests on it before the click */
+  pointingMs: number;
 }
 
 /**
- * Clicks an element and measures how long the screen takes until its content stops changing. It then draws the same content from its HTML,
+ * Clicks an element and measures how long the screen takes until its content stops changing. It then draws the same screen from its HTML,
  * without scripts, and measures that. The function is sent to the browser as text, so it must not use anything outside itself.
  */
-export async function measureClick({ selector, index }: Click): Promise<Sample> {
+export async function measureClick({ selector, index, pointingMs }: Click): Promise<Sample> {
   const quietMs = 400;
   const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   // A message that is posted from an animation frame arrives after that frame has been painted.
@@ -29,12 +31,14 @@ export async function measureClick({ selector, index }: Click): Promise<Sample> 
         channel.port2.postMessage(null);
       });
     });
+  const root = document.getElementById('root');
   const main = document.querySelector('main');
   const target = document.querySelectorAll<HTMLElement>(selector)[index];
-  if (main === null || target === undefined) throw new Error(`The page has no match number ${String(index)} of ${selector}`);
+  if (root === null || main === null || target === undefined)
+    throw new Error(`The page has no match number ${String(index)} of ${selector}`);
 
-  const before = main.innerHTML;
-  let lastChange = performance.now();
+  const before = root.innerHTML;
+  let lastChange = 0;
   let lastPaint = Promise.resolve(Number.NaN);
   const observer = new MutationObserver(() => {
     lastChange = performance.now();
@@ -47,7 +51,12 @@ export async function measureClick({ selector, index }: Click): Promise<Sample> 
     requests += 1;
     return send(...request);
   };
+  if (pointingMs > 0) {
+    target.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
+    await sleep(pointingMs);
+  }
   await painted();
+  lastChange = performance.now();
   const clicked = performance.now();
   target.click();
   while (performance.now() - lastChange < quietMs || main.querySelector('[aria-busy="true"]') !== null) await sleep(50);
@@ -55,19 +64,19 @@ export async function measureClick({ selector, index }: Click): Promise<Sample> 
   window.fetch = send;
   const interactive = (await lastPaint) - clicked;
 
-  // The copy stands in for the real screen, and goes from the previous screen's content to the new one's.
-  const after = main.innerHTML;
-  const copy = main.cloneNode() as HTMLElement;
+  // The copy stands in for the real screen, and goes from the previous screen to the new one.
+  const after = root.innerHTML;
+  const copy = root.cloneNode() as HTMLElement;
   copy.innerHTML = before;
-  main.style.display = 'none';
-  main.after(copy);
+  root.style.display = 'none';
+  root.after(copy);
   await sleep(quietMs);
   await painted();
   const replaced = performance.now();
   copy.innerHTML = after;
   const drawn = (await painted()) - replaced;
   copy.remove();
-  main.style.display = '';
+  root.style.display = '';
   await sleep(quietMs);
   return { interactive, static: drawn, requests };
 }

@@ -46,7 +46,8 @@ export function App() {
  * Applies this device's theme, density and language to the document and the native window, and renders the app and its toasts with them.
  */
 function ThemedApp() {
-  const [router] = useState(newRouter);
+  const client = useQueryClient();
+  const [router] = useState(() => newRouter(client));
   const prefs = usePrefs();
   const language = languageOf(prefs);
   useResponseLanguage(language);

@@ -1,5 +1,6 @@
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { type ErrorComponentProps, useNavigate, useRouter } from '@tanstack/react-router';
+import { MissingCodeError } from '@/records/lazyComponents';
 import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
 
@@ -8,6 +9,10 @@ export function ErrorScreen({ error, reset }: ErrorComponentProps) {
   const t = useText();
   const router = useRouter();
   const retry = () => {
+    if (error instanceof MissingCodeError) {
+      location.reload();
+      return;
+    }
     reset();
     void router.invalidate();
   };

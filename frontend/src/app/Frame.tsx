@@ -11,6 +11,7 @@ import { useText } from '@/state/language';
 import { type Shortcut, handleKey, useShortcuts } from '@/state/shortcuts';
 import { scaledMedia, zoomBy, zoomLevel, zoomShortcuts } from '@/state/zoom';
 import { mayCreate, useAllKinds } from '@/records/kinds';
+import { preloadComponents } from '@/records/lazyComponents';
 import { useUndo } from '@/records/useUndo';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
@@ -57,6 +58,7 @@ export function Frame() {
   useDeepLinks();
   useSlaNotifications();
   useNotifications();
+  usePreloadedFeatures();
   return (
     <div className={classes.frame} data-folded={folded}>
       <a className={classes.skip} href="#content">
@@ -96,6 +98,19 @@ export function Frame() {
       />
     </div>
   );
+}
+
+/** How long the first screen has the processor to itself. */
+const preloadDelayMs = 500;
+
+/** Loads the other screens' code soon after the start. */
+function usePreloadedFeatures(): void {
+  useEffect(() => {
+    const timer = setTimeout(() => void preloadComponents(), preloadDelayMs);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, []);
 }
 
 /**

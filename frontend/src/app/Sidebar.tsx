@@ -2,25 +2,19 @@ import { ActionIcon } from '@mantine/core';
 import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPin } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useRouterState } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import { queries } from '@/bridge/queries';
-import { recordRequest } from '@/lib/recordQuery';
 import { parseSearch } from '@/lib/search';
-import { listEntry, type NavEntry, type NavGroup } from '@/records/feature';
+import { listEntry, type NavGroup } from '@/records/feature';
 import { useAllKinds } from '@/records/kinds';
-import { ListCount } from '@/records/list/ListCount';
 import { useText } from '@/state/language';
 import { usePinnedViews } from '@/state/pinnedViews';
-import { type SavedView, useSavedViews } from '@/state/savedViews';
+import { useSavedViews } from '@/state/savedViews';
 import { navEntries, queues } from './features';
 import classes from './frame.module.css';
 import { NavItem } from './NavItem';
-import { findCurrentEntry, groupOf } from './sidebarEntries';
+import { findCurrentEntry, groupOf, type SidebarEntry } from './sidebarEntries';
 import { collapsibleGroups, SidebarGroup } from './SidebarGroup';
-
-interface SidebarEntry extends NavEntry {
-  /** the saved view that the entry opens, if it is a pinned one */
-  view?: SavedView;
-}
 
 /** Returns all entries of the sidebar: the queues, the features' screens, the pinned views that still exist, and the other record kinds. */
 function useSidebarEntries(): SidebarEntry[] {
@@ -32,8 +26,12 @@ function useSidebarEntries(): SidebarEntry[] {
       ? []
       : [{ to: path, search: { saved: id }, label: () => view.title, icon: IconPin, group: 'top', view }];
   });
-  const otherKinds = useAllKinds().filter((kind) => kind.generic || kind.inOtherKinds === true);
-  return [...queues, ...navEntries, ...pinned, ...otherKinds.map(listEntry)];
+  const kinds = useAllKinds();
+  const otherKinds = useMemo(
+    () => kinds.filter((kind) => kind.generic || kind.inOtherKinds === true).map(listEntry),
+    [kinds],
+  );
+  return [...queues, ...navEntries, ...pinned, ...otherKinds];
 }
 
 /** The main navigation, in groups. `collapsed` shows only icons. Without `toggle` it has no collapse button. */
@@ -48,11 +46,7 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
       .filter((entry) => groupOf(entry, may) === group)
       .map((entry) => (
         <li key={entry.to + JSON.stringify(entry.search)}>
-          <NavItem entry={entry} collapsed={collapsed} active={entry === current}>
-            {entry.view !== undefined && (
-              <ListCount kinds={entry.view.kinds} request={recordRequest(entry.view.query)} />
-            )}
-          </NavItem>
+          <NavItem entry={entry} collapsed={collapsed} active={entry === current} />
         </li>
       ));
   const ToggleIcon = collapsed ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;

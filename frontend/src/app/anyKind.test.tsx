@@ -125,12 +125,13 @@ afterEach(() => {
 
 function open(address: string) {
   window.history.replaceState(null, '', address);
+  const client = newQueryClient();
   render(
-    <QueryClientProvider client={newQueryClient()}>
+    <QueryClientProvider client={client}>
       <MantineProvider theme={theme} env="test">
         <LanguageContext value="en">
           <KindsContext value={kindConfigs}>
-            <RouterProvider router={newRouter()} />
+            <RouterProvider router={newRouter(client)} />
           </KindsContext>
         </LanguageContext>
       </MantineProvider>

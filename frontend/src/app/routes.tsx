@@ -1,4 +1,12 @@
-import { createRootRoute, createRoute, createRouter, Navigate, redirect, useNavigate } from '@tanstack/react-router';
+import type { QueryClient } from '@tanstack/react-query';
+import {
+  createRootRouteWithContext,
+  createRoute,
+  createRouter,
+  Navigate,
+  redirect,
+  useNavigate,
+} from '@tanstack/react-router';
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { trackNavigation } from '@/state/listMemory';
 import { dismissErrorsOnNavigation } from '@/state/toasts';
@@ -8,16 +16,25 @@ import { screens } from './features';
 import { Frame } from './Frame';
 import { ErrorScreen, NotFound } from './ErrorScreen';
 
-const root = createRootRoute({ component: Frame, notFoundComponent: NotFound, errorComponent: ErrorScreen });
+const root = createRootRouteWithContext<{ client: QueryClient }>()({
+  component: Frame,
+  notFoundComponent: NotFound,
+  errorComponent: ErrorScreen,
+});
 
 const acceptAnySearch = (search: Record<string, unknown>): Record<string, unknown> => search;
 
 /** Creates the route of a screen. The screen is keyed by its path parameters, so that no state carries over from one record to the next. */
-function createScreenRoute({ path, show: Show }: ScreenRoute) {
+function createScreenRoute({ path, show: Show, prefetch }: ScreenRoute) {
   const route = createRoute({
     getParentRoute: () => root,
     path,
     validateSearch: acceptAnySearch,
+    ...(prefetch !== undefined && {
+      beforeLoad: ({ context, params }) => {
+        prefetch(context.client, params);
+      },
+    }),
     component: function RouteScreen() {
       const navigate = useNavigate();
       const params: Readonly<Record<string, string>> = route.useParams();
@@ -53,9 +70,10 @@ const byNumber = createScreenRoute({ path: '/open/$number', show: NumberRedirect
 const tree = root.addChildren([home, indexHtml, byNumber, ...screens.map(createScreenRoute)]);
 
 /** Creates the app's router. It tracks each navigation, and dismisses error toasts when the user moves to another screen. */
-export function newRouter() {
+export function newRouter(client: QueryClient) {
   const router = createRouter({
     routeTree: tree,
+    context: { client },
     parseSearch: (text) => parseSearch(text),
     stringifySearch: (search) => formatSearch(search),
     defaultPreload: false,

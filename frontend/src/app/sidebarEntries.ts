@@ -1,5 +1,11 @@
 import type { SearchParams } from '@/lib/search';
 import type { NavEntry, NavGroup } from '@/records/feature';
+import type { SavedView } from '@/state/savedViews';
+
+export interface SidebarEntry extends NavEntry {
+  /** the saved view that the entry opens, if it is a pinned one */
+  view?: SavedView;
+}
 
 /** Returns the sidebar group of an entry for a user with the permissions in `may`. A permission that is not known yet counts as granted. */
 export function groupOf({ group = 'more', usedWith }: NavEntry, may: Readonly<Record<string, boolean>>): NavGroup {

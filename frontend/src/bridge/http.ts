@@ -186,8 +186,34 @@ export function setExpectedUser(person: string): void {
 }
 
 /** The routes that respond within milliseconds on a large site. Any other read is sent alone, because it would delay a whole batch. */
-const quickRoutes =
-  /^\/(records|tickets|kinds|meta|me|macros|mentions|approvals|places|presence|restriction|sync|known-errors|articles|pages)\b/;
+const quickRoutes = [
+  '/approvals',
+  '/articles',
+  '/changes/clashing',
+  '/changes/reviews',
+  '/clock-notices',
+  '/conflicts',
+  '/continuity/now',
+  '/contracts/reminders',
+  '/due',
+  '/handovers',
+  '/jobs',
+  '/kinds',
+  '/macros',
+  '/me',
+  '/mentions',
+  '/meta',
+  '/notifications',
+  '/pages',
+  '/places',
+  '/problems/known-errors',
+  '/records',
+  '/restriction',
+  '/tickets',
+];
+
+/** Reports whether a route is a quick one, or lies below one. */
+const isQuick = (route: string) => quickRoutes.some((quick) => route === quick || route.startsWith(`${quick}/`));
 
 let readInBatch: ((path: string) => Promise<unknown>) | undefined;
 
@@ -198,7 +224,7 @@ export function startBatchingReads(): void {
 
 /** Sends a GET request, in a batch if possible, and returns the parsed response body. */
 async function read<T>(route: string, options: UntypedOptions = {}): Promise<T> {
-  if (readInBatch !== undefined && quickRoutes.test(route)) {
+  if (readInBatch !== undefined && isQuick(route)) {
     const body = await readInBatch(addressOf('', route, options));
     options.signal?.throwIfAborted();
     if (body !== undefined) return body as T;

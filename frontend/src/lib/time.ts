@@ -27,7 +27,16 @@ export function timeOfDay(language: string): Intl.DateTimeFormatOptions {
   return { hour, minute: '2-digit' };
 }
 
-const dayFormat = (language: string) => new Intl.RelativeTimeFormat(formatLocale(language), { numeric: 'auto' });
+const relativeFormats = new Map<string, Intl.RelativeTimeFormat>();
+
+/** Returns a formatter of relative times. They are cached, because creating one for each row of a list is slow. */
+function relativeFormat(language: string, style: 'long' | 'short'): Intl.RelativeTimeFormat {
+  const locale = formatLocale(language);
+  const key = `${locale} ${style}`;
+  const format = relativeFormats.get(key) ?? new Intl.RelativeTimeFormat(locale, { numeric: 'auto', style });
+  relativeFormats.set(key, format);
+  return format;
+}
 
 /** Counts calendar days in the site's zone, so the day after tomorrow may be only 25 hours away. */
 export function daysBetween(from: Date, to: Date): number {
@@ -39,7 +48,7 @@ export function daysBetween(from: Date, to: Date): number {
 export function relativeDay(at: Date, now: Date, language: string): string {
   const days = daysBetween(now, at);
   if (Math.abs(days) * daySeconds >= absoluteAfterSeconds) return formatDate(at, language);
-  return dayFormat(language).format(days, 'day');
+  return relativeFormat(language, 'long').format(days, 'day');
 }
 
 /**
@@ -53,10 +62,10 @@ export function relativeTime(at: Date, now: Date, language: Language, timed = fa
     const date = thisYear ? ({ day: 'numeric', month: 'short' } as const) : numericDate;
     return siteFormat(language, timed ? { ...date, ...timeOfDay(language) } : date).format(at);
   }
-  const format = new Intl.RelativeTimeFormat(formatLocale(language), { numeric: 'auto', style: 'short' });
+  const format = relativeFormat(language, 'short');
   if (Math.abs(seconds) < 45) return textsIn(language).durations.justNow;
   // Browsers abbreviate days ungrammatically in some languages, so only hours and minutes use the short style.
-  if (Math.abs(seconds) >= daySeconds) return dayFormat(language).format(daysBetween(now, at), 'day');
+  if (Math.abs(seconds) >= daySeconds) return relativeFormat(language, 'long').format(daysBetween(now, at), 'day');
   for (const [unit, size] of units) {
     if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }

@@ -35,8 +35,28 @@ export function siteFormat(language: string, options: Intl.DateTimeFormatOptions
   return format;
 }
 
-/** How many milliseconds the site's clocks are ahead of UTC at an instant. */
+const dayMs = 86_400_000;
+
+/** The offset at the start of each UTC day, by zone and day. */
+const dayOffsets = new Map<string, number>();
+
+/** How many milliseconds the site's clocks are ahead of UTC at an instant. Only a day on which they change needs a look-up each time. */
 export function offsetAt(at: number): number {
+  const day = Math.floor(at / dayMs);
+  const offset = offsetAtStartOf(day);
+  return offset === offsetAtStartOf(day + 1) ? offset : lookUpOffset(at);
+}
+
+/** Returns the cached offset at the start of a UTC day, counted from 1970. */
+function offsetAtStartOf(day: number): number {
+  const key = `${siteZone()} ${String(day)}`;
+  const offset = dayOffsets.get(key) ?? lookUpOffset(day * dayMs);
+  dayOffsets.set(key, offset);
+  return offset;
+}
+
+/** Asks the browser's time zone database for the offset at an instant. */
+function lookUpOffset(at: number): number {
   const name = siteFormat('en-US', { timeZoneName: 'longOffset' }).format(at);
   const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT([+−-])(\d+):(\d+)(?::(\d+))?/.exec(name) ?? [];
   return (sign === '+' ? 1000 : -1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds));
@@ -44,8 +64,6 @@ export function offsetAt(at: number): number {
 
 /** What the site's clocks show at an instant, in the UTC fields of a Date. */
 export const wallClock = (at: Date): Date => new Date(at.getTime() + offsetAt(at.getTime()));
-
-const dayMs = 86_400_000;
 
 /**
  * Returns the instant at which the site's clocks show the time in the UTC fields of `wall`; the inverse of

@@ -1,4 +1,5 @@
 import type { Icon } from '@tabler/icons-react';
+import type { QueryClient } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import type { RecordDetail, Row } from '@/bridge/api.gen';
 import type { BulkTarget, Values } from '@/bridge/types';
@@ -58,6 +59,8 @@ export interface ScreenRoute {
   /** such as "/catalogue/$id" */
   path: string;
   show: ComponentType<ScreenProps>;
+  /** starts to load what the screen shows, when it is opened or about to be; it must have no other effect */
+  prefetch?: (client: QueryClient, params: ScreenProps['params']) => void;
 }
 
 /** The messages of a record kind. Those of the built-in kinds are in the namespace `kinds`. */

@@ -1,11 +1,19 @@
 import { Modal, type ModalProps } from '@mantine/core';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { useIsomorphicEffect } from '@mantine/hooks';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { focusDialog } from './overlayFocus';
 
 /** A dialog that focuses its first field as it opens. Without a field it focuses its close button, where Enter does no harm. */
 export function Dialog({ children, ...props }: Omit<ModalProps, 'transitionProps'>) {
+  // A screen has up to a dozen dialogs, so each is mounted only when it is first opened. Mantine notes where to return the focus when
+  // `opened` changes, so the dialog is mounted closed, and opened before the browser paints or handles another key.
+  const [isMounted, setMounted] = useState(props.opened);
+  useIsomorphicEffect(() => {
+    if (props.opened) setMounted(true);
+  }, [props.opened]);
+  if (!isMounted && !props.opened) return null;
   return (
-    <Modal {...props}>
+    <Modal {...props} opened={isMounted && props.opened}>
       <Content>{children}</Content>
     </Modal>
   );

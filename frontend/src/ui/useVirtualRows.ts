@@ -34,10 +34,13 @@ export interface VirtualRows {
   reveal: (index: number) => void;
 }
 
+/** About how much of the window's height is not available to the rows, in pixels. */
+const frameHeight = 180;
+
 /** Estimates the visible range before the viewport's height is known. */
 export const initialVisibleRange = (scrolled: number, size: number): VisibleRange => ({
   first: Math.floor(scrolled / size),
-  last: Math.floor(scrolled / size) + 30,
+  last: Math.floor((scrolled + Math.max(0, window.innerHeight - frameHeight)) / size),
   shift: 0,
 });
 

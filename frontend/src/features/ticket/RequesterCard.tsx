@@ -14,16 +14,18 @@ import classes from './requesterCard.module.css';
 
 const ticketsShownMax = 3;
 
+/** Returns the query for a person's latest tickets. It has one more than are shown, because the open ticket may be among them. */
+export const latestTicketsOf = (person: string) =>
+  queries.ticketPage({ view: 'all', sort: '-changedAt', caller: [person] }, 0, ticketsShownMax + 1);
+
 /** Shows how to reach a ticket's requester, with their latest other tickets and a link to their page. `person` is the requester's id. */
 export function RequesterCard({ ticket, person }: { ticket: TicketView; person: string }) {
   const t = useText();
   const sites = useMeta()?.sites;
   const record = useQuery(queries.basicRecord(person)).data;
-  // Not cached beyond this page, because the list may name a ticket that has just been restricted.
-  const tickets = useQuery({
-    ...queries.ticketPage({ view: 'all', sort: '-changedAt', caller: [person] }, 0, ticketsShownMax + 1),
-    gcTime: 0,
-  }).data;
+  const latest = useQuery(latestTicketsOf(person));
+  // An outdated list from an earlier visit is not shown, because it may name a ticket that has since been restricted.
+  const tickets = latest.isStale && !latest.isFetchedAfterMount ? undefined : latest.data;
   if (record === undefined) return null;
   const valueOf = (name: string) => rawText(fieldNamed(record, name)?.value);
   const site = sites?.find(({ code }) => code === valueOf('site'))?.name ?? valueOf('site');

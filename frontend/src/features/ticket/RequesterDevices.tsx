@@ -11,6 +11,15 @@ import { rawText } from '@/state/mutations';
 import classes from './ticket.module.css';
 
 const maxShown = 6;
+
+/** Returns the query for the assets that a person uses. */
+export const devicesOf = (person: string) =>
+  queries.recordPage(
+    ['asset'],
+    { view: 'open', sort: 'title', filter: [`user:${person}`], fields: ['class', 'asset_tag'] },
+    0,
+    maxShown,
+  );
 const relatesTo = 'relates_to';
 
 /**
@@ -28,13 +37,7 @@ export function RequesterDevices({
   const { detail } = useKind('asset');
   const requester = ticket.fields.find((field) => field.name === 'caller')?.value;
   const hasRequester = detail !== undefined && typeof requester === 'string' && requester !== '';
-  const request = {
-    view: 'open',
-    sort: 'title',
-    filter: [`user:${rawText(requester)}`],
-    fields: ['class', 'asset_tag'],
-  };
-  const { data } = useQuery({ ...queries.recordPage(['asset'], request, 0, maxShown), enabled: hasRequester });
+  const { data } = useQuery({ ...devicesOf(rawText(requester)), enabled: hasRequester });
   const links = useQuery(queries.links(ticket.id)).data?.links ?? [];
   const link = useLinking(ticket.id);
   if (!hasRequester || data === undefined || data.rows.length === 0) return null;

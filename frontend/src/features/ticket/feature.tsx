@@ -1,8 +1,13 @@
 import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
+import { prefetchTicket } from './prefetch';
 import { type TicketFocus, TicketScreen } from './TicketScreen';
 
-export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: TicketRoute }] };
+export const ticket: Feature = {
+  screens: [
+    { path: '/tickets/$id', show: TicketRoute, prefetch: (client, { id = '' }) => void prefetchTicket(client, id) },
+  ],
+};
 
 const focuses: readonly TicketFocus[] = ['title', 'status', 'assign'];
 

@@ -57,7 +57,15 @@ function isValidLocale(tag: string): boolean {
   return validity.get(tag) === true;
 }
 
+/** The results of `formatLocale`, which runs for every date on a screen. The browser replaces its list when the preferences change. */
+const localesByPreference = new WeakMap<readonly string[], Map<Language, string>>();
+
 /** Returns the locale for dates, times and numbers: the system's first one in the interface's language, such as "en-GB" for "en". */
 export function formatLocale(language: Language): string {
-  return navigator.languages.find((tag) => primarySubtag(tag) === language && isValidLocale(tag)) ?? language;
+  const preferred = navigator.languages;
+  const known = localesByPreference.get(preferred) ?? new Map<Language, string>();
+  const locale =
+    known.get(language) ?? preferred.find((tag) => primarySubtag(tag) === language && isValidLocale(tag)) ?? language;
+  localesByPreference.set(preferred, known.set(language, locale));
+  return locale;
 }

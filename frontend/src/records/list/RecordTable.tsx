@@ -25,6 +25,7 @@ import { rowId, Rows } from './Rows';
 import { ExportButton } from './ExportButton';
 import { useColumns } from './useColumns';
 import { useListSelection } from './useListState';
+import { usePreloadRecord } from './usePreloadRecord';
 
 const headerHeight = 31;
 
@@ -77,10 +78,12 @@ export function RecordTable(props: ListLayoutProps) {
 
   const cursor = Math.max(0, Math.min(selection.cursor, total - 1));
   const active = rowAt(cursor);
+  const preload = usePreloadRecord();
   const move = (to: number) => {
     const index = Math.max(0, Math.min(total - 1, to));
     selection.point(index);
     rows.reveal(index);
+    preload(rowAt(index));
     scroller.current?.focus({ preventScroll: true });
   };
   const open = (row: RecordRow | undefined, index: number, focus?: string) => {
@@ -262,6 +265,7 @@ export function RecordTable(props: ListLayoutProps) {
               selection.selectAll(selectedRows);
             }}
             onOpen={open}
+            onPoint={preload}
           />
         </div>
       )}

@@ -26,6 +26,8 @@ interface RowsProps {
   onSelect: (row: RecordRow, index: number, range: boolean) => void;
   onSelectAll: (rows: readonly RecordRow[]) => void;
   onOpen: (row: RecordRow, index: number) => void;
+  /** the pointer has moved onto a row */
+  onPoint: (row: RecordRow) => void;
 }
 
 /** Returns the DOM id of the table row at an index, by which the grid names its active row. */
@@ -106,7 +108,7 @@ function useLoadedRows(rowAt: RowsProps['rowAt'], first: number, last: number): 
   }, [rowAt, first, last]);
 }
 
-type RowHandlers = Pick<RowsProps, 'onSelect' | 'onOpen'>;
+type RowHandlers = Pick<RowsProps, 'onSelect' | 'onOpen' | 'onPoint'>;
 
 /** Stops a middle click from starting autoscroll and a Shift+click from selecting text. */
 function preventMouseDefaults(event: MouseEvent): void {
@@ -175,6 +177,9 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
       onClick={press}
       onAuxClick={press}
       onMouseDown={preventMouseDefaults}
+      onPointerEnter={() => {
+        handlers.current.onPoint(data);
+      }}
     >
       <div role="gridcell" className={classes.check}>
         <input
