@@ -114,6 +114,8 @@ type withdrawal struct {
 	// incarnations that continue differently in the new state; their later edits depend on one that lost its id
 	forked map[record.Incarnation]bool
 	erased map[record.Incarnation]bool // incarnations whose later edits depend on one that was erased
+	// each incarnation's latest withdrawn edits, while the signature at the end of their batch is still to come
+	unsigned map[record.Incarnation][]Quarantined
 	// the numbered records that have been restricted, by the edit of this device that created them; nil until it is needed
 	restricted map[record.EditID][]*record.State
 }
@@ -124,7 +126,10 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 	const op = "store.ReplaceSpace"
 	space := i.frontier.Space
 	return i.store.db.view(op, func(txn *readTxn) error {
-		w := &withdrawal{importing: i, out: out, txn: txn, forked: map[record.Incarnation]bool{}, erased: map[record.Incarnation]bool{}}
+		w := &withdrawal{
+			importing: i, out: out, txn: txn, forked: map[record.Incarnation]bool{}, erased: map[record.Incarnation]bool{},
+			unsigned: map[record.Incarnation][]Quarantined{},
+		}
 		each := func(key, value []byte) error {
 			if err := ctx.Err(); err != nil {
 				return fault.Wrap(
@@ -148,7 +153,15 @@ func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 		if err := scan(txn, spaceKey(famOwn, space), unlessInLog); err != nil {
 			return err
 		}
-		return scan(txn, spaceKey(famCommit, space), each)
+		if err := scan(txn, spaceKey(famCommit, space), each); err != nil {
+			return err
+		}
+		for incarnation := range w.unsigned { // the rest of their batches was never committed
+			if err := w.keepBatch(incarnation); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }
 
@@ -178,7 +191,7 @@ func (w *withdrawal) carryOverCommit(c *Commit) error {
 		return w.put(editKey(famOwn, space, o.Edit), c)
 	case c.Redacted: // it could never be decided again, so its successors need new ids like those of a fork
 		w.erased[o.Edit.Incarnation] = true
-		return w.reserveNumber(o.Edit, &c.Sealed)
+		return cmp.Or(w.quarantineBatch(o.Edit.Incarnation), w.reserveNumber(o.Edit, &c.Sealed))
 	case forked || w.forked[o.Edit.Incarnation] || w.erased[o.Edit.Incarnation]:
 		w.forked[o.Edit.Incarnation] = w.forked[o.Edit.Incarnation] || forked
 		q := Quarantined{
@@ -186,7 +199,37 @@ func (w *withdrawal) carryOverCommit(c *Commit) error {
 		}
 		return w.put(quarantineKey(space, o.Edit, o.Hash), q)
 	}
-	return w.put(editKey(famTentative, space, o.Edit), c.Sealed)
+	incarnation := o.Edit.Incarnation
+	w.unsigned[incarnation] = append(w.unsigned[incarnation], Quarantined{
+		Edit: o.Edit, Sealed: c.Sealed, Space: space, Reissue: o.Edit.Device == s.device, FollowsErasure: true,
+	})
+	if len(c.Sealed.Signature) == 0 {
+		return nil
+	}
+	return w.keepBatch(incarnation)
+}
+
+// keepBatch makes the edits that wait in w.unsigned tentative again.
+func (w *withdrawal) keepBatch(incarnation record.Incarnation) error {
+	for _, q := range w.unsigned[incarnation] {
+		if err := w.put(editKey(famTentative, q.Space, q.Edit), q.Sealed); err != nil {
+			return err
+		}
+	}
+	delete(w.unsigned, incarnation)
+	return nil
+}
+
+// quarantineBatch quarantines the edits that wait in w.unsigned, because a later edit of their batch was erased. Without the batch's
+// signature no node would accept them, and they would stay tentative forever.
+func (w *withdrawal) quarantineBatch(incarnation record.Incarnation) error {
+	for _, q := range w.unsigned[incarnation] {
+		if err := w.put(quarantineKey(q.Space, q.Edit, q.Sealed.Hash()), q); err != nil {
+			return err
+		}
+	}
+	delete(w.unsigned, incarnation)
+	return nil
 }
 
 // reserveNumber has a reservation reissued in the place of an erased edit of this device that created a record which was restricted later.

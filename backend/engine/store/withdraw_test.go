@@ -285,3 +285,34 @@ func TestAnEditThatFollowsAnErasureIsWithdrawnOnlyOnce(t *testing.T) {
 		t.Errorf("the erased title %q is back", title)
 	}
 }
+
+// Only the last edit of a batch is signed, so the earlier ones cannot be resubmitted once it has been erased.
+func TestABatchWhoseEndWasErasedDoesNotStayTentative(t *testing.T) {
+	author, witness, survivor := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("W")), newStoreOf(t, newSigner("M"))
+	first, erased := newID(), newID()
+	_, err := author.Append(t.Context(), draftOf(newID(), true, "In the backup"))
+	must(t, err)
+	evaluateAndApply(t, author, witness, survivor)
+	_, err = author.Append(t.Context(), draftOf(first, true, "Printer"), draftOf(erased, true, pastedPassword))
+	must(t, err)
+	evaluateAndApply(t, author, witness)
+	_, err = author.Append(t.Context(), record.Draft{
+		Space: lyon, Action: record.ActionRedact,
+		Mutations: []record.Mutation{{Op: record.OpRedact, Record: erased, Field: "title", Value: record.Text("A password was pasted.")}},
+	})
+	must(t, err)
+	evaluateAndApply(t, author, witness)
+	raiseGeneration(t, survivor, 2<<32)
+
+	importLaterGeneration(t, survivor, witness, 1)
+	quarantined, err := witness.Quarantine(t.Context())
+	must(t, err)
+	if witness.PendingCount() != 0 || len(quarantined) != 2 || !quarantined[0].FollowsErasure {
+		t.Errorf("another device has %d tentative edits, and the quarantine %+v", witness.PendingCount(), quarantined)
+	}
+	importLaterGeneration(t, survivor, author, 1)
+	must(t, author.Settle(t.Context()))
+	if edits := author.PendingOf(first); len(edits) != 1 || edits[0].ID.Sequence != 1 {
+		t.Errorf("the author has %d tentative edits of the record, want one in a new incarnation", len(edits))
+	}
+}
