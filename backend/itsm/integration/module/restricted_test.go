@@ -285,6 +285,7 @@ func TestChannelsGetOnlyTheNumberOfARestrictedIncident(t *testing.T) {
 	if apptest.AssertContains(t, page.Text, "INC-LYO-00001", "Restricted record"); page.To != "+447700900111" {
 		t.Errorf("the first page goes to %s, not to the member", page.To)
 	}
+	apptest.AssertOmits(t, page.Text, "has not acknowledged") // otto was never paged
 	open := p.CreateIncident(t, apptest.Fields{})
 	for _, update := range [][2]string{{id, marker}, {open, "Switch is broken"}} {
 		major := apptest.Post[struct{ ID string }](t, p, "/tickets/"+update[0]+"/major", nil).ID

@@ -46,11 +46,15 @@ func PageCandidates(records *desk.RecordCache, active []channel.Config, now time
 func pageCandidate(records *desk.RecordCache, page paging.Page, routes []channel.Route, active []channel.Config) outbound.Candidate {
 	notice, incident, person := peopleservice.PageNotice(records, page), records.Get(page.Incident), records.Get(page.Person)
 	locale := records.Desk().LocaleFor(person)
+	escalatedFrom := records.Get(page.EscalatedFrom)
+	if !identity.MayRead(records.Reader(), page.EscalatedFrom, incident) { // so they were never paged
+		escalatedFrom = nil
+	}
 	c := outbound.Candidate{
 		Alert: notice.AlertID(), Ticket: incident.ID, Person: person.ID, Due: page.Due, IsPage: true, IsTentative: !page.Recorded,
 		Changed: incident.Changed.At.Time(), Language: locale.Tag(),
 		Title: "P" + incident.Text(trait.FieldPriority) + " " + records.Desk().NumberOf(incident) + ": " + PageTitle(incident, locale),
-		Text:  locale.Text(pageText(person, records.Get(page.EscalatedFrom))),
+		Text:  locale.Text(pageText(person, escalatedFrom)),
 	}
 	for _, route := range routes {
 		isSameMail := isMailToPerson(route, person, active)
