@@ -283,7 +283,8 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 }
 
 // undoBulkEdit reverts the given edits by saving new ones. A record on which somebody has since changed an affected field stays as it
-// is, and is reported with CodeChangedSince.
+// is, and is reported with CodeChangedSince. A change of the restriction is never undone, because that could expose what has been written
+// since.
 func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[BulkEditResult], error) {
 	const op = "api.undoMany"
 	v, err := s.Services(ctx, op)
@@ -315,6 +316,15 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 				Why: fault.New(
 					CodeChangedSince, op, i18n.T("api.changedSince", "The record has been edited since, so the edit was not undone."),
 				),
+			})
+			continue
+		}
+		if slices.ContainsFunc(intent.Mutations, func(m record.Mutation) bool { return m.Field == record.FieldRestrictedTo }) {
+			rejected = append(rejected, desk.BulkRefusal{
+				Record: id,
+				Why: fault.New(fault.Forbidden, op, i18n.T(
+					"api.restrictionNotUndone", "Undo does not change who can read a record. Use “Restricted to” for that.",
+				)),
 			})
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/datafolder/foldertest"
 	"holdfast/backend/core/fault"
@@ -480,4 +481,17 @@ func TestRestrictionsThatWouldHideARecordFromEverybodyAreRefused(t *testing.T) {
 	ana.AssertRefused(t, "/records/"+id.String()+"/changes", set(empty.String()), "has no active members")
 	ana.AssertRefused(t, "/records/"+id.String()+"/changes", set(ana.Actor().Person.String()), "eam")
 	ana.AssertRefused(t, "/records/"+task+"/changes", set(nil), "belongs to a restricted record")
+}
+
+func TestUndoingABulkEditDoesNotLiftARestriction(t *testing.T) {
+	s := newReadersSite(t)
+	id := s.member.CreateIncident(t, apptest.Fields{"title": "Printer jams"})
+	restricted := apptest.Post[api.BulkEditResult](t, s.member, "/records/changes", apptest.Fields{
+		"records": []string{id}, "changes": []any{apptest.Fields{"op": "set", "field": record.FieldRestrictedTo, "value": s.team}},
+	})
+	s.Settle(t)
+	undone := apptest.Post[api.BulkEditResult](t, s.member, "/records/changes/undo", apptest.Fields{"edits": restricted.Edits})
+	if undone.Changed != 0 || undone.Refused != 1 || s.Record(t, id).RestrictedTo().String() != s.team {
+		t.Errorf("the undo gave %+v", undone)
+	}
 }

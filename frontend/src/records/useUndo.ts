@@ -101,8 +101,9 @@ function useUndoEntry(): (entry?: Undoable) => void {
   };
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
-    const { changed, refused, edits: undoEdits } = await undoBulkEdit(client, edits);
-    if (refused > 0) toast({ tone: 'idle', message: t.undo.manySkipped({ count: refused }) });
+    const { changed, reasons, edits: undoEdits } = await undoBulkEdit(client, edits);
+    for (const { code, count, sentence } of reasons)
+      toast({ tone: 'idle', message: code === 'changed_since' ? t.undo.manySkipped({ count }) : sentence });
     if (changed === 0) return;
     if (isRedo) pushUndo({ action: entry.action, done: [], bulkEdits: undoEdits });
     const redo = {

@@ -88,7 +88,7 @@ export function BulkBar(props: BulkProps) {
         ...(along ?? { changes, mixed: otherKinds.length > 0 }),
       });
       const { changed, refused } = result;
-      // Undo is not offered, because restoring the category would not lift the restriction.
+      // Undo is not offered, because it never changes a restriction.
       if (changed > 0 && restricts) toast({ tone: 'good', message: labels.bulkDone({ count: changed }) });
       else if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });

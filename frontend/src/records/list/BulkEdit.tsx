@@ -23,7 +23,7 @@ interface BulkEditProps {
   otherKinds: readonly KindDetail[];
   target: BulkTarget;
   labels: ListLabels;
-  /** `restricts` says that the edit sets a category that restricts the records. */
+  /** `restricts` says that the edit sets the restriction, or a category that restricts the records. */
   submit: (action: string, changes: readonly Mutation[], restricts: boolean) => void;
 }
 
@@ -105,7 +105,7 @@ export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditP
   });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes, categoryTeam !== undefined);
+    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
   };
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
