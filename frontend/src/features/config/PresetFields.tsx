@@ -2,7 +2,7 @@ import { ActionIcon, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
-import { fieldLabel, labelFromKey } from '@/lib/i18n';
+import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
@@ -61,6 +61,12 @@ export function RemoveButton({ itemName, onClick }: { itemName: string; onClick:
   );
 }
 
+/** Returns what to type for a field that refers to a record, or undefined for any other field. */
+function referenceHint(t: Catalogue, field: FieldMeta | undefined): string | undefined {
+  if (field?.type !== 'ref') return undefined;
+  return field.target === 'person' ? t.automation.personReference : t.automation.recordReference;
+}
+
 interface PresetFieldsProps {
   detail: KindDetail;
   fields: Mapping;
@@ -104,6 +110,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
               <CommitInput
                 label={label}
                 value={getString(fields, field)}
+                placeholder={referenceHint(t, definition)}
                 commit={(text) => void setField(field, text)}
               />
             )}

@@ -171,6 +171,8 @@ export interface Messages {
     unless: string;
     unlessHint: string;
     addField: string;
+    personReference: string;
+    recordReference: string;
     choose: string;
     typeWords: string;
     emptyValue: string;
