@@ -27,12 +27,10 @@ export default defineConfig({
     outDir: 'dist',
     emptyOutDir: true,
     target: 'es2022',
-    chunkSizeWarningLimit: 900,
-    rollupOptions: {
-      output: {
-        manualChunks: (id: string) =>
-          /\/node_modules\/(?!@codemirror|@lezer)/.test(id) && !id.includes('.css') ? 'vendor' : undefined,
-      },
-    },
+    chunkSizeWarningLimit: 2000,
+    // One style sheet keeps the order of the rules independent of the order in which screens are opened.
+    cssCodeSplit: false,
+    // Otherwise the code that the start needs would be spread over sixty files, one for each set of features that shares it.
+    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
   },
 });

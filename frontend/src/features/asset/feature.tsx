@@ -1,14 +1,20 @@
 import { IconDevices } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { InstalledSoftware } from './InstalledSoftware';
-import { AssetChanges } from './AssetChanges';
-import { AssetTickets } from './AssetTickets';
-import { BookValuesLink, BookValuesScreen } from './BookValuesScreen';
-import { BookValue } from './BookValue';
-import { Assignment } from './Assignment';
-import { PrintLabelsButton } from './Labels';
-import { DataQualityScreen, DataQualityLink } from './DataQuality';
+
+const {
+  AssetChanges,
+  AssetTickets,
+  Assignment,
+  BookValue,
+  BookValuesLink,
+  BookValuesScreen,
+  DataQualityLink,
+  DataQualityScreen,
+  InstalledSoftware,
+  PrintLabelsButton,
+} = lazyComponents(() => import('./components'));
 
 const assets: KindConfig = {
   kind: 'asset',

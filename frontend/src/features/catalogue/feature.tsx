@@ -2,10 +2,10 @@ import { IconLayoutGrid } from '@tabler/icons-react';
 import { firstParam } from '@/lib/search';
 import type { Catalogue } from '@/lib/i18n';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { RequestScreen } from './RequestItems';
-import { ServiceCard } from './ServiceCard';
-import { NewServiceScreen, ServiceScreen } from './ServiceScreen';
+
+const { NewServiceScreen, RequestScreen, ServiceCard, ServiceScreen } = lazyComponents(() => import('./components'));
 
 const services: KindConfig = {
   kind: 'service',

@@ -1,14 +1,11 @@
 import { IconReplace } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ChangeOutcome } from './ChangeOutcome';
-import { ScheduleConflicts } from './ScheduleConflicts';
-import { Announcement } from './Announcement';
-import { RiskAssessment } from './RiskAssessment';
-import { ScheduleScreen } from './Schedule';
-import { SuccessRate } from './SuccessRate';
-import { BackoutPlan } from './BackoutPlan';
+
+const { Announcement, BackoutPlan, ChangeOutcome, RiskAssessment, ScheduleConflicts, ScheduleScreen, SuccessRate } =
+  lazyComponents(() => import('./components'));
 
 const changes: KindConfig = {
   kind: 'change',

@@ -1,6 +1,8 @@
 import { IconListCheck } from '@tabler/icons-react';
 import type { Feature } from '@/records/feature';
-import { ChecklistScreen } from './ChecklistScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { ChecklistScreen } = lazyComponents(() => import('./components'));
 
 export const checklist: Feature = {
   paletteEntries: [

@@ -1,16 +1,11 @@
 import { IconCategory, IconTool } from '@tabler/icons-react';
 import type { Feature, NavEntry } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { addressOf, overviewAddress, pages, topicAddress } from './addresses';
-import {
-  ChangesScreen,
-  FilesScreen,
-  HistoryScreen,
-  OverviewScreen,
-  RolesScreen,
-  RunbooksScreen,
-  TopicScreen,
-} from './screens';
 import { topics, topicSynonyms } from './topicList';
+
+const { ChangesScreen, FilesScreen, HistoryScreen, OverviewScreen, RolesScreen, RunbooksScreen, TopicScreen } =
+  lazyComponents(() => import('./components'));
 
 const categories = addressOf('categories.yaml').to;
 

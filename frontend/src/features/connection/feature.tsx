@@ -11,12 +11,21 @@ import {
 import { MessageLog } from '@/entities/connection/MessageLog';
 import type { Catalogue } from '@/lib/i18n';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ChannelSettingsSection, NewChannelScreen, TestMessage } from './ChannelScreens';
-import { ConnectionsScreen, ConnectionNav } from './ConnectionsScreen';
-import { GroupMappings } from './GroupMappings';
-import { SecretInput, GeneratedSecret } from './Secrets';
-import { DirectorySyncResult, ConnectionStatus } from './ConnectionStatus';
+
+const {
+  ChannelSettingsSection,
+  ConnectionNav,
+  ConnectionStatus,
+  ConnectionsScreen,
+  DirectorySyncResult,
+  GeneratedSecret,
+  GroupMappings,
+  NewChannelScreen,
+  SecretInput,
+  TestMessage,
+} = lazyComponents(() => import('./components'));
 
 const list = { to: '/connections' };
 

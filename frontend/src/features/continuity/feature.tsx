@@ -1,13 +1,13 @@
 import { IconFirstAidKit, IconHourglass, IconLifebuoy, IconPhoneCall, IconPlugConnectedX } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ImpactAnalysis } from './ImpactAnalysis';
-import { ContactsScreen } from './ContactsScreen';
-import { OfflineScreen } from './OfflineScreen';
 import { impactFields } from './ImpactGrid';
-import { OverviewScreen } from './OverviewScreen';
-import { EmergencyPackScreen } from './EmergencyPackScreen';
+
+const { ContactsScreen, EmergencyPackScreen, ImpactAnalysis, OfflineScreen, OverviewScreen } = lazyComponents(
+  () => import('./components'),
+);
 
 const analysisFields = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
 

@@ -1,12 +1,12 @@
 import { IconBuildingStore, IconFileText, IconKey } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
-import { RenewalsScreen } from './RenewalsScreen';
-import { LicencePosition } from './LicencePosition';
-import { SupplierScorecard } from './SupplierScorecard';
-import { ContractTerms } from './ContractTerms';
-import { ContractNav } from './ContractNav';
+
+const { ContractNav, ContractTerms, LicencePosition, RenewalsScreen, SupplierScorecard } = lazyComponents(
+  () => import('./components'),
+);
 
 const contracts: KindConfig = {
   kind: 'contract',

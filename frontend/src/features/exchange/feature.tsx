@@ -1,6 +1,8 @@
 import { IconArrowsExchange } from '@tabler/icons-react';
 import type { Feature } from '@/records/feature';
-import { ExchangeScreen } from './ExchangeScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { ExchangeScreen } = lazyComponents(() => import('./components'));
 
 export const exchange: Feature = {
   navEntries: [

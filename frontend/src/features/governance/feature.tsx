@@ -16,20 +16,26 @@ import {
   IconZoomCheck,
 } from '@tabler/icons-react';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { ListButton } from '@/records/page/ListButton';
 import { recordScreens } from '@/records/page/screens';
-import { RiskAlternatives } from './RiskAlternatives';
-import { AuditDetails } from './AuditDetails';
-import { ControlEvidence, RelatedControls, ControlsScreen } from './Controls';
-import { CoverageScreen } from './Coverage';
-import { BreachDeadline } from './BreachDeadline';
-import { HeatMapScreen } from './HeatMap';
-import { AccessHolders } from './AccessHolders';
-import { PolicyVersions } from './PolicyVersions';
-import { PrivacyScreen } from './Privacy';
-import { RetentionRulePanel } from './RetentionRulePanel';
-import { AccessReview } from './AccessReview';
 import { paths, GovernanceNav } from './GovernanceNav';
+
+const {
+  AccessHolders,
+  AccessReview,
+  AuditDetails,
+  BreachDeadline,
+  ControlEvidence,
+  ControlsScreen,
+  CoverageScreen,
+  HeatMapScreen,
+  PolicyVersions,
+  PrivacyScreen,
+  RelatedControls,
+  RetentionRulePanel,
+  RiskAlternatives,
+} = lazyComponents(() => import('./components'));
 
 const risks: KindConfig = {
   kind: 'risk',

@@ -1,4 +1,6 @@
 import type { Feature } from '@/records/feature';
-import { ImpactScreen } from './ImpactScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { ImpactScreen } = lazyComponents(() => import('./components'));
 
 export const impact: Feature = { screens: [{ path: '/impact/$id', show: ImpactScreen }] };

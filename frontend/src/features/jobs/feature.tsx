@@ -2,11 +2,11 @@ import { IconCalendarUser, IconRoute } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { NavCount } from '@/ui/NavCount';
 import { recordScreens } from '@/records/page/screens';
-import { DayScreen } from './DayScreen';
-import { DispatchScreen } from './dispatch/DispatchScreen';
-import { JobScreen } from './JobScreen';
+
+const { DayScreen, DispatchScreen, JobScreen } = lazyComponents(() => import('./components'));
 
 /** Visits are recorded in the field or logged as time entries, and their list serves as the timesheet. */
 const visits: KindConfig = {

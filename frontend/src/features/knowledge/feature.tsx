@@ -1,8 +1,10 @@
 import { IconBook2 } from '@tabler/icons-react';
 import type { Catalogue } from '@/lib/i18n';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
+
+const { ArticleScreen, NewArticleScreen } = lazyComponents(() => import('./components'));
 
 const articles: KindConfig = {
   kind: 'article',

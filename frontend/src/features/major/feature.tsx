@@ -1,8 +1,10 @@
 import { IconSpeakerphone } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { CommandPanel } from './CommandPanel';
+
+const { CommandPanel } = lazyComponents(() => import('./components'));
 
 const majors: KindConfig = {
   kind: 'major_incident',

@@ -1,7 +1,8 @@
 import { IconHelp } from '@tabler/icons-react';
 import type { Feature } from '@/records/feature';
-import { Contents } from './Contents';
-import { ManualPage } from './ManualPage';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { Contents, ManualPage } = lazyComponents(() => import('./components'));
 
 export const manual: Feature = {
   navEntries: [

@@ -1,8 +1,10 @@
 import { IconGavel } from '@tabler/icons-react';
 import { ChangeNav } from '@/entities/change/ChangeNav';
 import { listEntry, standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { Agenda } from './Agenda';
+
+const { Agenda } = lazyComponents(() => import('./components'));
 
 const meetings: KindConfig = {
   kind: 'meeting',

@@ -1,11 +1,12 @@
 import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ChecksScreen, CheckResults } from './Checks';
-import { SourceSetup } from './SourceSetup';
-import { MonitoringNav } from './MonitoringNav';
-import { OnCallScreen } from './OnCall';
 import { covers, rotas } from './rotas';
+
+const { CheckResults, ChecksScreen, MonitoringNav, OnCallScreen, SourceSetup } = lazyComponents(
+  () => import('./components'),
+);
 
 const classificationFields = ['severity', 'service', 'alert_asset', 'team'];
 

@@ -1,7 +1,9 @@
 import { IconHeartRateMonitor } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { StatusScreen } from './StatusScreen';
+
+const { StatusScreen } = lazyComponents(() => import('./components'));
 
 const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 

@@ -2,11 +2,12 @@ import { IconBuilding, IconUser, IconUsers, type Icon } from '@tabler/icons-reac
 import type { Catalogue } from '@/lib/i18n';
 import { firstParam } from '@/lib/search';
 import type { Feature, RowProps, ScreenProps, KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { Initials } from '@/ui/badges';
 import { KindList } from '@/records/page/screens';
 import { parsePeopleKind, type PeopleKind } from './peopleKinds';
-import { PeopleTabs } from './PeopleTabs';
-import { NewPersonScreen, PersonScreen } from './PersonScreen';
+
+const { NewPersonScreen, PeopleTabs, PersonScreen } = lazyComponents(() => import('./components'));
 
 const peopleLabel = (t: Catalogue) => t.navigation.people;
 

@@ -1,9 +1,10 @@
 import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
 import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { EventProgress } from './EventProgress';
-import { PlanOverview } from './PlanOverview';
+
+const { EventProgress, PlanOverview } = lazyComponents(() => import('./components'));
 
 const plans: KindConfig = {
   kind: 'plan',

@@ -1,8 +1,9 @@
 import { IconZoomExclamation } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
-import { ProblemListLinks, CandidatesScreen } from './Candidates';
-import { IncidentActions } from './IncidentActions';
+
+const { CandidatesScreen, IncidentActions, ProblemListLinks } = lazyComponents(() => import('./components'));
 
 const problems: KindConfig = {
   kind: 'problem',

@@ -11,15 +11,22 @@ import {
   IconTrendingUp,
 } from '@tabler/icons-react';
 import { type Feature, type KindConfig, listEntry, standardRoutes } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { SuggestedRecords } from '@/entities/reports/SuggestedRecords';
 import { recordScreens } from '@/records/page/screens';
-import { DashboardsScreen } from './Dashboards';
-import { MetricExplorer } from './MetricExplorer';
-import { Budgets, FinanceScreen } from './Finance';
-import { PortfolioScreen } from './Portfolio';
-import { ServicePerformance, RecordMetric, TargetsScreen } from './Targets';
 import { explorerPath, ReportsNav } from './ReportsNav';
+
+const {
+  Budgets,
+  DashboardsScreen,
+  FinanceScreen,
+  MetricExplorer,
+  PortfolioScreen,
+  RecordMetric,
+  ServicePerformance,
+  TargetsScreen,
+} = lazyComponents(() => import('./components'));
 
 const targets: KindConfig = {
   kind: 'service_target',

@@ -1,7 +1,8 @@
 import { IconSettings } from '@tabler/icons-react';
 import type { Feature } from '@/records/feature';
-import { PasskeysScreen } from './PasskeysScreen';
-import { SettingsScreen } from './SettingsScreen';
+import { lazyComponents } from '@/records/lazyComponents';
+
+const { PasskeysScreen, SettingsScreen } = lazyComponents(() => import('./components'));
 
 export const settings: Feature = {
   navEntries: [

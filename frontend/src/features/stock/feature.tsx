@@ -1,11 +1,10 @@
 import { IconBarcode, IconBuildingWarehouse, IconPackage, IconSignature } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
-import { NewStocktakeScreen } from './NewStocktakeScreen';
-import { StockScreen } from './StockScreen';
-import { StocktakeScreen } from './StocktakeScreen';
-import { SupplyStock } from './Supplies';
+
+const { NewStocktakeScreen, StockScreen, StocktakeScreen, SupplyStock } = lazyComponents(() => import('./components'));
 
 const stocktakes: KindConfig = {
   kind: 'stocktake',

@@ -5,6 +5,8 @@ import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { inBrowserSession } from '@/lib/browserSession';
+import { firstParam } from '@/lib/search';
+import type { ScreenProps } from '@/records/feature';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -19,19 +21,23 @@ import classes from './sync.module.css';
 import { PendingEdits } from './PendingEdits';
 
 const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
-export type SyncTab = (typeof tabs)[number];
+type SyncTab = (typeof tabs)[number];
 
 /** The tabs on offer. The overview concerns the device's own computer, with its backups and bundles, so a browser session lacks it. */
 const offeredTabs = () => tabs.filter((tab) => tab !== 'overview' || !inBrowserSession());
 
 /** Returns the tab that the text names, defaulting to the overview or, in a browser session, to the conflicts. */
-export function readSyncTab(text: string): SyncTab {
+function readSyncTab(text: string): SyncTab {
   return offeredTabs().find((tab) => tab === text) ?? (inBrowserSession() ? 'decisions' : 'overview');
 }
 
-/** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. */
-export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab) => void }) {
+/** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. The URL names the tab. */
+export function SyncScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
+  const tab = readSyncTab(firstParam(search['tab']));
+  const onTab = (next: SyncTab) => {
+    setSearch(next === 'overview' ? {} : { tab: next });
+  };
   const query = useQuery(queries.sync());
   const counts: Partial<Record<SyncTab, number>> = {
     waiting: query.data?.waiting ?? 0,

@@ -1,10 +1,11 @@
 import { IconCloudNetwork, IconDeviceLaptop, IconMailOpened, IconServer2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { firstParam } from '@/lib/search';
-import type { Feature, ScreenProps } from '@/records/feature';
+import type { Feature } from '@/records/feature';
+import { lazyComponents } from '@/records/lazyComponents';
 import { NavCount } from '@/ui/NavCount';
-import { readSyncTab, SyncScreen } from './SyncScreen';
+
+const { SyncScreen } = lazyComponents(() => import('./components'));
 
 export const sync: Feature = {
   kinds: [
@@ -41,22 +42,10 @@ export const sync: Feature = {
       badge: ConflictCount,
     },
   ],
-  screens: [{ path: '/sync', show: SyncRoute }],
+  screens: [{ path: '/sync', show: SyncScreen }],
 };
 
 /** The navigation badge: the number of sync conflicts that need a decision. */
 function ConflictCount() {
   return <NavCount count={useQuery(queries.sync()).data?.decisions} />;
-}
-
-/** Connects the sync screen's tab to the URL. */
-function SyncRoute({ search, setSearch }: ScreenProps) {
-  return (
-    <SyncScreen
-      tab={readSyncTab(firstParam(search['tab']))}
-      onTab={(tab) => {
-        setSearch(tab === 'overview' ? {} : { tab });
-      }}
-    />
-  );
 }

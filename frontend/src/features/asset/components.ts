@@ -1,0 +1,8 @@
+export { AssetChanges } from './AssetChanges';
+export { AssetTickets } from './AssetTickets';
+export { Assignment } from './Assignment';
+export { BookValue } from './BookValue';
+export { BookValuesLink, BookValuesScreen } from './BookValuesScreen';
+export { DataQualityScreen, DataQualityLink } from './DataQuality';
+export { InstalledSoftware } from './InstalledSoftware';
+export { PrintLabelsButton } from './Labels';

@@ -1,0 +1,3 @@
+export { RequestScreen } from './RequestItems';
+export { ServiceCard } from './ServiceCard';
+export { NewServiceScreen, ServiceScreen } from './ServiceScreen';

@@ -1,0 +1,9 @@
+export {
+  ChangesScreen,
+  FilesScreen,
+  HistoryScreen,
+  OverviewScreen,
+  RolesScreen,
+  RunbooksScreen,
+  TopicScreen,
+} from './screens';

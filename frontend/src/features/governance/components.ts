@@ -1,0 +1,11 @@
+export { AccessHolders } from './AccessHolders';
+export { AccessReview } from './AccessReview';
+export { AuditDetails } from './AuditDetails';
+export { BreachDeadline } from './BreachDeadline';
+export { ControlEvidence, RelatedControls, ControlsScreen } from './Controls';
+export { CoverageScreen } from './Coverage';
+export { HeatMapScreen } from './HeatMap';
+export { PolicyVersions } from './PolicyVersions';
+export { PrivacyScreen } from './Privacy';
+export { RetentionRulePanel } from './RetentionRulePanel';
+export { RiskAlternatives } from './RiskAlternatives';

@@ -1,0 +1,1 @@
+export { ArticleScreen, NewArticleScreen } from './ArticleScreen';

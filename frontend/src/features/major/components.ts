@@ -1,0 +1,1 @@
+export { CommandPanel } from './CommandPanel';

@@ -1,0 +1,2 @@
+export { Contents } from './Contents';
+export { ManualPage } from './ManualPage';

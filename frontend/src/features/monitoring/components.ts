@@ -1,0 +1,4 @@
+export { ChecksScreen, CheckResults } from './Checks';
+export { MonitoringNav } from './MonitoringNav';
+export { OnCallScreen } from './OnCall';
+export { SourceSetup } from './SourceSetup';

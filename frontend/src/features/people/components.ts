@@ -1,0 +1,2 @@
+export { PeopleTabs } from './PeopleTabs';
+export { NewPersonScreen, PersonScreen } from './PersonScreen';

@@ -1,0 +1,2 @@
+export { EventProgress } from './EventProgress';
+export { PlanOverview } from './PlanOverview';

@@ -1,0 +1,2 @@
+export { ProblemListLinks, CandidatesScreen } from './Candidates';
+export { IncidentActions } from './IncidentActions';

@@ -1,0 +1,2 @@
+export { PasskeysScreen } from './PasskeysScreen';
+export { SettingsScreen } from './SettingsScreen';
