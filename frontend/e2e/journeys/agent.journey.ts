@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { Configuration } from '../pages/configuration';
 import { NewTicket } from '../pages/newTicket';
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
@@ -182,8 +183,7 @@ journey('a ticket is created with attachments and answered with an article', asy
     await page.keyboard.press('Control+k');
     await page.keyboard.type('automation');
     await page.getByRole('option', { name: 'Automation rules', exact: true }).click();
-    await page.getByRole('button', { name: 'Add: Automation rules' }).click();
-    await page.keyboard.type('route\n');
+    await new Configuration(page).add('Add rule', 'route');
     await expect(page.getByRole('button', { name: 'Test on past tickets' })).toBeVisible();
   });
 });

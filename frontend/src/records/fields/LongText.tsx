@@ -67,7 +67,7 @@ export function LongText({
   const typed = typeof edit.editing?.value === 'string' ? edit.editing.value : '';
   const attachments = useDraftAttachments(typed);
   const [uploading, setUploading] = useState(false);
-  // The user can go on typing while the pictures are being uploaded.
+  // The user can keep typing while the pictures are being uploaded.
   const commitLatest = useCallbackRef(() => edit.commit(withAttachedPictures(typed, recordId)));
   const save = async () => {
     if (uploading || !attachments.checkComplete()) return;
