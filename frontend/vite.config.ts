@@ -30,7 +30,16 @@ export default defineConfig({
     chunkSizeWarningLimit: 2000,
     // One style sheet keeps the order of the rules independent of the order in which screens are opened.
     cssCodeSplit: false,
-    // Otherwise the code that the start needs would be spread over sixty files, one for each set of features that shares it.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
+    // Otherwise shared code would be spread over eighty files, one for each set of features that uses it.
+    rolldownOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'start', tags: ['$initial'], priority: 1 },
+            { name: 'shared', minShareCount: 2 },
+          ],
+        },
+      },
+    },
   },
 });
