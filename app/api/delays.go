@@ -149,7 +149,7 @@ func genericCapabilities(r *ReadContext) []Capability {
 		{
 			Key: "alerts", Available: true,
 			Sentence: i18n.T(
-				"api.canAlert", "This device shows your pages, SLA warnings, assignments and mentions for the records that it holds.",
+				"api.canAlert", "This device shows your on-call pages, SLA warnings, assignments and mentions for the records that it holds.",
 			),
 		},
 		{

@@ -68,7 +68,9 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
     [t.offline.reachable, describePeers(true)],
     [isRelayed ? t.offline.indirect : t.offline.unreachable, describePeers(false)],
   ] as const;
-  const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : t.offline.online;
+  // A device that is its site's only node can work offline without an outage.
+  const usualHint = status.state === 'paused' ? t.offline.paused : t.offline.online;
+  const onlineHint = status.state === 'waiting' ? errorMessage(t, status.state, status.sentence) : usualHint;
   const hint = inBrowserSession()
     ? t.browserAccess.outageHint({ node: status.device.name })
     : (status.disk?.sentence ?? outage ?? onlineHint);

@@ -1617,6 +1617,17 @@ export interface Messages {
     goHome: string;
     technicalDetail: (values: { detail: string }) => string;
   };
+  fieldHelp: {
+    budgetMonths: string;
+    expenseMonths: string;
+    dailyHours: string;
+    reducedFactor: string;
+    reductionLevels: string;
+    priceFrom: string;
+    budgetRateFrom: string;
+    servicesFrom: string;
+    chargedFrom: string;
+  };
   fields: {
     report_by: string;
     alternative_cost: string;
@@ -2954,6 +2965,7 @@ export interface Messages {
   offline: {
     status: string;
     online: string;
+    paused: string;
     unreachable: string;
     reachable: string;
     indirect: string;

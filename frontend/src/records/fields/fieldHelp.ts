@@ -9,8 +9,20 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
     browser_access: t.browserAccess.fieldHelp,
     team: { assignment_method: t.routing.methodHelp },
     report: { watchers: t.reports.recipientsHelp },
-    control: { empty_list: t.governance.exceptionListHelp },
+    control: {
+      empty_list: t.governance.exceptionListHelp,
+      lowers: t.fieldHelp.reducedFactor,
+      lowers_steps: t.fieldHelp.reductionLevels,
+    },
+    budget: { for_months: t.fieldHelp.budgetMonths, price_from: t.fieldHelp.budgetRateFrom },
+    expense: { for_months: t.fieldHelp.expenseMonths },
+    rota: { daily_hours: t.fieldHelp.dailyHours },
   };
-  // Several kinds have a metric with this filter.
-  return field === 'figure_where' ? t.governance.metricFilterHelp : byKind[kind]?.[field];
+  const inAnyKind: Record<string, string> = {
+    figure_where: t.governance.metricFilterHelp,
+    price_from: t.fieldHelp.priceFrom,
+    services_from: t.fieldHelp.servicesFrom,
+    charged_from: t.fieldHelp.chargedFrom,
+  };
+  return byKind[kind]?.[field] ?? inAnyKind[field];
 }
