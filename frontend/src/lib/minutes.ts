@@ -19,9 +19,13 @@ export function parseMinutes(typed: string): number | null {
   const pattern = new RegExp(
     String.raw`^(?:${decimal}(?:${day}))?(?:${decimal}(?::|${hour}))?(?:(\d+)(?:${minute})?)?$`,
   );
-  const [all = '', days = '0', hours = '0', minutes = '0'] =
-    pattern.exec(typed.toLowerCase().replace(/(\p{L})\.|\s/gu, '$1')) ?? [];
-  const read = (text: string) => Number(text.replace(',', '.'));
+  const clockTime = new RegExp(String.raw`^(\d+:\d\d)(?:${hour})$`);
+  const text = typed
+    .toLowerCase()
+    .replace(/(\p{L})\.|\s/gu, '$1')
+    .replace(clockTime, '$1');
+  const [all = '', days = '0', hours = '0', minutes = '0'] = pattern.exec(text) ?? [];
+  const read = (part: string) => Number(part.replace(',', '.'));
   return all === '' ? null : Math.round((read(days) * 24 + read(hours)) * 60 + read(minutes));
 }
 

@@ -60,3 +60,8 @@ it.each([
   expect(parseEscalationSteps(typed)).toEqual(written);
   expect(formatEscalationSteps(textsIn('de'), written ?? [])).toBe(german);
 });
+
+it('converts decimal hours to minutes, and refuses other fractions', () => {
+  expect(['1,5 Std.', '0.25 hours', '2.0h'].map(parseTarget)).toEqual(['90 minutes', '15 minutes', '2 hours']);
+  expect(['1.5 business days', '0.5 min'].map(parseTarget)).toEqual([null, null]);
+});

@@ -65,11 +65,17 @@ interface Target {
 
 /** Parses a typed or stored SLA target, such as "4h" or "2 working days, end of day", into its parts. Returns null if it is invalid. */
 function readTarget(text: string): Target | null {
-  const pattern = new RegExp(String.raw`^(\d+) *([\p{L} ]+?)\.?(, *(?:${typedNamePattern('endOfDay')}))?$`, 'u');
-  const [, amount, name = '', end] = pattern.exec(text.toLowerCase()) ?? [];
+  const pattern = new RegExp(
+    String.raw`^(\d+)([.,]\d{1,2})? *([\p{L} ]+?)\.?(, *(?:${typedNamePattern('endOfDay')}))?$`,
+    'u',
+  );
+  const [, whole = '0', fraction = '', name = '', end] = pattern.exec(text.toLowerCase()) ?? [];
   const unit = units.find((one) => typedNames(one).includes(name));
-  if (unit === undefined || Number(amount) < 1 || (end !== undefined && unit !== 'businessDay')) return null;
-  return { count: Number(amount), unit, endOfDay: end !== undefined };
+  const count = Number(whole + fraction.replace(',', '.'));
+  if (unit === undefined || count === 0 || (end !== undefined && unit !== 'businessDay')) return null;
+  if (Number.isInteger(count)) return { count, unit, endOfDay: end !== undefined };
+  // The file holds whole numbers only.
+  return unit === 'hour' ? { count: Math.round(count * 60), unit: 'minute', endOfDay: false } : null;
 }
 
 /** Formats an SLA target as it is written in the configuration file, such as "2 working days, end of day". */
