@@ -91,6 +91,7 @@ export function BulkBar(props: BulkProps) {
       // Undo is not offered, because it never changes a restriction.
       if (changed > 0 && restricts) toast({ tone: 'good', message: labels.bulkDone({ count: changed }) });
       else if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
+      if (changed > 0 && restricts) clear(); // the user may no longer be able to read the selected records
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
     } catch (error) {
       toastError(error);
