@@ -77,7 +77,8 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 	switch {
 	case len(ways) != 1:
 		d.AddProblem(
-			"label", i18n.T("changeconfig.oneSchedule", "Define the period in exactly one way: with “every”, “times” or “calendar”."), nil,
+			"label",
+			i18n.T("changeconfig.oneSchedule", "Add at least one date, or choose how the period repeats. It cannot have both."), nil,
 		)
 		return change.Period{}, false
 	case content.Every != "":
