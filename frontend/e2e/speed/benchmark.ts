@@ -59,7 +59,7 @@ async function measure(browser: string, tab: Tab): Promise<void> {
 
 test('Chromium', async ({ browser }) => {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-GB' });
-  await measure('Chromium', page as Tab);
+  await measure('Chromium', page);
 });
 
 test('WebKitGTK', () => withWebKit((tab) => measure('WebKitGTK', tab)));

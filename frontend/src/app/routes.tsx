@@ -10,13 +10,17 @@ import {
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { trackNavigation } from '@/state/listMemory';
 import { dismissErrorsOnNavigation } from '@/state/toasts';
-import type { ScreenRoute } from '@/records/feature';
+import type { ScreenProps, ScreenRoute } from '@/records/feature';
 import { NumberRedirect } from './NumberRedirect';
 import { screens } from './features';
 import { Frame } from './Frame';
 import { ErrorScreen, NotFound } from './ErrorScreen';
 
-const root = createRootRouteWithContext<{ client: QueryClient }>()({
+interface RouterContext {
+  client: QueryClient;
+}
+
+const root = createRootRouteWithContext<RouterContext>()({
   component: Frame,
   notFoundComponent: NotFound,
   errorComponent: ErrorScreen,
@@ -31,7 +35,7 @@ function createScreenRoute({ path, show: Show, prefetch }: ScreenRoute) {
     path,
     validateSearch: acceptAnySearch,
     ...(prefetch !== undefined && {
-      beforeLoad: ({ context, params }) => {
+      beforeLoad: ({ context, params }: { context: RouterContext; params: ScreenProps['params'] }) => {
         prefetch(context.client, params);
       },
     }),

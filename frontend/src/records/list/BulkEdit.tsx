@@ -105,7 +105,8 @@ export function BulkEdit({ kind, otherKinds, target, labels, submit }: BulkEditP
   });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (changes.length > 0) submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
+    if (changes.length > 0)
+      submit(isStatus ? 'transition' : 'edit', changes, isRestriction || categoryTeam !== undefined);
   };
   return (
     <form onSubmit={send} style={{ display: 'grid', gap: 12 }}>
