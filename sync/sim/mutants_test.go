@@ -110,8 +110,8 @@ var mutants = []mutant{
 	{
 		"what a recovery left behind is not offered again",
 		"backend/engine/store/withdraw.go",
-		"\treturn w.put(editKey(famTentative, space, o.Edit), c.Sealed)\n",
-		"\treturn nil\n",
+		"w.put(editKey(famTentative, q.Space, q.Edit), q.Sealed)",
+		"error(nil)",
 	},
 	{
 		"what only the founder held counts as agreed", "sync/generation/statement.go", "return b.Commit - uint64(len(b.Tail)) }",
