@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +15,13 @@ import (
 
 // batchOf returns the path of a batch of reads.
 func batchOf(paths ...string) string { return "/batch?" + url.Values{"path": paths}.Encode() }
+
+// searchDuration matches the only part of a response that differs between two equal requests.
+var searchDuration = regexp.MustCompile(`"took":"[^"]*"`)
+
+func withoutDuration(body []byte) string {
+	return strings.TrimSpace(searchDuration.ReplaceAllString(string(body), ""))
+}
 
 func TestABatchRespondsLikeTheSingleRequests(t *testing.T) {
 	s := newReadersSite(t)
@@ -35,7 +43,7 @@ func TestABatchRespondsLikeTheSingleRequests(t *testing.T) {
 		}
 		for i, path := range paths {
 			alone, got := reader.Request(t, http.MethodGet, path, nil, "Accept-Language", "de"), batch.Responses[i]
-			if got.Status != alone.Code || string(got.Body) != strings.TrimSpace(alone.Body.String()) {
+			if got.Status != alone.Code || withoutDuration(got.Body) != withoutDuration(alone.Body.Bytes()) {
 				t.Errorf("%s, %s: %d %s in a batch, but %d %s alone", name, path, got.Status, got.Body, alone.Code, alone.Body)
 			}
 		}
