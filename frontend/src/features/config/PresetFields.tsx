@@ -2,7 +2,8 @@ import { ActionIcon, Select } from '@mantine/core';
 import { IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
-import { type Catalogue, fieldLabel, labelFromKey } from '@/lib/i18n';
+import { fieldLabel, labelFromKey } from '@/lib/i18n';
+import { RefInput } from '@/records/fields/RefInput';
 import { useText } from '@/state/language';
 import { type Mapping, getString, withValue } from './formValue';
 import { CommitInput } from './CommitInput';
@@ -61,10 +62,32 @@ export function RemoveButton({ itemName, onClick }: { itemName: string; onClick:
   );
 }
 
-/** Returns what to type for a field that refers to a record, or undefined for any other field. */
-function referenceHint(t: Catalogue, field: FieldMeta | undefined): string | undefined {
-  if (field?.type !== 'ref') return undefined;
-  return field.target === 'person' ? t.automation.personReference : t.automation.recordReference;
+/** The kinds that are chosen in a picker. Their options are labelled with the name alone, which is what the file stores. */
+const pickedKinds: readonly string[] = ['person', 'team', 'service'];
+
+interface NamePickerProps {
+  label: string;
+  target: string;
+  name: string;
+  commit: (name: string) => void;
+}
+
+/** Picks a record by its name. Other text, such as "me" in a macro or a person who joins later, needs an explicit choice. */
+function NamePicker({ label, target, name, commit }: NamePickerProps) {
+  const t = useText();
+  return (
+    <RefInput
+      label={label}
+      hideLabel
+      target={target}
+      value={name === '' ? null : name}
+      display={name}
+      onChange={(_, chosen) => {
+        commit(chosen);
+      }}
+      fallbackAction={{ label: (text) => t.automation.useAsTyped({ text }), run: commit, explicitOnly: true }}
+    />
+  );
 }
 
 interface PresetFieldsProps {
@@ -92,6 +115,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
         const definition = detail.fields.find((item) => item.name === field);
         const label = fieldLabel(t, definition?.label ?? labelFromKey(t, field));
         const choices = definition?.choices ?? [];
+        const target = definition?.target ?? '';
         return (
           <div key={field} className={classes.condition}>
             <span>{label}</span>
@@ -106,11 +130,20 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
                   setField(field, next ?? '');
                 }}
               />
+            ) : pickedKinds.includes(target) ? (
+              <NamePicker
+                label={label}
+                target={target}
+                name={getString(fields, field)}
+                commit={(name) => {
+                  setField(field, name);
+                }}
+              />
             ) : (
               <CommitInput
                 label={label}
                 value={getString(fields, field)}
-                placeholder={referenceHint(t, definition)}
+                placeholder={definition?.type === 'ref' ? t.automation.recordReference : undefined}
                 commit={(text) => void setField(field, text)}
               />
             )}
