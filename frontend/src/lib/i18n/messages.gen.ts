@@ -171,7 +171,7 @@ export interface Messages {
     unless: string;
     unlessHint: string;
     addField: string;
-    personReference: string;
+    useAsTyped: (values: { text: string }) => string;
     recordReference: string;
     choose: string;
     typeWords: string;
@@ -1620,6 +1620,8 @@ export interface Messages {
   fieldHelp: {
     budgetMonths: string;
     expenseMonths: string;
+    breachDecision: string;
+    riskDecision: string;
     dailyHours: string;
     reducedFactor: string;
     reductionLevels: string;

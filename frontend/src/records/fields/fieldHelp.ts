@@ -16,6 +16,8 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
     },
     budget: { for_months: t.fieldHelp.budgetMonths, price_from: t.fieldHelp.budgetRateFrom },
     expense: { for_months: t.fieldHelp.expenseMonths },
+    data_breach: { decision_reason: t.fieldHelp.breachDecision },
+    risk: { decision_reason: t.fieldHelp.riskDecision },
     rota: { daily_hours: t.fieldHelp.dailyHours },
   };
   const inAnyKind: Record<string, string> = {
