@@ -17,7 +17,10 @@ func Module() api.Module {
 		Exports: map[string]string{
 			"audit-pack": policy.AuditExport, "personal-data": policy.PrivacySearch, "personal-data-file": policy.PrivacySearch,
 		},
-		Kinds: map[string]api.Presenter{governance.KindBreach: {ComputedFields: []string{governance.FieldReportBy}}},
+		Kinds: map[string]api.Presenter{
+			governance.KindBreach:  {ComputedFields: []string{governance.FieldReportBy}},
+			governance.KindControl: {ComputedFields: []string{governance.FieldRecordedResult}},
+		},
 	}
 }
 
