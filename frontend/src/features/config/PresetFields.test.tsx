@@ -41,6 +41,6 @@ it('stores an unknown name only after an explicit choice', async () => {
   await userEvent.tab();
   expect(screen.getByText(JSON.stringify({ assignee: 'me' }))).toBeVisible();
   await userEvent.click(screen.getByRole('combobox', { name: 'Assignee' }));
-  await userEvent.click(await screen.findByRole('option', { name: 'Use “Nobody Here” as typed' }));
+  await userEvent.click(await screen.findByRole('option', { name: /^Use “Nobody Here” anyway/ }));
   expect(screen.getByText(JSON.stringify({ assignee: 'Nobody Here' }))).toBeVisible();
 });
