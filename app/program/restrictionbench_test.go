@@ -56,6 +56,8 @@ func BenchmarkRestriction(b *testing.B) {
 	queries := tickettest.Queries(restrictionBenchTickets, 100)
 	for _, work := range []struct{ name, path string }{
 		{"page", "/records?kind=incident&limit=50&fields=-&sort=-changedAt"},
+		{"columns", "/records?kind=incident&limit=200&fields=caller&fields=caller_name&fields=replies&sort=-changedAt"},
+		{"columnsByTitle", "/records?kind=incident&limit=200&fields=caller&fields=caller_name&fields=replies&sort=title"},
 		{"filtered", "/records?kind=incident&limit=50&fields=-&sort=title&filter=priority:3&filter=status:closed"},
 		{"board", "/board?kind=incident&by=status&limit=20"},
 		{"search", "/search?limit=20&q=WORDS"},
@@ -63,6 +65,7 @@ func BenchmarkRestriction(b *testing.B) {
 	} {
 		b.Run(work.name, func(b *testing.B) {
 			took := make([][]time.Duration, len(readers))
+			restrictedRows := 0 // in the member's last response
 			for round := 0; b.Loop(); round++ {
 				// The readers take turns at different queries, so that none finds caches that another has just warmed.
 				reader := round % len(readers)
@@ -73,6 +76,9 @@ func BenchmarkRestriction(b *testing.B) {
 				if took[reader] = append(took[reader], time.Since(start)); response.Code != http.StatusOK {
 					b.Fatalf("%s: %d %s", path, response.Code, response.Body)
 				}
+				if reader == 1 {
+					restrictedRows = strings.Count(response.Body.String(), `"restrictedTo":`)
+				}
 			}
 			if len(took[2]) < len(queries) {
 				b.Skip("too few rounds to compare the readers; use -benchtime 1500x")
@@ -82,6 +88,7 @@ func BenchmarkRestriction(b *testing.B) {
 				return float64(took[reader][len(took[reader])/2].Microseconds()) / 1000
 			}
 			b.ReportMetric(median(0), "unrestricted-ms")
+			b.ReportMetric(float64(restrictedRows), "restricted-rows")
 			b.ReportMetric(median(1)/median(0), "x-member")
 			b.ReportMetric(median(2)/median(0), "x-outsider")
 		})
