@@ -111,7 +111,7 @@ var mutants = []mutant{
 		"what a recovery left behind is not offered again",
 		"backend/engine/store/withdraw.go",
 		"w.put(editKey(famTentative, q.Space, q.Edit), q.Sealed)",
-		"error(nil)",
+		"func(Quarantined) error { return nil }(q)",
 	},
 	{
 		"what only the founder held counts as agreed", "sync/generation/statement.go", "return b.Commit - uint64(len(b.Tail)) }",
