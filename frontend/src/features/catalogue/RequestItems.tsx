@@ -29,7 +29,10 @@ import classes from './catalogue.module.css';
 import { numberOf } from '@/records/links';
 import { NewRestriction, useOutsiderCheck, useOutsiderConfirmation } from '@/records/restriction/NewRestriction';
 
-/** Links to the request forms of a service, or to a free-text request if it has none, in which case it says that the portal does not offer the service. */
+/**
+ * Links to the request forms of a service. If it has none, it links to a free-text request and says that the portal does not offer the
+ * service.
+ */
 export function RequestFormLinks({ service }: { service: string }) {
   const t = useText();
   const forms = useQuery(queries.forms(service)).data;

@@ -29,7 +29,7 @@ interface ConfigPageProps {
 
 const exact = { exact: true, includeSearch: true };
 
-/** The frame of every configuration page: the way back to the overview, the state of the draft, and links to its diff and the history. */
+/** The frame of every configuration page: breadcrumbs, the state of the draft, and links to its diff and the history. */
 export function ConfigPage({ title, parents = [], actions, bare = false, children }: ConfigPageProps) {
   const t = useText();
   const query = useQuery(queries.config());
