@@ -99,7 +99,7 @@ journey(
         .getByRole('link', { name: 'Request a laptop' })
         .click();
       await ada.getByRole('radio', { name: 'First laptop' }).check();
-      await ada.getByRole('radio', { name: 'Standard laptop' }).check();
+      await ada.getByRole('radio', { name: 'Lightweight laptop' }).check();
       await ada.getByRole('button', { name: 'Submit request' }).click();
       const approval = ada.getByRole('region', { name: 'Approval' });
       await expect(approval).toContainText('Grace Hopper has not responded yet');

@@ -46,10 +46,45 @@ func TestAFormKeepsWhatWasTypedBesidesItsAnswers(t *testing.T) {
 		t, state.Text("description"), "> For the trade fair.\n>\n> - **Model:** Golden laptop\n\n- **Reason", "Standard laptop",
 	)
 	submission := p.Desk().Approvals().FormOf(state)
-	if groups := submission.Approvers(state.Text("description")).Groups; request.Cost == nil || len(groups) != 1 {
+	if groups := submission.Approvers(state.Text("description")).Groups; request.Cost == nil || len(groups) != 0 {
 		t.Errorf("with details, the cost is %v and the approvers are %v", request.Cost, groups)
 	}
 	if submission.IsDescribedBy("Not quoted\n\n" + submission.Text) {
 		t.Error("text outside the quote passes for the form's answers")
+	}
+}
+
+func TestTheFounderOfANewSiteFulfilsOrdinaryRequestsWithoutAnApprover(t *testing.T) {
+	for _, language := range []string{"en", "de"} {
+		t.Run(language, func(t *testing.T) {
+			site := api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
+			p := apptest.New(t, apptest.WithSite(site))
+			plain := p.Create(t, "request", apptest.Fields{"title": "Monitor", "caller_name": "Eva", "channel": "phone"}, "in_fulfilment")
+			p.CommitEdit(t, plain, apptest.Fields{"op": "transition", "to": "fulfilled", "with": apptest.Fields{"resolution_text": "Done"}})
+			p.RequireStatus(t, plain, "fulfilled")
+
+			services := map[string]string{}
+			for _, service := range apptest.Get[struct{ Rows []api.Row }](t, p, "/services").Rows {
+				for _, form := range apptest.Get[catalogapi.RequestForms](t, p, "/forms?service="+service.ID).Forms {
+					services[form.Key] = service.ID
+				}
+			}
+			order := func(form string, answers apptest.Fields) string {
+				body := apptest.Fields{"service": services[form], "answers": answers}
+				return apptest.Post[ticketapi.TicketView](t, p, "/forms/"+form+"/request", body).ID
+			}
+			for form, answers := range map[string]apptest.Fields{
+				"something-else": {"what": "A cable"}, "laptop": {"reason": "new", "model": "standard"}, "phone": {"what": "both"},
+				"printer": {"place": "Hall", "people": "3", "model": "team"},
+			} {
+				id := order(form, answers)
+				p.WaitForStatus(t, id, "approved")
+				p.Transition(t, id, "in_fulfilment")
+			}
+
+			costly := order("laptop", apptest.Fields{"reason": "new", "model": "light"})
+			p.WaitForText(t, "/tickets/"+costly, `"noApprover":true`)
+			p.RequireStatus(t, costly, "awaiting_approval")
+		})
 	}
 }

@@ -42,11 +42,13 @@ questions:
     label: Dockingstation
     type: flag
     price: "150"
+# Bestellungen bis zum Betrag in "over" werden automatisch genehmigt.
 approval:
   days: 5
   groups:
     - label: Serviceverantwortliche Person
       owner: true
+      over: "1000"
     - label: Finanzen
       role: finance
       over: "1000"

@@ -25,14 +25,6 @@ questions:
     type: flag
     monthly: "7"
     when: {what: [both, contract]}
-approval:
-  days: 5
-  groups:
-    - label: Serviceverantwortliche Person
-      owner: true
-    - label: Finanzen
-      role: finance
-      over: "1000"
 tasks:
   - key: phone
     label: Telefon bestellen

@@ -26,14 +26,6 @@ questions:
   - key: scan
     label: Scanfunktion erforderlich
     type: flag
-approval:
-  days: 5
-  groups:
-    - label: Serviceverantwortliche Person
-      owner: true
-    - label: Finanzen
-      role: finance
-      over: "1000"
 tasks:
   - key: order
     label: "Bestellen: {model}"

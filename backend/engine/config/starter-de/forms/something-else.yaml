@@ -10,12 +10,6 @@ questions:
   - key: why
     label: Begründung
     type: long
-    hint: Diese Angabe wird den Genehmigenden angezeigt.
   - key: until
     label: Benötigt bis
     type: date
-approval:
-  days: 5
-  groups:
-    - label: Serviceverantwortliche Person
-      owner: true

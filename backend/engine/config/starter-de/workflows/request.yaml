@@ -1,4 +1,5 @@
-# Der Workflow für Anfragen. Eine Anfrage muss vor der Umsetzung genehmigt werden.
+# Der Workflow für Anfragen. Nennt ein Formular Genehmigende, wird die Anfrage zuerst genehmigt.
+# Ohne Formular kann die Umsetzung sofort beginnen.
 states:
   - key: new
     label: Neu
@@ -19,7 +20,6 @@ states:
   - key: in_fulfilment
     label: In Umsetzung
     phase: open
-    required: [team]
   - key: on_hold
     label: Zurückgestellt
     phase: paused
@@ -38,6 +38,10 @@ states:
     required: [cancel_reason]
 
 transitions:
+  - from: new
+    to: in_fulfilment
+    label: Umsetzung starten
+    when: {form: [""]} # nur ohne Formular
   - from: new
     to: awaiting_approval
     label: Genehmigung anfordern
@@ -58,6 +62,7 @@ transitions:
   - from: approved
     to: in_fulfilment
     label: Umsetzung starten
+    required: [team]
   - from: approved
     to: cancelled
     label: Ticket abbrechen
@@ -73,6 +78,14 @@ transitions:
   - from: in_fulfilment
     to: fulfilled
     label: Erfüllen
+  - from: in_fulfilment
+    to: awaiting_approval
+    label: Genehmigung anfordern
+    when: {form: [""]} # nur ohne Formular
+  - from: in_fulfilment
+    to: cancelled
+    label: Ticket abbrechen
+    when: {form: [""]} # nur ohne Formular
   - from: on_hold
     to: in_fulfilment
     label: Fortsetzen

@@ -42,11 +42,13 @@ questions:
     label: Docking station
     type: flag
     price: "150"
+# Orders up to the amount in "over" are approved automatically.
 approval:
   days: 5
   groups:
     - label: Service owner
       owner: true
+      over: "1000"
     - label: Finance
       role: finance
       over: "1000"

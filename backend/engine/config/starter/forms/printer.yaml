@@ -26,14 +26,6 @@ questions:
   - key: scan
     label: Scanning required
     type: flag
-approval:
-  days: 5
-  groups:
-    - label: Service owner
-      owner: true
-    - label: Finance
-      role: finance
-      over: "1000"
 tasks:
   - key: order
     label: "Order: {model}"

@@ -10,12 +10,6 @@ questions:
   - key: why
     label: Justification
     type: long
-    hint: This is shown to the approvers.
   - key: until
     label: Needed by
     type: date
-approval:
-  days: 5
-  groups:
-    - label: Service owner
-      owner: true

@@ -1,4 +1,5 @@
-# The request workflow. A request must be approved before it is fulfilled.
+# The request workflow. A request from a form is approved first if the form names approvers.
+# A request without a form can be started at once.
 states:
   - key: new
     label: New
@@ -19,7 +20,6 @@ states:
   - key: in_fulfilment
     label: In fulfilment
     phase: open
-    required: [team]
   - key: on_hold
     label: On hold
     phase: paused
@@ -38,6 +38,10 @@ states:
     required: [cancel_reason]
 
 transitions:
+  - from: new
+    to: in_fulfilment
+    label: Start fulfilment
+    when: {form: [""]} # only without a form
   - from: new
     to: awaiting_approval
     label: Request approval
@@ -58,6 +62,7 @@ transitions:
   - from: approved
     to: in_fulfilment
     label: Start fulfilment
+    required: [team]
   - from: approved
     to: cancelled
     label: Cancel ticket
@@ -73,6 +78,14 @@ transitions:
   - from: in_fulfilment
     to: fulfilled
     label: Fulfil
+  - from: in_fulfilment
+    to: awaiting_approval
+    label: Request approval
+    when: {form: [""]} # only without a form
+  - from: in_fulfilment
+    to: cancelled
+    label: Cancel ticket
+    when: {form: [""]} # only without a form
   - from: on_hold
     to: in_fulfilment
     label: Resume
