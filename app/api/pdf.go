@@ -129,7 +129,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		if len(texts) > 1 || i > 0 {
 			p.Heading(text.Name)
 		}
-		p.Markdown(text.Value, true)
+		files.printText(text.Value)
 		if text.Name == localizer.Term(description.Label) {
 			files.printPictures(DescriptionFiles(state))
 		}
@@ -145,10 +145,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		return nil, ProblemFrom(err)
 	}
 	printConversation(v, p, state, merged, localizer, in.Notes, files)
-	files.printNames()
-	if in.Notes { // a picture that belongs to no entry has never been shown to the requester
-		files.printPictures(entryFiles(files.files))
-	}
+	files.printRemaining(in.Notes) // a picture that belongs to no entry has never been shown to the requester
 	return DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
 }
 
@@ -267,7 +264,7 @@ func printConversation(
 			who += " · " + entry.On.Number
 		}
 		p.Byline(who, localizer.DateTime(entry.At))
-		p.Markdown(entry.Text, true)
+		files.printText(entry.Text)
 		files.printPictures(entry.Files)
 	}
 }

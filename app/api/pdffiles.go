@@ -1,6 +1,7 @@
 package api
 
 import (
+	"regexp"
 	"slices"
 
 	"holdfast/backend/core/i18n"
@@ -52,12 +53,32 @@ func (f *pdfFiles) printPictures(wanted []EntryFile) {
 	f.document.Pictures(pictures)
 }
 
-// printNames lists all files by name under a heading. It prints nothing if there are none.
-func (f *pdfFiles) printNames() {
-	if len(f.files) > 0 {
+// embeddedPicture matches a Markdown image that shows an attachment, and captures the attachment's id.
+var embeddedPicture = regexp.MustCompile(`!\[(?:\\.|[^\]\\])*\]\(/api/v1/records/[0-9a-f-]+/attachments/([0-9a-f-]+)/content\)`)
+
+// printText prints a Markdown text without the names of its embedded pictures, which are printed below it with a caption.
+func (f *pdfFiles) printText(text string) {
+	f.document.Markdown(embeddedPicture.ReplaceAllStringFunc(text, func(image string) string {
+		id := embeddedPicture.FindStringSubmatch(image)[1]
+		if slices.ContainsFunc(f.files, func(file attachment.File) bool { return file.ID.String() == id }) {
+			return ""
+		}
+		return image
+	}), true)
+}
+
+// printRemaining lists the files that have not been printed yet under a heading, if there are any. With showsPictures, those that are
+// pictures are shown instead of being named.
+func (f *pdfFiles) printRemaining(showsPictures bool) {
+	if len(f.printed) < len(f.files) {
 		f.document.Heading(f.localizer.Text(i18n.T("api.attachments", "Attachments")))
 	}
+	if showsPictures {
+		f.printPictures(entryFiles(f.files))
+	}
 	for _, file := range f.files {
-		f.document.Note(file.Name)
+		if !f.printed[file.ID] {
+			f.document.Note(file.Name)
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"image/png"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"holdfast/app/api"
@@ -61,5 +62,16 @@ func TestThePDFShowsThePicturesThatItsReaderMaySee(t *testing.T) {
 		if slices.Sort(widths); !slices.Equal(widths, want) {
 			t.Errorf("the PDF for %q has pictures of %v, want %v", query, widths, want)
 		}
+	}
+}
+
+func TestThePDFNamesAnInlinePictureOnce(t *testing.T) {
+	p := apptest.New(t, apptest.Frozen())
+	id := p.ReportIncident(t).String()
+	image := apptest.ImageMarkdown(id, p.AttachItem(t, id, "pasted.png", "image/png", apptest.PNG(t)))
+	p.Comment(t, id, "replies", "Click here: "+strings.Replace(image, "[shot]", "[pasted.png]", 1))
+	text := p.PDFText(t, "/records/"+id+"/paper", "inline")
+	if strings.Count(text, "pasted.png") != 1 || strings.Contains(text, "Attachments") {
+		t.Errorf("the PDF reads:\n%s", text)
 	}
 }
