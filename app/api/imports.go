@@ -96,6 +96,8 @@ type ImportPlan struct {
 	Kept          map[string]int            `json:"kept" doc:"the number of records whose local edits are kept although the file differs, by field"`
 	Labels        map[string]i18n.Text      `json:"labels,omitempty" doc:"the display text for each reason and field in reasons, lacking, leftOut and kept"`
 
+	Restricted map[string]int `json:"restricted,omitempty" doc:"in a dry run, the number of records that get a default restriction, by team name"`
+
 	Warnings []ImportWarning `json:"warnings,omitempty" doc:"cells that are not imported although their rows are, by cause and column"`
 
 	Differences     []ImportDifference `json:"differences,omitempty" doc:"the first differences between the file and existing records"`

@@ -320,6 +320,12 @@ func printPlan(w printer, plan *api.ImportPlan, kinds kindLabels, dryRun bool) {
 			"command.importSkipped", "Skipped {{.number}}: {{.reason}}", "number", plan.Reasons[reason], "reason", label(reason),
 		))
 	}
+	for _, team := range slices.Sorted(maps.Keys(plan.Restricted)) {
+		w.println(i18n.T(
+			"command.importRestricted", "To be restricted to the team {{.team}} by a default restriction: {{.number}}", "team", team,
+			"number", plan.Restricted[team],
+		))
+	}
 	printMatches(w, plan.Matches, kinds)
 	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
 		w.println(i18n.N(

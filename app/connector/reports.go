@@ -9,8 +9,10 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/reporting"
@@ -47,6 +49,11 @@ func (c *Connector) issueReports(ctx context.Context) error {
 				return err
 			}
 			m.Text, m.Files = file.Name, []attachment.File{stored}
+			if slices.ContainsFunc(records.Find(identity.Team, nil), identity.IsConfidential) {
+				m.Text += "\n\n" + c.desk.LocaleFor(report).Text(i18n.T(
+					"connector.reportOmitsRestricted", "Tickets and other records that are restricted to a team are not included in this report.",
+				))
+			}
 		}
 		if err := c.commit(ctx, ticketservice.MessageEdits(c.desk, report, m)...); err != nil {
 			return err

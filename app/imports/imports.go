@@ -64,6 +64,8 @@ type Config struct {
 	Choices func(kind, field string) []api.Choice
 	// Validate returns why the Raft cluster would reject an import's edit, or the zero Text if it would accept it.
 	Validate func(record.Draft) (i18n.Text, error)
+	// DefaultRestriction returns the name of the team to which the configuration would restrict a record after the mutations, or "".
+	DefaultRestriction func(id record.ID, kind string, mutations []record.Mutation) (string, error)
 	// Phase returns the phase of a workflow state.
 	Phase func(kind, state string) string
 	// MappingsPath is the file of saved mappings. If it is empty, they last only until the program exits.
@@ -332,13 +334,15 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections api
 }
 
 // withValidation wraps source so that it rejects the items that the Raft leader would reject. It saves their reasons in j.refused, so
-// that Run leaves them out.
+// that Run leaves them out. It also notes which of the other items get a default restriction.
 func (im *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
 	j.refused = map[record.ID]i18n.Text{}
 	return exchange.WithValidation(source, func(item *exchange.Item) (i18n.Text, error) {
 		reason, err := im.config.Validate(item.Draft(im.space(), im.config.Actor.Person))
 		if !reason.IsZero() {
 			j.refused[item.Record] = reason
+		} else if err == nil {
+			item.RestrictedTo, err = im.config.DefaultRestriction(item.Record, item.Kind, item.Mutations)
 		}
 		return reason, err
 	})
@@ -488,6 +492,7 @@ func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
 		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount, Labels: im.labelsOf(s), ReasonCodes: s.ReasonCodes(),
+		Restricted: s.Restricted,
 	}
 	for _, warning := range s.Warnings {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))

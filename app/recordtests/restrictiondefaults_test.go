@@ -207,3 +207,12 @@ func TestAMovedTicketIsRestrictedAtBothSites(t *testing.T) {
 	p.Set(t, move(former), "restricted_to", hr)
 	waitForTeamSpace(t, p, former, hr)
 }
+
+func TestTheImportPreviewCountsTheRowsThatACategoryRestricts(t *testing.T) {
+	p, _ := siteWithHR(t)
+	p.PublishFile(t, config.FileRestrictions, "categories:\n  - {category: security, team: HR}\n")
+	plan := p.PlanImport(t, "Number,Title,Status,Priority,Requester,Category\nINC1,Phishing,New,3,Eva,Security\nINC2,Toner,New,3,Eva,Hardware\n").Plan
+	if plan.Create["incident"] != 2 || len(plan.Restricted) != 1 || plan.Restricted["HR"] != 1 {
+		t.Errorf("the plan is %+v", plan)
+	}
+}

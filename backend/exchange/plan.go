@@ -40,6 +40,8 @@ type Item struct {
 	Kept          []string // labels of the fields that differ in the source but were edited locally
 	LeftOut       []string // labels of the source's values for which the new record's kind has no field
 
+	RestrictedTo string // the name of the team to which a default restriction will restrict the record; set in a dry run
+
 	Warnings    []Warning
 	Differences []Difference
 	FactsOnly   bool // the item counts as skipped, and its mutations only store the source's facts
@@ -111,6 +113,7 @@ type Summary struct {
 	MissingFields map[string]int            // number of new records, by the required field that they lack
 	Kept          map[string]int            // number of records that keep a local edit, by field label
 	LeftOut       map[string]map[string]int // number of new records with an omitted value, by kind and field label
+	Restricted    map[string]int            // number of records that get a default restriction, by team name
 	Records       []record.ID               // after Run: the records that were imported or already existed
 
 	Warnings        []Warning    // one for each cause and column
@@ -126,7 +129,7 @@ const matchesMax = 200
 func NewSummary() Summary {
 	return Summary{
 		Create: map[string]int{}, Reasons: map[string]int{}, MissingFields: map[string]int{}, Kept: map[string]int{},
-		LeftOut:   map[string]map[string]int{},
+		LeftOut: map[string]map[string]int{}, Restricted: map[string]int{},
 		NewTitles: map[record.ID]string{}, ReasonTexts: map[string]i18n.Text{},
 	}
 }
@@ -172,6 +175,9 @@ func (s *Summary) count(item *Item) {
 		s.Create[item.Kind]++
 	default:
 		s.Change++
+	}
+	if item.RestrictedTo != "" {
+		s.Restricted[item.RestrictedTo]++
 	}
 	for _, label := range item.MissingFields {
 		s.MissingFields[label]++

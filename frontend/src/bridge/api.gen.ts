@@ -7286,6 +7286,10 @@ export interface components {
             reasons: {
                 [key: string]: number;
             };
+            /** @description in a dry run, the number of records that get a default restriction, by team name */
+            restricted?: {
+                [key: string]: number;
+            };
             /** @description titles of the first records */
             samples: string[];
             /** Format: int64 */

@@ -40,6 +40,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	if len(mails) != 1 || len(mails[0].Files) != 1 {
 		t.Fatalf("want one mail with the report, got %+v", mails)
 	}
+	apptest.AssertContains(t, mails[0].Text, "restricted to a team are not included")
 	for _, file := range append(files, string(mails[0].Files[0].Content)) {
 		apptest.AssertContains(t, file, "Ordinary")
 		apptest.AssertOmits(t, file, marker)

@@ -93,6 +93,8 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 	p.Create(t, "report", apptest.Fields{"title": "Monthly", "report_schedule": "last_month", "watchers": []string{lead}})
 	if out := o.Sent(t, 6); len(out) != 1 || len(out[0].Files) != 1 || !bytes.HasPrefix(out[0].Files[0].Content, []byte("%PDF")) {
 		t.Errorf("%d mails", len(out))
+	} else {
+		apptest.AssertOmits(t, out[0].Text, "restricted") // the site has no restricted records
 	}
 }
 

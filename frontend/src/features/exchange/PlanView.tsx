@@ -1,3 +1,5 @@
+import { Alert } from '@mantine/core';
+import { IconLock } from '@tabler/icons-react';
 import type { ImportPlan } from '@/bridge/api.gen';
 import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
@@ -78,6 +80,11 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           </ul>
         </div>
       )}
+      {Object.entries(plan.restricted ?? {}).map(([team, count]) => (
+        <Alert key={team} role="note" color="yellow" variant="light" icon={<IconLock aria-hidden />}>
+          {t.importExport.willRestrict({ count, team })}
+        </Alert>
+      ))}
       <LineErrors errors={plan.errors} />
       <PlanWarnings warnings={plan.warnings ?? []} />
       {missingFields.length > 0 && (
