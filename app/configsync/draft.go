@@ -107,7 +107,7 @@ func fileInfos(tree, published config.Tree) []api.ConfigFileInfo {
 	for name, text := range tree {
 		before, had := published[name]
 		files = append(files, api.ConfigFileInfo{
-			Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text, Label: config.LabelOf(text),
+			Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text, Label: config.NameOf(name, text),
 		})
 	}
 	slices.SortFunc(files, func(a, b api.ConfigFileInfo) int { return strings.Compare(a.Path, b.Path) })

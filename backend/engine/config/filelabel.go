@@ -21,3 +21,16 @@ func LabelOf(text string) string {
 	}
 	return ""
 }
+
+// NameOf returns the name that a file gives itself: the first heading of a Markdown file, or the label of a YAML file. It may be "".
+func NameOf(path, text string) string {
+	if !strings.HasSuffix(path, ".md") {
+		return LabelOf(text)
+	}
+	for line := range strings.Lines(text) {
+		if heading, found := strings.CutPrefix(line, "# "); found {
+			return strings.TrimSpace(heading)
+		}
+	}
+	return ""
+}

@@ -19,3 +19,12 @@ func TestLabelOfReadsOnlyTheTopLevelLabel(t *testing.T) {
 		}
 	}
 }
+
+func TestARunbookIsNamedByItsHeading(t *testing.T) {
+	const text = "# Restore a share\nlabel: Phone\n"
+	for path, want := range map[string]string{"runbooks/restore.md": "Restore a share", "forms/phone.yaml": "Phone"} {
+		if got := config.NameOf(path, text); got != want {
+			t.Errorf("%s is named %q, want %q", path, got, want)
+		}
+	}
+}

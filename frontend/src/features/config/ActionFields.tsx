@@ -1,9 +1,10 @@
-import { Select, TagsInput, Textarea } from '@mantine/core';
+import { Select, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { PresetFields } from './PresetFields';
-import { type UpdateValue, type Mapping, getMapping, getString, getStrings, withValue } from './formValue';
+import { type UpdateValue, type Mapping, getMapping, getString, withValue } from './formValue';
+import { PresetTags } from './EntryInputs';
 import classes from './sla.module.css';
 
 interface ActionFieldsProps {
@@ -41,14 +42,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
             setAction('status', next ?? '');
           }}
         />
-        <TagsInput
-          size="xs"
-          label={t.fields.tags}
-          value={getStrings(then, 'tags')}
-          onChange={(next) => {
-            setAction('tags', next);
-          }}
-        />
+        <PresetTags value={then} set={setAction} />
       </div>
       <PresetFields
         detail={detail}

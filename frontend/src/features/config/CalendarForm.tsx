@@ -15,6 +15,7 @@ import {
 } from './formValue';
 import { HolidayFile } from './HolidayFile';
 import { CommitInput } from './CommitInput';
+import { NameInput } from './EntryInputs';
 import { NextOccurrences } from './NextOccurrences';
 import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
@@ -39,12 +40,7 @@ export function CalendarForm({ value, nextOpenings, change }: CalendarFormProps)
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.sla.name}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput value={value} set={set} />
         <Select
           size="xs"
           label={t.sla.zone}

@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
+import { NameInput } from './EntryInputs';
 import { type UpdateValue, type Mapping, getMapping, splitList, getString, getStrings, withValue } from './formValue';
 
 /** The placeholders that are filled in when the response is used. */
@@ -38,12 +39,7 @@ export function CannedResponseForm({ value, change }: { value: Mapping; change: 
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.editors.replyName}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput label={t.editors.replyName} value={value} set={set} />
         <Select
           size="xs"
           label={t.sla.kind}

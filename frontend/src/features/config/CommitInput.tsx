@@ -17,7 +17,7 @@ interface CommitInputProps {
 
 /**
  * A text input that calls `commit` with the changed text on blur or Enter, so that the file is not rewritten on every keystroke. If
- * `commit` returns false, the text stays and `error` is shown. `visible` shows the label.
+ * `commit` returns false, the text stays, `error` is shown and the file cannot be saved. `visible` shows the label.
  */
 export function CommitInput({
   label,
@@ -39,6 +39,8 @@ export function CommitInput({
     setRejected(invalid);
     if (!invalid) setTyped(null);
   };
+  const emptyError = typed?.trim() === '' ? t.requests.wrong.missing : true;
+  const defaultError = type === 'date' ? t.common.notDate : emptyError;
   return (
     <TextInput
       type={type}
@@ -49,7 +51,8 @@ export function CommitInput({
       placeholder={placeholder}
       autoComplete="off"
       spellCheck={false}
-      error={rejected ? (error ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
+      error={rejected ? (error ?? defaultError) : undefined}
+      data-left-open={rejected || undefined}
       onChange={(event) => {
         setTyped(event.currentTarget.value);
         setRejected(false); // Not on blur, which would shift the layout under a click.

@@ -9,7 +9,7 @@ import { ConfigPage, type Crumb } from './ConfigPage';
 import { FileEditor } from './FileEditor';
 import { entryName } from './fileNames';
 import { getString } from './formValue';
-import { isSlaOptions, slaPolicyPath, topicOf } from './topicList';
+import { isRunbook, isSlaOptions, slaPolicyPath, topicOf } from './topicList';
 import { useFileValue } from './useFileValue';
 import { useOpenFile } from './useOpenFile';
 
@@ -25,7 +25,8 @@ export function EntryPage({ path, search, setSearch }: { path: string } & Omit<S
   const typedName = getString(useFileValue(path, false, isNewEntry), 'label');
   const title = (isNewEntry ? typedName : '') || entryName(t, path, files);
   const parents: Crumb[] = [];
-  if (topic === undefined) parents.push({ to: pages.files, label: t.configPages.allFiles });
+  if (isRunbook(path)) parents.push({ to: pages.runbooks, label: t.config.runbooks });
+  else if (topic === undefined) parents.push({ to: pages.files, label: t.configPages.allFiles });
   else if (topic.path !== path) parents.push({ to: topicAddress(topic), label: t.configTopics[topic.id] });
   if (isSlaOptions(path))
     parents.push({ ...addressOf(slaPolicyPath(path)), label: entryName(t, slaPolicyPath(path), files) });

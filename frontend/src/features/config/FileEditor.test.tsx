@@ -3,11 +3,28 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
 import { api } from '@/bridge/api';
+import { toasts } from '@/state/toasts';
 import { FileEditor } from './FileEditor';
 
 const path = 'chat-rules/announce.yaml';
 /** Returns the text of a chat rule. JSON is valid YAML. */
 const rule = (label: string, text: string) => `{"label":"${label}","then":{"chat":[{"text":${JSON.stringify(text)}}]}}`;
+
+const renderEditor = () =>
+  renderWithProviders(
+    <FileEditor
+      path={path}
+      name="Old"
+      exists
+      problems={[]}
+      notices={[]}
+      showsCode={false}
+      showCode={vi.fn()}
+      initialLine={0}
+      onRemoved={vi.fn()}
+      open={vi.fn()}
+    />,
+  );
 
 it.each([
   { typed: { Message: 'Down' }, want: rule('Old', 'Down\n') },
@@ -23,20 +40,7 @@ it.each([
   });
   const saved = vi.spyOn(api, 'saveConfigFile').mockReturnValue(new Promise(vi.fn()));
   mockApi({ 'GET /config/file': { path, text: rule('Old', '{title}'), commit: 'c' } });
-  await renderWithProviders(
-    <FileEditor
-      path={path}
-      name="Old"
-      exists
-      problems={[]}
-      notices={[]}
-      showsCode={false}
-      showCode={vi.fn()}
-      initialLine={0}
-      onRemoved={vi.fn()}
-      open={vi.fn()}
-    />,
-  );
+  await renderEditor();
   const user = userEvent.setup();
   for (const [label, text] of Object.entries(typed)) {
     await user.clear(await screen.findByLabelText(label));
@@ -47,4 +51,32 @@ it.each([
   await waitFor(() => {
     expect(saved.mock.calls).toEqual([[path, { text: want, base: 'c' }]]);
   });
+});
+
+it.each([
+  { field: 'Assignee', typed: 'Nobody Here', error: /Nobody Here/ },
+  { field: 'Rule name', typed: ' ', error: 'This field is required.' },
+])('does not save while “$field” holds text that the file would lose', async ({ field, typed, error }) => {
+  const text = '{"label":"Old","kinds":["incident"],"then":{"fields":{"assignee":"me"}}}';
+  vi.spyOn(api, 'configForm').mockResolvedValue({ text, value: JSON.parse(text) as unknown } as never);
+  const saved = vi.spyOn(api, 'saveConfigFile');
+  Element.prototype.scrollIntoView = vi.fn<() => void>();
+  const assignee = { name: 'assignee', label: 'Assignee', type: 'ref', rule: 'register', target: 'person' };
+  mockApi({
+    'GET /config/file': { path, text, commit: 'c' },
+    'GET /kinds': {
+      kinds: [{ name: 'incident', label: 'Incident', fields: [assignee], states: [], traits: [], may: {} }],
+    },
+    'GET /people': { rows: [], total: 0 },
+  });
+  await renderEditor();
+  const user = userEvent.setup();
+  await user.tripleClick(await screen.findByLabelText(field, { selector: 'input' }));
+  await user.paste(typed);
+  await user.click(screen.getByText('Save to draft'));
+  await waitFor(() => {
+    expect(toasts.get().at(-1)?.message).toMatch(/^Not saved/);
+  });
+  expect(screen.getByText(error, { selector: 'p' })).toBeVisible();
+  expect(saved).not.toHaveBeenCalled();
 });

@@ -146,6 +146,16 @@ function Editor({
         },
       );
   };
+  /** Resolves to the form's text, or to null if it must not be saved, for example because typed text would be lost. */
+  const finishForm = async (handle: FileFormHandle) => {
+    if ((await handle.settledText()) === null) return null;
+    const unfinished = await handle.findUnfinishedInput();
+    if (unfinished === null) return handle.settledText(); // a picker may have matched its text meanwhile
+    unfinished.scrollIntoView({ block: 'center' });
+    unfinished.querySelector('input')?.focus(); // a new item that has not been added shows no error of its own
+    toast({ tone: 'bad', message: t.config.unfinishedInput });
+    return null;
+  };
   const save = () => {
     if (saving.isPending || awaitsForm.current) return;
     if (form.current === null) {
@@ -154,7 +164,7 @@ function Editor({
     }
     // The click on the button is what takes the focus from a form input, so that input's edit is still on its way into the text.
     awaitsForm.current = true;
-    void form.current.settledText().then((latest) => {
+    void finishForm(form.current).then((latest) => {
       awaitsForm.current = false;
       if (latest === null) return;
       // An input that was removed while it had the focus never reports that typing has ended.
@@ -189,7 +199,7 @@ function Editor({
             ]}
           />
         )}
-        {showsCode && <span className="muted mono">{file.path}</span>}
+        {showsCode && hasForm(file.path) && <span className="muted mono">{file.path}</span>}
         {dirty && (
           <span className={classes.unsaved} title={draftWarning ?? t.config.unsavedLong}>
             {t.config.unsaved}

@@ -5,6 +5,7 @@ import type { ConfigForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { type Catalogue, lookUp } from '@/lib/i18n';
+import { waitForPickers } from '@/records/fields/useSubmission';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';
@@ -110,6 +111,11 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^macros\/[^/]+\.yaml$/,
+    keyLabels: (t) =>
+      Object.fromEntries([
+        ['label', t.macros.name],
+        ['then', t.automation.then],
+      ]),
     show: ({ form, change }) => <MacroForm value={form.value} change={change} />,
   },
   {
@@ -139,6 +145,12 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^recurring\/[^/]+\.yaml$/,
+    keyLabels: (t) => ({
+      label: t.sla.name,
+      every: t.recurring.every,
+      at: t.recurring.at,
+      fields: t.recurring.fieldValues,
+    }),
     show: ({ form, change }) => (
       <RecurringForm value={form.value} next={form.opens ?? []} zone={form.zone} change={change} />
     ),
@@ -153,6 +165,8 @@ export const hasForm = (path: string): boolean => findForm(path) !== undefined;
 export interface FileFormHandle {
   /** Resolves to the file's text once the queued form edits are written into it, or to null if one of them fails. */
   settledText: () => Promise<string | null>;
+  /** Resolves to the first input whose text is not in the file because it is unmatched, invalid or not added yet, or to null. */
+  findUnfinishedInput: () => Promise<HTMLElement | null>;
 }
 
 interface FileFormProps {
@@ -179,6 +193,8 @@ export function FileForm({ ref, onTyping, isShown, path, text, write, open }: Fi
   const latest = useRef(text);
   const editQueue = useRef(Promise.resolve());
   const failures = useRef(0);
+  const frame = useRef<HTMLDivElement>(null);
+  const findLeftOpen = () => frame.current?.querySelector<HTMLElement>('[data-left-open]') ?? null;
   useEffect(() => {
     latest.current = text;
   }, [text]);
@@ -187,6 +203,10 @@ export function FileForm({ ref, onTyping, isShown, path, text, write, open }: Fi
       const before = failures.current;
       await editQueue.current;
       return failures.current === before ? latest.current : null;
+    },
+    findUnfinishedInput: async () => {
+      if (frame.current !== null && findLeftOpen() !== null) await waitForPickers(frame.current);
+      return findLeftOpen();
     },
   }));
   const change: UpdateValue = (next) => {
@@ -212,6 +232,7 @@ export function FileForm({ ref, onTyping, isShown, path, text, write, open }: Fi
     // The group is not interactive itself: it only observes the events of its inputs.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div
+      ref={frame}
       className={classes.form}
       role="group"
       aria-label={t.sla.form}
@@ -220,7 +241,7 @@ export function FileForm({ ref, onTyping, isShown, path, text, write, open }: Fi
       }}
       onBlur={() => {
         void editQueue.current.then(() => {
-          onTyping(false);
+          onTyping(findLeftOpen() !== null);
         });
       }}
     >

@@ -4,8 +4,8 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { ActionFields } from './ActionFields';
-import { CommitInput } from './CommitInput';
-import { type UpdateValue, type Mapping, getString, getStrings, withValue } from './formValue';
+import { NameInput } from './EntryInputs';
+import { type UpdateValue, type Mapping, getStrings, withValue } from './formValue';
 import classes from './sla.module.css';
 
 const defaultKinds = ['incident', 'request'];
@@ -24,12 +24,7 @@ export function MacroForm({ value, change }: { value: Mapping; change: UpdateVal
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.macros.name}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput label={t.macros.name} value={value} set={set} />
         <Select
           size="xs"
           label={t.macros.digit}

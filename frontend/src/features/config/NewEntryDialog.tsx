@@ -1,4 +1,4 @@
-import { Button, Group, Select, Stack, TextInput } from '@mantine/core';
+import { Select, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
@@ -7,7 +7,7 @@ import { useAllKinds } from '@/records/kinds';
 import { writeDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Dialog } from '@/ui/Dialog';
+import { NamingDialog } from './NamingDialog';
 import { newEntryPath, newEntryValue } from './newEntry';
 import { keyOf, type Topic } from './topicList';
 import { draftKey, type UnsavedText } from './unsavedText';
@@ -26,7 +26,6 @@ export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialo
   const t = useText();
   const open = useOpenFile();
   const [typed, setTyped] = useState('');
-  const [submitted, setSubmitted] = useState(false);
   const name = typed.trim();
   const kinds = useAllKinds()
     .filter(({ detail }) => (topic.id === 'workflows' ? (detail?.states.length ?? 0) > 0 : detail?.may.create === true))
@@ -50,48 +49,40 @@ export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialo
   });
   const isTaken = topic.perKind !== true && entries.some((entry) => entry.name.toLowerCase() === name.toLowerCase());
   const error = name === '' ? t.requests.wrong.missing : isTaken ? t.config.nameExists : undefined;
-  const shownError = submitted ? error : undefined;
   return (
-    <Dialog opened onClose={onClose} title={title}>
-      <form
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault();
-          setSubmitted(true);
-          if (error === undefined && !starting.isPending) starting.mutate();
-        }}
-      >
-        <Stack gap="sm">
-          {topic.perKind === true ? (
-            <Select
-              label={t.editors.recordType}
-              searchable
-              data={kinds}
-              value={typed === '' ? null : typed}
-              error={shownError}
-              onChange={(kind) => {
-                setTyped(kind ?? '');
-              }}
-            />
-          ) : (
-            <TextInput
-              label={t.common.name}
-              autoComplete="off"
-              value={typed}
-              error={shownError}
-              onChange={(event) => {
-                setTyped(event.currentTarget.value);
-              }}
-            />
-          )}
-          <Group gap={8}>
-            <Button type="submit">{t.configPages.continue}</Button>
-            <Button variant="subtle" color="gray" onClick={onClose}>
-              {t.common.cancel}
-            </Button>
-          </Group>
-        </Stack>
-      </form>
-    </Dialog>
+    <NamingDialog
+      opened
+      title={title}
+      error={error}
+      onContinue={() => {
+        if (!starting.isPending) starting.mutate();
+      }}
+      onClose={onClose}
+    >
+      {(shownError) =>
+        topic.perKind === true ? (
+          <Select
+            label={t.editors.recordType}
+            searchable
+            data={kinds}
+            value={typed === '' ? null : typed}
+            error={shownError}
+            onChange={(kind) => {
+              setTyped(kind ?? '');
+            }}
+          />
+        ) : (
+          <TextInput
+            label={t.common.name}
+            autoComplete="off"
+            value={typed}
+            error={shownError}
+            onChange={(event) => {
+              setTyped(event.currentTarget.value);
+            }}
+          />
+        )
+      }
+    </NamingDialog>
   );
 }

@@ -1,11 +1,11 @@
-import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { configPathFor, normaliseConfigPath } from '@/lib/configPath';
 import { useText } from '@/state/language';
-import { Dialog } from '@/ui/Dialog';
+import { NamingDialog } from './NamingDialog';
 import { useOpenFile } from './useOpenFile';
 
 const pathPattern = /^([a-z0-9_-]+\/)*[a-z0-9_.-]+\.(yaml|md)$/;
@@ -20,7 +20,6 @@ export function NewFileButton({ label, folder }: { label: string; folder: string
   const files = useQuery(queries.config()).data?.files ?? [];
   const [isAsking, setAsking] = useState(false);
   const [typed, setTyped] = useState('');
-  const [submitted, setSubmitted] = useState(false);
   const asksForPath = folder === '';
   const path = asksForPath ? normaliseConfigPath(typed) : configPathFor(folder, typed);
   const [invalid, taken] = asksForPath
@@ -41,37 +40,30 @@ export function NewFileButton({ label, folder }: { label: string; folder: string
       >
         {label}
       </Button>
-      <Dialog opened={isAsking} onClose={close} title={label}>
-        <form
-          noValidate
-          onSubmit={(event) => {
-            event.preventDefault();
-            setSubmitted(true);
-            if (error === undefined) open(path, 1);
-          }}
-        >
-          <Stack gap="sm">
-            <TextInput
-              {...(asksForPath
-                ? { label: t.config.newFilePath, placeholder: t.config.newFileHint }
-                : { label: t.common.name })}
-              value={typed}
-              autoComplete="off"
-              spellCheck={false}
-              error={submitted ? error : undefined}
-              onChange={(event) => {
-                setTyped(event.currentTarget.value);
-              }}
-            />
-            <Group gap={8}>
-              <Button type="submit">{t.configPages.continue}</Button>
-              <Button variant="subtle" color="gray" onClick={close}>
-                {t.common.cancel}
-              </Button>
-            </Group>
-          </Stack>
-        </form>
-      </Dialog>
+      <NamingDialog
+        opened={isAsking}
+        title={label}
+        error={error}
+        onContinue={() => {
+          open(path, 1);
+        }}
+        onClose={close}
+      >
+        {(shownError) => (
+          <TextInput
+            {...(asksForPath
+              ? { label: t.config.newFilePath, placeholder: t.config.newFileHint }
+              : { label: t.common.name })}
+            value={typed}
+            autoComplete="off"
+            spellCheck={false}
+            error={shownError}
+            onChange={(event) => {
+              setTyped(event.currentTarget.value);
+            }}
+          />
+        )}
+      </NamingDialog>
     </>
   );
 }

@@ -139,6 +139,7 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
   return (
     <form
       className={classes.fresh}
+      data-left-open={typed !== '' || undefined}
       onSubmit={(event) => {
         event.preventDefault();
         if (typed === '') return;

@@ -9,7 +9,7 @@ import { ConfigPage } from './ConfigPage';
 import { Marks } from './Marks';
 import classes from './pages.module.css';
 import { StarterUpdates } from './StarterUpdates';
-import { type Topic, topicGroups, topicOf, topics } from './topicList';
+import { isRunbook, type Topic, topicGroups, topicOf, topics } from './topicList';
 
 interface Destination {
   to: string;
@@ -21,7 +21,6 @@ interface Destination {
 }
 
 const isRoleFile = (path: string) => /^(roles\.yaml|rights\/|access\/duties\.yaml)/.test(path);
-const isRunbook = (path: string) => path.startsWith('runbooks/');
 
 /** Returns the pages that the overview links to, in their order within each group. */
 function destinations(t: Catalogue): Destination[] {

@@ -9,6 +9,7 @@ import { toast, toastError } from '@/state/toasts';
 import { useKind } from '@/records/kinds';
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
+import { NameInput } from './EntryInputs';
 import {
   type UpdateValue,
   type Mapping,
@@ -47,12 +48,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   const every = periods.find((item) => item === value['every']);
   return (
     <>
-      <CommitInput
-        label={t.sla.name}
-        visible
-        value={getString(value, 'label')}
-        commit={(text) => (text === '' ? false : void set('label', text))}
-      />
+      <NameInput value={value} set={set} />
       <Checkbox
         size="xs"
         label={t.periods.blackout}

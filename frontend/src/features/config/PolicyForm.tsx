@@ -12,6 +12,7 @@ import {
   withValue,
 } from './formValue';
 import { CommitInput } from './CommitInput';
+import { NameInput } from './EntryInputs';
 import classes from './sla.module.css';
 import { useCalendarOptions } from './useCalendarOptions';
 
@@ -53,12 +54,7 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.sla.name}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput value={value} set={set} />
         <Select
           size="xs"
           label={t.sla.kind}

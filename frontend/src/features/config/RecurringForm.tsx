@@ -1,13 +1,14 @@
-import { Select, TagsInput } from '@mantine/core';
+import { Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { PresetFields } from './PresetFields';
-import { type UpdateValue, getMapping, type Mapping, getString, getStrings, withValue } from './formValue';
+import { type UpdateValue, getMapping, type Mapping, getString, withValue } from './formValue';
 import { RecurrenceDays, periods } from './RecurrenceDays';
 import { CommitInput } from './CommitInput';
+import { NameInput, PresetTags } from './EntryInputs';
 import classes from './sla.module.css';
 import { useCalendarOptions } from './useCalendarOptions';
 import { NextOccurrences } from './NextOccurrences';
@@ -39,12 +40,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.sla.name}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput value={value} set={set} />
         <Select
           size="xs"
           label={t.sla.kind}
@@ -123,14 +119,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
               change((current) => withValue(current, 'fields', fields(getMapping(current, 'fields'))));
             }}
           />
-          <TagsInput
-            size="xs"
-            label={t.fields.tags}
-            value={getStrings(value, 'tags')}
-            onChange={(next) => {
-              set('tags', next);
-            }}
-          />
+          <PresetTags value={value} set={set} />
         </section>
       )}
       <NextOccurrences title={t.recurring.next} spans={next} {...(zone === undefined ? {} : { zone })} />

@@ -64,7 +64,6 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
             </nav>
             <article className={classes.reader} aria-label={open.title}>
               <div className={classes.readerBar}>
-                <span className="faint mono">{open.path}</span>
                 <Button
                   variant="default"
                   size="compact-sm"

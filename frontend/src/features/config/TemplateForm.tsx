@@ -1,14 +1,14 @@
-import { Select, TagsInput } from '@mantine/core';
+import { Select } from '@mantine/core';
 import { useAllKinds, useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
 import { CommitTextarea } from './ActionFields';
 import { CommitInput } from './CommitInput';
+import { NameInput, PresetTags } from './EntryInputs';
 import classes from './editors.module.css';
 import {
   getMapping,
   getMappings,
   getString,
-  getStrings,
   type Mapping,
   moveItem,
   replaceAt,
@@ -51,12 +51,7 @@ export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) 
   return (
     <>
       <div className={classes.pair}>
-        <CommitInput
-          label={t.common.name}
-          visible
-          value={getString(value, 'label')}
-          commit={(text) => (text === '' ? false : void set('label', text))}
-        />
+        <NameInput value={value} set={set} />
         <Select
           size="xs"
           label={t.editors.recordType}
@@ -74,14 +69,7 @@ export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) 
           value={getString(value, 'description')}
           commit={(text) => void set('description', text)}
         />
-        <TagsInput
-          size="xs"
-          label={t.fields.tags}
-          value={getStrings(value, 'tags')}
-          onChange={(next) => {
-            set('tags', next);
-          }}
-        />
+        <PresetTags value={value} set={set} />
       </div>
       {detail !== undefined && (
         <section className={classes.section} aria-label={texts.values}>

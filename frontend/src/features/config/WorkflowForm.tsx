@@ -9,6 +9,7 @@ import { useKind } from '@/records/kinds';
 import { StatusBadge } from '@/ui/badges';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
+import { NameInput } from './EntryInputs';
 import { type UpdateValue, getMappings, type Mapping, getString, getStrings } from './formValue';
 import { NewItem } from './OrderedList';
 import {
@@ -141,12 +142,7 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
   return (
     <section className={classes.section} aria-label={label}>
       <h3 className={classes.title}>{label}</h3>
-      <CommitInput
-        label={t.sla.name}
-        visible
-        value={getString(state, 'label')}
-        commit={(text) => (text === '' ? false : void set('label', text))}
-      />
+      <NameInput value={state} set={set} />
       <Select
         size="xs"
         label={t.editors.phase}

@@ -2,7 +2,7 @@ import { createContext, use } from 'react';
 import type { ConfigFileInfo } from '@/bridge/api.gen';
 import { type Catalogue, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
-import { isSlaOptions, keyOf, slaPolicyPath, topicOf } from './topicList';
+import { isRunbook, isSlaOptions, keyOf, slaPolicyPath, topicOf } from './topicList';
 
 /** The files of the draft, from which the parts of a configuration page take their names. */
 export const DraftFiles = createContext<readonly ConfigFileInfo[]>([]);
@@ -11,16 +11,16 @@ export const DraftFiles = createContext<readonly ConfigFileInfo[]>([]);
 export function entryName(t: Catalogue, path: string, files: readonly ConfigFileInfo[]): string {
   if (isSlaOptions(path)) return t.configPages.slaOptions({ name: entryName(t, slaPolicyPath(path), files) });
   const topic = topicOf(path);
-  if (topic === undefined) return path;
-  if (topic.path === path) return t.configTopics[topic.id];
+  if (topic === undefined && !isRunbook(path)) return path;
+  if (topic?.path === path) return t.configTopics[topic.id];
   const label = files.find((file) => file.path === path)?.label;
   if (label !== undefined) return t.term(label);
-  const kind = topic.perKind === true ? lookUp<{ plural: string }>(t.kinds, keyOf(path)) : undefined;
+  const kind = topic?.perKind === true ? lookUp<{ plural: string }>(t.kinds, keyOf(path)) : undefined;
   const words = keyOf(path).replaceAll(/[-_]+/g, ' ');
   return kind?.plural ?? words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** Returns a function that names a file with its topic, such as "SLA policies: Standard". A file without a topic keeps its path. */
+/** Returns a function that names a file with its topic, such as "SLA policies: Standard". Other files, except runbooks, keep their path. */
 export function useFileTitle(): (path: string) => string {
   const t = useText();
   const files = use(DraftFiles);

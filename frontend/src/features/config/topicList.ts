@@ -56,6 +56,8 @@ export const topics: readonly Topic[] = [
 
 export const isFolder = (path: string): boolean => path.endsWith('/');
 
+export const isRunbook = (path: string): boolean => path.startsWith('runbooks/');
+
 export const topicSynonyms = (t: Catalogue, { id }: Topic): string => lookUp(t.synonyms.configTopics, id) ?? '';
 
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);

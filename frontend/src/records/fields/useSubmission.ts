@@ -27,8 +27,10 @@ export function findUnresolvedField(): HTMLElement | null {
 const pollMs = 20;
 const maxPolls = 100;
 
-/** Waits until no picker is still resolving its typed text, for about two seconds at most. */
-async function waitForPickers(): Promise<void> {
+/** Waits until no picker in `within`, by default in any form, is still resolving its typed text, for about two seconds at most. */
+export async function waitForPickers(within?: ParentNode): Promise<void> {
+  const findSettling = () =>
+    within === undefined ? document.querySelector('form [data-settling]') : within.querySelector('[data-settling]');
   let quiet = 0;
   for (let polls = 0; polls < maxPolls; polls++) {
     // Always yield once, so that the field in which the key was pressed can commit its text first.
@@ -36,7 +38,7 @@ async function waitForPickers(): Promise<void> {
       setTimeout(resolve, polls === 0 ? 0 : pollMs);
     });
     // A picker looks idle for a moment between finishing its search and applying the result, so require two idle polls.
-    quiet = document.querySelector('form [data-settling]') === null ? quiet + 1 : 0;
+    quiet = findSettling() === null ? quiet + 1 : 0;
     if (quiet === 2) return;
   }
 }

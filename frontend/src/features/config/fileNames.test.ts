@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { textsIn } from '@/lib/i18n';
+import { entryName } from './fileNames';
+
+const files = [{ path: 'runbooks/restore.md', kind: '', size: 1, changed: false, label: 'Restore a share' }];
+
+it.each([
+  ['runbooks/restore.md', 'Restore a share'],
+  ['runbooks/first-steps.md', 'First steps'],
+  ['choices.yaml', 'Choice lists'],
+  ['mail/wording.yaml', 'Email templates'],
+  ['other/notes.md', 'other/notes.md'],
+])('names %s as “%s”', (path, name) => {
+  expect(entryName(textsIn('en'), path, files)).toBe(name);
+});
