@@ -101,3 +101,15 @@ it('dismisses the toast of the undone edit and keeps older toasts', async () => 
   expect(toasts.get().map((one) => one.message)).toEqual(['2 tickets changed', expect.stringContaining('3')]);
   expect(toasts.get()[1]?.undoes).toBeUndefined();
 });
+
+it('says that a bulk edit which restricted records cannot be undone, and keeps the edit before it', async () => {
+  mockApi({});
+  const earlier = { action: 'tag', done: [], bulkEdits: bulkResult('r1').edits };
+  undoStack.set([earlier, { action: 'edit', done: [], restricts: true }]);
+  await renderWithProviders(<Undo />);
+  await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
+  await waitFor(() => {
+    expect(toasts.get().at(-1)?.message).toContain('changed a restriction and cannot be undone');
+  });
+  expect(undoStack.get()).toEqual([earlier]);
+});

@@ -5,9 +5,17 @@ import type { BulkEdit, BulkTarget } from '@/bridge/types';
 import { toast } from './toasts';
 import { trackEdit, pushUndo } from './undo';
 
-/** Applies one edit to many records atomically, skipping those to which it does not apply, and makes it one step for undo. */
-export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<BulkEditResult> {
-  return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit, startWork: true }));
+/**
+ * Applies one edit to many records atomically, skipping those to which it does not apply, and makes it one step for undo. An edit that
+ * `restricts` its records cannot be undone, because undo never changes a restriction.
+ */
+export function bulkEdit(
+  client: QueryClient,
+  target: BulkTarget,
+  edit: BulkEdit,
+  restricts = false,
+): Promise<BulkEditResult> {
+  return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit, startWork: true }), restricts);
 }
 
 /** Waits for a bulk edit's request, puts its edits on the undo stack, refetches all queries and returns its result. */
@@ -15,9 +23,11 @@ export function trackBulkEdit(
   client: QueryClient,
   action: string,
   request: Promise<BulkEditResult>,
+  restricts = false,
 ): Promise<BulkEditResult> {
   const tracked = request.then((result) => {
-    if (result.edits.length > 0) pushUndo({ action, done: [], bulkEdits: result.edits });
+    if (restricts && result.changed > 0) pushUndo({ action, done: [], restricts });
+    else if (result.edits.length > 0) pushUndo({ action, done: [], bulkEdits: result.edits });
     return result;
   });
   return trackEdit(tracked).then(async (result) => {

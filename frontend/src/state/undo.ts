@@ -25,6 +25,8 @@ export interface Undoable {
   bulkEdits?: readonly RecordEditRef[];
   /** The action cannot be undone, like a sent reply. Undo stops here and says so. */
   irreversible?: boolean;
+  /** A bulk edit that changed a restriction. Undo stops here too, without naming them, because the user may no longer read them. */
+  restricts?: boolean;
 }
 
 const undoStackMax = 30;

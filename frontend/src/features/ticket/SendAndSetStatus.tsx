@@ -12,6 +12,8 @@ interface SendAndSetStatusProps {
   label: string;
   /** saves the composer's entry, and resolves to whether that succeeded */
   send: () => Promise<boolean>;
+  /** the text of the reply, which is suggested as the resolution; empty for an internal note, which the requester must not see */
+  reply: string;
   disabled: boolean;
 }
 
@@ -19,7 +21,7 @@ interface SendAndSetStatusProps {
  * A menu that sends the composer's entry and then changes the ticket's status. If the status requires fields, nothing is sent until their
  * form is submitted. These are two edits, so the entry is kept even if the leader refuses the status.
  */
-export function SendAndSetStatus({ ticket, edits, label, send, disabled }: SendAndSetStatusProps) {
+export function SendAndSetStatus({ ticket, edits, label, send, reply, disabled }: SendAndSetStatusProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Transition | null>(null);
   // A form whose transition was refused can be submitted again.
@@ -67,6 +69,7 @@ export function SendAndSetStatus({ ticket, edits, label, send, disabled }: SendA
           from={ticket.status.key}
           next={chosen}
           edits={{ save }}
+          reply={reply}
           close={() => {
             setChosen(null);
           }}

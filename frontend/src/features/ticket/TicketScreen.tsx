@@ -246,12 +246,13 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 if (kind === 'reply') startWork();
               }}
               renderSuggestions={(text, add) => <ReplySuggestions ticket={ticket} text={text} add={add} />}
-              renderSendOptions={(send, disabled) => (
+              renderSendOptions={(send, disabled, text) => (
                 <SendAndSetStatus
                   ticket={ticket}
                   edits={edits}
                   label={kind === 'reply' ? t.ticket.sendAndSetStatus : t.ticket.noteAndSetStatus}
                   send={send}
+                  reply={kind === 'reply' ? text : ''}
                   disabled={disabled}
                 />
               )}

@@ -47,7 +47,7 @@ interface ComposerProps {
   /** renders suggestions for the current text; `add` appends to the text */
   renderSuggestions?: (text: string, add: (more: string) => void) => ReactNode;
   /** renders further ways to send, beside the send button; `send` resolves to whether the entry was saved */
-  renderSendOptions?: (send: () => Promise<boolean>, disabled: boolean) => ReactNode;
+  renderSendOptions?: (send: () => Promise<boolean>, disabled: boolean, text: string) => ReactNode;
   /** called after the send button or Ctrl+Enter has saved an entry */
   onSent?: () => void;
 }
@@ -234,7 +234,7 @@ export function Composer({
           {reply ? t.ticket.send : t.ticket.addNote}
         </Button>
         <Kbd>{t.ticket.sendKey}</Kbd>
-        {renderSendOptions?.(save, !sendable || busy)}
+        {renderSendOptions?.(save, !sendable || busy, draft.text)}
         <span className={classes.composerHint}>
           {t.ticket.cannedResponsesHint} · {t.mentions.hint}
         </span>

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { textsIn } from '@/lib/i18n';
 import { toasts } from '@/state/toasts';
+import { undoStack } from '@/state/undo';
 import { ana, makeField, mockApi, renderWithProviders } from '@test/world';
 import { BulkBar } from './BulkBar';
 
@@ -38,6 +39,7 @@ it('does not offer to undo a bulk edit whose category restricted the tickets', a
       dialog="macro"
       setDialog={nothing}
       clear={nothing}
+      onEdited={() => Promise.resolve()}
       bar={false}
       assigneeField={undefined}
       hasTags={false}
@@ -51,4 +53,5 @@ it('does not offer to undo a bulk edit whose category restricted the tickets', a
     expect(toasts.get().map(({ message }) => message)).toEqual([records.bulkDone({ count: 1 })]);
   });
   expect(toasts.get()[0]?.action).toBeUndefined();
+  expect(undoStack.get().at(-1)).toEqual({ action: 'macro', done: [], restricts: true });
 });

@@ -36,6 +36,8 @@ interface BulkProps {
   dialog: BulkDialog;
   setDialog: (dialog: BulkDialog) => void;
   clear: () => void;
+  /** called after a bulk edit has changed records */
+  onEdited: () => Promise<void>;
   /** whether to show the toolbar; the dialogs also work on the active row without a selection */
   bar: boolean;
   /** the assignee or owner field; without it, assigning is not offered */
@@ -83,16 +85,22 @@ export function BulkBar(props: BulkProps) {
     setDialog(null);
     setBusy(true);
     try {
-      const result = await bulkEdit(client, target, {
-        action,
-        ...(along ?? { changes, mixed: otherKinds.length > 0 }),
-      });
+      const result = await bulkEdit(
+        client,
+        target,
+        {
+          action,
+          ...(along ?? { changes, mixed: otherKinds.length > 0 }),
+        },
+        restricts,
+      );
       const { changed, refused } = result;
-      // Undo is not offered, because it never changes a restriction.
-      if (changed > 0 && restricts) toast({ tone: 'good', message: labels.bulkDone({ count: changed }) });
-      else if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
-      if (changed > 0 && restricts) clear(); // the user may no longer be able to read the selected records
+      // The toast of an irreversible edit has no Undo button.
+      if (changed > 0) toastWithUndo(labels.bulkDone({ count: changed }), result);
       if (refused > 0) toast({ tone: 'bad', message: labels.bulkFailed({ count: refused }) });
+      if (changed > 0 && restricts)
+        clear(); // the user may no longer be able to read the selected records
+      else if (changed > 0) await props.onEdited();
     } catch (error) {
       toastError(error);
     } finally {

@@ -14,6 +14,7 @@ import { Initials, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import classes from './board.module.css';
+import { inPhaseOrder, isCrowded } from './boardLayout';
 import { DueDate } from './columns';
 import { fetchRecordToMove, useBoardMoves, type MoveCheck, checkMove } from './boardMoves';
 import { NoRecords } from './NoRecords';
@@ -55,7 +56,8 @@ export function RecordBoard(props: ListLayoutProps) {
   const [dragged, setDragged] = useState<DraggedCard | null>(null);
   const [focused, setFocused] = useState<string | null>(null);
   const frame = useRef<HTMLDivElement>(null);
-  const columns = board.data?.columns ?? [];
+  const listed = board.data?.columns ?? [];
+  const columns = listing.kinds.length > 1 ? inPhaseOrder(listed) : listed;
 
   const startDrag = async (row: Row) => {
     setDragged({ row, record: null });
@@ -137,6 +139,7 @@ export function RecordBoard(props: ListLayoutProps) {
       <div
         ref={frame}
         data-empty={head.data?.total === 0}
+        data-crowded={isCrowded(columns)}
         className={classes.board}
         aria-describedby="board-hint"
         onKeyDown={onKeyDown}
@@ -243,6 +246,7 @@ function BoardColumn({
       aria-label={label}
       data-column={column.key}
       data-way={dropState}
+      data-empty={column.count === 0}
       onDragOver={(event) => {
         if (heldId === undefined || isSource) return;
         event.preventDefault();

@@ -1,8 +1,10 @@
 import { Button, Checkbox, Popover } from '@mantine/core';
 import { IconColumns3 } from '@tabler/icons-react';
+import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
+import { queries } from '@/bridge/queries';
 import { type Catalogue, formatLocale, type Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
@@ -47,6 +49,7 @@ export function RecordTable(props: ListLayoutProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
+  const client = useQueryClient();
   const pathOf = useRecordPath();
   const { kinds } = listing;
   const list = `${listing.address}${formatSearch(recordParams(query))}`;
@@ -67,7 +70,7 @@ export function RecordTable(props: ListLayoutProps) {
     [t, language, seen, grouped, groups],
   );
   const total = pages.total ?? 0;
-  const selection = useListSelection(list, rowAt);
+  const selection = useListSelection(list, rowAt, pages.total);
   const rows = useVirtualRows({ scroller, count: total, size, headerHeight, shown, setShown });
   const hasRows = total > 0;
   useEffect(() => {
@@ -96,6 +99,11 @@ export function RecordTable(props: ListLayoutProps) {
   const clear = () => {
     setFullySelectedList('');
     selection.clear();
+  };
+  // In a long list, it is not known which of the selected rows have left it.
+  const clearIfRowsLeft = async () => {
+    const now = await client.fetchQuery(queries.recordPage(kinds, { ...request, fields }, 0));
+    if (now.total < total) clear();
   };
   const assigneeField = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
   const chosen = selection.selected.size > 0 ? [...selection.selected] : active === undefined ? [] : [active.id];
@@ -215,6 +223,7 @@ export function RecordTable(props: ListLayoutProps) {
         dialog={dialog}
         setDialog={setDialog}
         clear={clear}
+        onEdited={clearIfRowsLeft}
         bar={selection.selected.size > 0}
         assigneeField={assigneeField}
         hasTags={pages.facets['tags'] !== undefined}

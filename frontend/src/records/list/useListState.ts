@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
 import { positionIn, rememberPosition } from '@/state/listMemory';
@@ -28,16 +28,31 @@ export function useColumnChoice(list: string): [Visibility, (column: string, vis
 export const isShown = (column: RecordColumn, choice: Visibility): boolean =>
   column.always === true || (choice[column.id] ?? column.shown === true);
 
-/** Tracks the active and selected rows, and remembers them for when the list is reopened. */
-export function useListSelection(list: string, rowAt: (index: number) => Row | undefined) {
+type RowAt = (index: number) => Row | undefined;
+
+/** Returns the selected ids without those that have left the list. That is known only if all `total` rows are loaded. */
+function stillListed(selected: ReadonlySet<string>, rowAt: RowAt, total: number | undefined): ReadonlySet<string> {
+  if (selected.size === 0 || total === undefined) return selected;
+  const listed = new Set<string>();
+  for (let i = 0; i < total; i++) {
+    const row = rowAt(i);
+    if (row === undefined) return selected;
+    listed.add(row.id);
+  }
+  return new Set([...selected].filter((id) => listed.has(id)));
+}
+
+/** Tracks the active and selected rows, and remembers them for when the list is reopened. `total` is undefined while it loads. */
+export function useListSelection(list: string, rowAt: RowAt, total: number | undefined) {
   const [state, setState] = useState(() => ({ list, ...positionIn(list) }));
   if (state.list !== list) setState({ list, ...positionIn(list) });
+  const selected = useMemo(() => stillListed(state.selected, rowAt, total), [state.selected, rowAt, total]);
   const update = (part: { cursor?: number; selected?: ReadonlySet<string> }) => {
     setState((before) => ({ ...before, ...part }));
     rememberPosition(list, part);
   };
   const select = (row: Row, index: number, range: boolean) => {
-    const next = new Set(state.selected);
+    const next = new Set(selected);
     if (range) {
       const [from, to] = [Math.min(state.cursor, index), Math.max(state.cursor, index)];
       for (let i = from; i <= to; i++) {
@@ -49,7 +64,7 @@ export function useListSelection(list: string, rowAt: (index: number) => Row | u
   };
   return {
     cursor: state.cursor,
-    selected: state.selected,
+    selected,
     select,
     selectAll: (rows: readonly Row[]) => {
       update({ selected: new Set(rows.map((row) => row.id)) });

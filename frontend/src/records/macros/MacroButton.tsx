@@ -32,7 +32,12 @@ export function MacroButton({ record }: { record: RecordView }) {
     const label = t.term(macro.label);
     setBusy(true);
     try {
-      const done = await bulkEdit(client, { records: [record.id] }, { action: 'macro', macro: macro.key });
+      const done = await bulkEdit(
+        client,
+        { records: [record.id] },
+        { action: 'macro', macro: macro.key },
+        restrictedTo !== undefined,
+      );
       const [refused] = done.reasons;
       if (refused !== undefined)
         toast({

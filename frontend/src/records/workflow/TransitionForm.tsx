@@ -16,6 +16,8 @@ import { CategoryWarning } from '../restriction/CategoryWarning';
 import { restrictingCategory, useCategoryTeam } from '../restriction/restriction';
 import { LinkedIncidentsNotice } from './LinkedIncidentsNotice';
 
+const resolutionField = 'resolution_text';
+
 /** Reports whether a stored draft is an object that can hold a form's values by field name. They are not checked. */
 function isValues(value: unknown): value is Values {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -41,6 +43,8 @@ interface TransitionFormProps {
   from: string;
   next: Transition;
   edits: Pick<RecordEdits, 'save'>;
+  /** a reply that is sent with the transition; it is suggested as the resolution */
+  reply?: string;
   close: () => void;
 }
 
@@ -48,7 +52,7 @@ interface TransitionFormProps {
  * Asks for a transition's required and optional fields, then performs it. It warns about open tasks and a category that restricts the
  * ticket, and explains any effect on linked incidents. The draft survives closing the dialog.
  */
-export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
+export function TransitionForm({ record, from, next, edits, reply = '', close }: TransitionFormProps) {
   const t = useText();
   const meta = useMeta();
   const requiredSpecs = next.required.map((field) =>
@@ -58,11 +62,15 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
     ...requiredSpecs,
     ...(next.offered ?? []).map((field) => resolveFieldSpec(t, meta, record.kind, field)),
   ];
-  const [values, setValues, dropDraft] = useDraft<Values>(
-    `${record.id}/to-${next.to}`,
-    initialValues(record, [...next.required, ...(next.offered ?? [])]),
-    isValues,
+  const initial = initialValues(record, [...next.required, ...(next.offered ?? [])]);
+  // The reply is kept, because the composer is emptied once it has been sent.
+  const [suggested] = useState(
+    resolutionField in initial && rawText(initial[resolutionField]) === '' ? reply.trim() : '',
   );
+  const [stored, setValues, dropDraft] = useDraft<Values>(`${record.id}/to-${next.to}`, initial, isValues);
+  const [hasEditedResolution, setEditedResolution] = useState(false);
+  const showsSuggestion = suggested !== '' && !hasEditedResolution && rawText(stored[resolutionField]) === '';
+  const values = showsSuggestion ? { ...stored, [resolutionField]: suggested } : stored;
   const categoryTeam = useCategoryTeam(record.kind, restrictingCategory(record, rawText(values['category'])));
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
@@ -81,11 +89,11 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
     setBusy(true);
     const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
     // Undo would not lift a restriction.
-    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }], {
+    const isSaved = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }], {
       final: categoryTeam !== undefined,
     });
     setBusy(false);
-    if (!stored) {
+    if (!isSaved) {
       submitted.current = false;
       return;
     }
@@ -113,15 +121,17 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
             spec={spec}
             value={values[spec.name] ?? null}
             onChange={(value) => {
-              setValues({ ...values, [spec.name]: value });
+              if (spec.name === resolutionField) setEditedResolution(true);
+              setValues({ ...stored, [spec.name]: value });
             }}
             onLeftOpen={() => {
-              setValues({ ...values, [spec.name]: null });
+              setValues({ ...stored, [spec.name]: null });
             }}
             error={tried && missing.includes(spec) ? t.newTicket.missing({ label: spec.label }) : undefined}
             minRows={3}
           />
         ))}
+        {showsSuggestion && <p className="muted">{t.ticket.resolutionFromReply}</p>}
         {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
           <p className="muted">
             {t.ticket.holdReasonHidden} {t.ticket.holdEnds}
