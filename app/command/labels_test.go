@@ -13,7 +13,7 @@ func TestTheImportResultNamesRecordTypesByLabel(t *testing.T) {
 	var out strings.Builder
 	kinds := kindLabels{"incident": {Label: "Incident", Plural: "Incidents"}}
 	printPlan(printer{&out, i18n.For("de")}, &api.ImportPlan{Create: map[string]int{"incident": 132}}, kinds, false)
-	if want := "Störungen angelegt: 132\n"; !strings.HasPrefix(out.String(), want) {
+	if want := "Störungen erstellt: 132\n"; !strings.HasPrefix(out.String(), want) {
 		t.Errorf("got %q, want it to start with %q", out.String(), want)
 	}
 }

@@ -43,7 +43,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	out.Reset()
 	writeRecord(printer{&out, i18n.For("de")}, found, links, time.UTC)
 	want = `PRB-LYO-00001  VPN closes
-  Angelegt                02.03.2026 08:00 von Ana
+  Erstellt                02.03.2026 08:00 von Ana
   Geändert                02.03.2026 09:00
   Bekannter Fehler        ja
   Verknüpfungen           verursacht INC-LYO-00002 VPN drops

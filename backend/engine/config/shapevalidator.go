@@ -143,7 +143,7 @@ func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 	}
 	for _, f := range shape.Fields {
 		if f.Required && !slices.Contains(seen, f.Name) {
-			s.document.AddProblemAt(startOf(n), i18n.T("config.missingKey", "“{{.name}}” is missing here.", "name", f.Name), nil)
+			s.document.AddProblemAt(startOf(n), i18n.T("config.missingKey", "Fill in “{{.name}}”, which is required.", "name", f.Name), nil)
 			s.markInvalid(strings.TrimPrefix(path+"."+f.Name, "."), f.Shape)
 		}
 	}

@@ -150,7 +150,10 @@ func Kinds() []record.Kind {
 			{Name: FieldCapacity, Label: "Capacity (hours per month)", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: Person},
 			{Name: FieldSite, Label: "Site", Rule: record.RuleRegister, Type: record.TypeText, Facet: true},
-			{Name: FieldHoldsRestricted, Label: "Holds restricted records", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true},
+			{
+				Name: FieldHoldsRestricted, Label: "Has records that only its members can read", Rule: record.RuleRegister,
+				Type: record.TypeFlag, Filter: true,
+			},
 			{
 				Name: FieldAssignmentMethod, Label: "Automatic assignment", Rule: record.RuleRegister, Type: record.TypeChoice,
 				Filter: true, Choices: []record.Choice{

@@ -45,7 +45,7 @@ fields:
 		`3: “Floor” is not a valid key. Use lowercase letters, digits and _, and start with a letter.`,
 		"4: “type” must be one of: text, long_text, number, money, date, choice, person, record, yes_no. Did you mean number?",
 		"5: A choice field needs at least one choice.",
-		`6: “label” is missing here.`,
+		`6: Fill in “label”, which is required.`,
 		"7: “unique” must be true or false.",
 		`8: There is no record type “persn”. Did you mean person?`,
 	}
@@ -65,12 +65,12 @@ fields:
 // Follow-on errors are not reported, such as the transitions of a state with a misspelt key, or the files that name an unreadable role.
 func TestFollowOnProblemsAreSuppressed(t *testing.T) {
 	for _, c := range []struct{ file, text, written, want string }{
-		{"workflows/incident.yaml", "key: assigned", "kee: assigned", `“key” is missing here.`},
+		{"workflows/incident.yaml", "key: assigned", "kee: assigned", `Fill in “key”, which is required.`},
 		{"workflows/incident.yaml", "initial: true", "initial: yess", "“initial” must be true or false."},
-		{"workflows/incident.yaml", "transitions:", "transition:", `“transitions” is missing here.`},
+		{"workflows/incident.yaml", "transitions:", "transition:", `Fill in “transitions”, which is required.`},
 		{"roles.yaml", "key: technician", "key: [technician]", "“key” must be text."},
-		{"priorities.yaml", "matrix:", "matrx:", `“matrix” is missing here.`},
-		{"categories.yaml", "key:", "kye:", `“key” is missing here.`},
+		{"priorities.yaml", "matrix:", "matrx:", `Fill in “matrix”, which is required.`},
+		{"categories.yaml", "key:", "kye:", `Fill in “key”, which is required.`},
 	} {
 		tree := starter(t)
 		if !strings.Contains(tree[c.file], c.text) {

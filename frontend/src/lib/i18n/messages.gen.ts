@@ -819,6 +819,7 @@ export interface Messages {
       refused: string;
       nothing: string;
     };
+    unfinishedInput: string;
   };
   configPages: {
     draft: string;
@@ -1629,6 +1630,9 @@ export interface Messages {
     budgetRateFrom: string;
     servicesFrom: string;
     chargedFrom: string;
+    secretOnPage: string;
+    alertTokenUntil: string;
+    scriptTokenUntil: string;
   };
   fields: {
     report_by: string;
@@ -2162,6 +2166,7 @@ export interface Messages {
     exportNotAllowed: string;
     fieldKey: string;
     downloadStarted: string;
+    willRestrict: (values: { count: number; team: string }) => string;
   };
   kinds: {
     asset: {
@@ -4655,6 +4660,7 @@ export interface Messages {
     openTaskCount: (values: { count: number }) => string;
     attachmentCount: (values: { count: number }) => string;
     parkedEditTitle: string;
+    resolutionFromReply: string;
   };
   ticketMerge: {
     open: string;
@@ -4788,6 +4794,7 @@ export interface Messages {
     changedSince: (values: { field: string; person: string; record: string }) => string;
     manySkipped: (values: { count: number }) => string;
     irreversible: (values: { action: string; record: string }) => string;
+    restrictionIrreversible: string;
   };
   unlock: {
     title: string;

@@ -4,9 +4,17 @@ import type { Catalogue } from '@/lib/i18n';
 export function fieldHelp(t: Catalogue, kind: string, field: string): string | undefined {
   const help = t.connections.fieldHelp;
   const byKind: Record<string, Record<string, string>> = {
-    mailbox: { title: help.senderName, imap_server: help.imap, smtp_server: help.smtp },
-    portal: { house_colour: help.colour, url: help.address },
-    browser_access: t.browserAccess.fieldHelp,
+    mailbox: {
+      title: help.senderName,
+      imap_server: help.imap,
+      smtp_server: help.smtp,
+      sign_in: t.fieldHelp.secretOnPage,
+    },
+    directory: { account: t.fieldHelp.secretOnPage },
+    alert_source: { token_until: t.fieldHelp.alertTokenUntil },
+    script_token: { token_until: t.fieldHelp.scriptTokenUntil },
+    portal: { house_colour: help.colour, url: help.address, client_id: t.fieldHelp.secretOnPage },
+    browser_access: { client_id: t.fieldHelp.secretOnPage, ...t.browserAccess.fieldHelp },
     team: { assignment_method: t.routing.methodHelp },
     report: { watchers: t.reports.recipientsHelp },
     control: {

@@ -301,6 +301,7 @@ it('treats a person as active by default', () => {
   expect(withDefaultValue('person', active).value).toBe(true);
   expect(withDefaultValue('person', { ...active, value: false }).value).toBe(false);
   expect(withDefaultValue('contract', { name: 'notice_unit', value: null }).value).toBe('months');
+  expect(withDefaultValue('team', { name: 'assignment_method', value: null }).value).toBe('manual');
   expect(withDefaultValue('incident', { name: 'major', value: null }).value).toBeNull();
 });
 

@@ -103,6 +103,8 @@ function listedChoices(t: Catalogue, meta: Meta | undefined, kind: string, name:
 
 const defaultValues: Record<string, Record<string, FieldValue>> = {
   person: { active: true },
+  team: { assignment_method: 'manual' },
+  change: { recorded: 'beforehand' },
   contract: { notice_unit: 'months', price_period: 'once' },
 };
 

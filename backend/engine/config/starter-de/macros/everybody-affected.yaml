@@ -1,4 +1,4 @@
-label: Als Massenstörung eskalieren
+label: Wegen vieler Betroffener eskalieren
 kinds: [incident]
 digit: 3
 then:
