@@ -15,6 +15,7 @@ import (
 	"holdfast/app/command"
 	"holdfast/app/desktop"
 	"holdfast/app/heap"
+	"holdfast/app/prefs"
 	"holdfast/app/program"
 	"holdfast/app/vault"
 	"holdfast/frontend"
@@ -41,11 +42,64 @@ func run() int {
 // setCrashOutput makes the runtime also write crash reports to a file.
 func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) }
 
-// runWindow runs the desktop application on a data folder until its window is closed. Meanwhile it serves the control endpoint, through
-// which other Holdfast processes reach the API or bring the window to the front.
-func runWindow(ctx context.Context, w command.WindowOptions) (err error) {
+// runWindow runs the desktop application on a data folder until its window is closed. The window starts hidden while the site is still
+// being opened, because each takes about half a second.
+func runWindow(ctx context.Context, w command.WindowOptions) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	backend := newWindowBackend(w)
+	ended := make(chan error, 1)
+	go func() {
+		defer stop()
+		ended <- backend.run(ctx)
+	}()
+	var windowErr error
+	select {
+	case settings := <-backend.settings:
+		windowErr = desktop.Run(ctx, desktop.Options{
+			Handler: browser.Interface(backend.api, frontend.Assets()), Prefs: settings, Opened: backend.api.Ready(),
+			Changes: backend.changes, Activate: backend.activate, PendingLink: &backend.pendingLink,
+			ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
+		})
+	case <-ctx.Done():
+	}
+	stop()
+	close(backend.windowClosed)
+	err := <-ended
+	if errors.Is(err, context.Canceled) && windowErr != nil {
+		return windowErr // the failure of the window is what interrupted the start
+	}
+	return errors.Join(err, windowErr)
+}
+
+// windowBackend is the program behind the window. The window may use it before the program is open.
+type windowBackend struct {
+	options      command.WindowOptions
+	settings     chan *prefs.Prefs // receives the settings as soon as the window may start
+	windowClosed chan struct{}
+	api          *desktop.LateHandler
+	changes      chan desktop.Changed
+	activate     chan struct{}
+	pendingLink  desktop.PendingLink
+}
+
+// newWindowBackend returns a backend that has not opened its data folder yet.
+func newWindowBackend(w command.WindowOptions) *windowBackend {
+	b := &windowBackend{
+		options: w, settings: make(chan *prefs.Prefs, 1), windowClosed: make(chan struct{}), api: desktop.NewLateHandler(),
+		changes: make(chan desktop.Changed), activate: make(chan struct{}, 1),
+	}
+	b.pendingLink.Set(w.Screen)
+	return b
+}
+
+// run opens the program and keeps it open until the window has closed, so that the page can still save what was typed. Meanwhile it serves
+// the control endpoint, through which other Holdfast processes reach the API or bring the window to the front.
+func (b *windowBackend) run(ctx context.Context) (err error) {
+	defer b.api.Abandon()
+	w := b.options
 	p, err := program.Open(ctx, program.Config{
-		Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log,
+		Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log, BeforeSite: b.startWindow,
 	})
 	if err != nil {
 		return err
@@ -56,44 +110,43 @@ func runWindow(ctx context.Context, w command.WindowOptions) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, stopAcks()) }()
-	activate := make(chan struct{}, 1)
-	pendingLink := &desktop.PendingLink{}
-	pendingLink.Set(w.Screen)
-	show := func(screen string) {
-		pendingLink.Set(screen)
-		select {
-		case activate <- struct{}{}:
-		default: // an activation is already pending
-		}
-	}
-	control, err := browser.ServeControl(p.DataFolder(), browser.WithWindow(p.Handler(), show), w.Log)
+	control, err := browser.ServeControl(p.DataFolder(), browser.WithWindow(p.Handler(), b.show), w.Log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, control.Close()) }()
-	watching, stop := context.WithCancel(ctx)
-	defer stop()
-	return desktop.Run(ctx, desktop.Options{
-		Handler: browser.Interface(
-			p.Handler(),
-			frontend.Assets(),
-		), Prefs: p.Prefs(), Changes: forwardChanges(watching, p.Changes(watching)),
-		Activate: activate, PendingLink: pendingLink, ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
-	})
+	go b.forwardChanges(ctx, p.Changes(ctx))
+	b.api.Set(p.Handler())
+	b.startWindow(p.Prefs())
+	<-b.windowClosed
+	return nil
+}
+
+// startWindow lets the window start with these settings. Further calls have no effect on it.
+func (b *windowBackend) startWindow(settings *prefs.Prefs) {
+	select {
+	case b.settings <- settings:
+	default:
+	}
+}
+
+// show brings the window to the front, at a screen if one is named.
+func (b *windowBackend) show(screen string) {
+	b.pendingLink.Set(screen)
+	select {
+	case b.activate <- struct{}{}:
+	default: // an activation is already pending
+	}
 }
 
 // forwardChanges converts the API's change events for the window until ctx ends.
-func forwardChanges(ctx context.Context, events <-chan api.ChangeEvent) <-chan desktop.Changed {
-	out := make(chan desktop.Changed)
-	go func() {
-		defer close(out)
-		for event := range events {
-			select {
-			case out <- desktop.Changed(event):
-			case <-ctx.Done():
-				return
-			}
+func (b *windowBackend) forwardChanges(ctx context.Context, events <-chan api.ChangeEvent) {
+	defer close(b.changes)
+	for event := range events {
+		select {
+		case b.changes <- desktop.Changed(event):
+		case <-ctx.Done():
+			return
 		}
-	}()
-	return out
+	}
 }

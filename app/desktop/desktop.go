@@ -32,6 +32,9 @@ type Options struct {
 
 	Prefs *prefs.Prefs // stores the window's size and position
 
+	// Opened is closed once Handler answers API requests. Until then the window loads its page, but stays hidden. It may be nil.
+	Opened <-chan struct{}
+
 	// Changes delivers data changes for the interface. It may be nil or closed. The window only receives while Run is running, so a
 	// sender must also watch for that to end.
 	Changes <-chan Changed

@@ -81,6 +81,7 @@ type host struct {
 	cancel  context.CancelFunc
 	outer   context.Context // ends when the program wants the window closed
 	closing atomic.Bool     // the window is closing, whoever asked for it
+	visible atomic.Bool     // the window has been shown
 	wails   *adapter
 	window  *Window
 	started chan struct{} // closed when the window system is up
@@ -154,6 +155,9 @@ func (h *host) onStartup(wailsCtx context.Context) {
 // readyScript in the page.
 func (h *host) onDomReady(context.Context) {
 	<-h.started
+	if !h.awaitOpened() {
+		return
+	}
 	h.show()
 	h.once.loaded.Do(func() { close(h.loaded) })
 	if h.o.ReadyFile != "" {
@@ -161,15 +165,31 @@ func (h *host) onDomReady(context.Context) {
 	}
 }
 
-// onBeforeClose saves the window's placement and stops the host's goroutines. If a page has loaded, the first call returns true to keep
-// the window open, asks the page to save what was typed, and quits once it has done so or closeTimeout has passed.
+// awaitOpened waits until the program has opened its data. It returns false if the host stops first.
+func (h *host) awaitOpened() bool {
+	if h.o.Opened == nil {
+		return true
+	}
+	select {
+	case <-h.o.Opened:
+		return true
+	case <-h.ctx.Done():
+		return false
+	}
+}
+
+// onBeforeClose saves the placement of a visible window and stops the host's goroutines. If a page has loaded, the first call returns true
+// to keep the window open, asks the page to save what was typed, and quits once it has done so or closeTimeout has passed.
 func (h *host) onBeforeClose(ctx context.Context) bool {
 	if h.closing.Swap(true) {
 		return false
 	}
 	h.cancel()
+	width, height := runtime.WindowGetSize(ctx) // This also waits for the event loop, which would ignore an earlier request to quit.
+	if !h.visible.Load() {
+		return false
+	}
 	maximised := runtime.WindowIsMaximised(ctx)
-	width, height := runtime.WindowGetSize(ctx)
 	x, y := runtime.WindowGetPosition(ctx)
 	err := h.o.Prefs.Update(func(s *prefs.Settings) { savePlacement(s, width, height, x, y, maximised) })
 	if err != nil {
@@ -217,8 +237,11 @@ func (h *host) quitWhenAsked(signals <-chan os.Signal) {
 	}
 }
 
-// showAfterTimeout shows the window if its first page has not loaded within showTimeout.
+// showAfterTimeout shows the window if its first page has not loaded within showTimeout of the data being open.
 func (h *host) showAfterTimeout() {
+	if !h.awaitOpened() {
+		return
+	}
 	late := time.NewTimer(showTimeout)
 	defer late.Stop()
 	select {
@@ -244,6 +267,7 @@ func (h *host) show() {
 			runtime.WindowMaximise(ctx)
 		}
 		runtime.WindowShow(ctx)
+		h.visible.Store(true)
 	})
 }
 

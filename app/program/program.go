@@ -58,6 +58,8 @@ type Config struct {
 	Keys      datafolder.Keys // for data folders that are encrypted
 	// Ask lets Open succeed even if Keys do not unlock the data folder. The interface then asks for them.
 	Ask bool
+	// BeforeSite, if set, is called with the settings before Open opens an existing site, which is the slow part of a start.
+	BeforeSite func(*prefs.Prefs)
 	// Crash makes the Go runtime also write its crash output to a file, from the file's current offset; a nil file ends that. If Crash
 	// is nil, crashes are not recorded.
 	Crash  func(*os.File) error
@@ -221,6 +223,9 @@ func (p *Program) openFolder(ctx context.Context) error {
 			return err
 		}
 		return p.checkWritable()
+	}
+	if p.config.BeforeSite != nil {
+		p.config.BeforeSite(p.prefs)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
