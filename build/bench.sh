@@ -2,7 +2,7 @@
 # Runs the performance benchmarks and prints one JSON line per measurement. ./build/bench.sh -only sync/node runs a subset, and
 # -list prints the measurements with their benchmarks. They are defined in build/tools/benchmarks/table.go.
 # ./build/bench.sh --peers compares the program with SQLite, PouchDB and Fossil on the same tickets; -tickets N sets their number.
-# ./build/bench.sh --interface compares opening screens with drawing their static HTML, in Chromium and WebKitGTK.
+# ./build/bench.sh --interface compares opening screens with drawing their static HTML, in Chromium and WebKitGTK, and times the window's start.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
 require_toolchains
@@ -18,8 +18,10 @@ if [ "${1:-}" = --peers ]; then
 fi
 if [ "${1:-}" = --interface ]; then
   shift
-  require_packages browse webkit
+  require_packages browse webkit compile window
   build_static
+  build_desktop
+  go -C build/tools build -o "$bin/screen" ./screen
   cd frontend
   HOLDFAST_BINARY=$bin/holdfast HOLDFAST_SPECIMEN=$bin/holdfast HOLDFAST_CHROMIUM=$(chromium_path) HOLDFAST_OUT=$out \
     exec npm run --silent speed -- "$@"

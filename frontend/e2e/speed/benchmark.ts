@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { test } from '@playwright/test';
 import { Device } from '../support/device';
 import { readEnvironment } from '../support/environment';
+import { runCommand } from '../support/process';
 import { type Click, measureClick, type Sample, waitForStart } from './inPage';
 import { type Tab, withWebKit } from './webKit';
 
@@ -63,3 +65,27 @@ test('Chromium', async ({ browser }) => {
 });
 
 test('WebKitGTK', () => withWebKit((tab) => measure('WebKitGTK', tab)));
+
+/** Starts the desktop program on the site and returns the milliseconds until its first screen. bench.sh builds both tools beside `binary`. */
+async function startWindow(): Promise<number> {
+  const [screen, desktop] = [join(dirname(binary), 'screen'), join(dirname(binary), 'holdfast-desktop')];
+  const report = await runCommand(
+    screen,
+    '-program',
+    desktop,
+    '--',
+    '--data',
+    device.folder,
+    '--ready',
+    '{dir}/ready.json',
+  );
+  return Number(/after (\d+) ms/.exec(report)?.[1]);
+}
+
+test('Window', async () => {
+  await device.kill();
+  await startWindow(); // This start recovers from the kill.
+  const times: number[] = [];
+  for (let round = 0; round < rounds; round++) times.push(await startWindow());
+  process.stdout.write(`${JSON.stringify({ browser: 'window', screen: 'start', ms: median(times) })}\n`);
+});
