@@ -22,6 +22,8 @@ function noteBundled(): Plugin {
 export default defineConfig({
   plugins: [react(), noteBundled()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
+  // Browsers read the messages faster as JSON than as thousands of variables.
+  json: { stringify: true, namedExports: false },
   server: { host: '127.0.0.1', fs: { allow: ['.', '../build/locales'] } },
   build: {
     outDir: 'dist',

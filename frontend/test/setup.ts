@@ -1,6 +1,7 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, vi } from 'vitest';
+import { loadTranslations } from '@/lib/i18n';
 import { draftsOf, dropDraft } from '@/state/drafts';
 import { flushDrafts } from '@/state/draftSync';
 import { recentlyOpened } from '@/state/recent';
@@ -8,6 +9,7 @@ import { toasts } from '@/state/toasts';
 import { undoStack } from '@/state/undo';
 
 configure({ asyncUtilTimeout: 8000 });
+await loadTranslations();
 
 /** Deletes all drafts and sends the deletions. An unsent deletion would hide a draft that the next test loads under the same key. */
 async function clearDrafts(): Promise<void> {

@@ -1,7 +1,7 @@
 import { MantineProvider } from '@mantine/core';
 import { QueryClientProvider, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
-import { useEffect, useMemo, useState } from 'react';
+import { use, useEffect, useMemo, useState } from 'react';
 import { newQueryClient } from '@/bridge/queryClient';
 import type { Setup } from '@/bridge/api.gen';
 import { browserFeed, windowFeed } from '@/bridge/events';
@@ -13,7 +13,7 @@ import { inBrowserSession } from '@/lib/browserSession';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
 import { RecoverySecrets } from '@/features/setup/RecoverySecrets';
-import { textsIn } from '@/lib/i18n';
+import { loadTranslations, needsTranslations, textsIn } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { adoptZone, displayZone } from '@/lib/zone';
 import { connected } from '@/state/connection';
@@ -50,6 +50,8 @@ function ThemedApp() {
   const [router] = useState(() => newRouter(client));
   const prefs = usePrefs();
   const language = languageOf(prefs);
+  // There is no Suspense boundary above, so the page stays as it is until it can be drawn in the new language.
+  if (needsTranslations(language)) use(loadTranslations());
   useResponseLanguage(language);
   const { close, clear } = textsIn(language).common;
   const theme = useMemo(() => localisedTheme({ close, clear }), [close, clear]);

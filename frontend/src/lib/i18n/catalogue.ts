@@ -17,9 +17,34 @@ export interface Catalogue extends Messages {
   readonly list: (items: readonly string[]) => string;
 }
 
-export const messageFiles = filesByLanguage(
-  import.meta.glob<MessageTree>('../../../../build/locales/*/interface/*.json', { eager: true, import: 'default' }),
+/** The loaded message files. Every language starts with its durations, because people may type those in any language. */
+export const messageFiles = new Map(
+  filesByLanguage(
+    import.meta.glob<MessageTree>(
+      ['../../../../build/locales/en/interface/*.json', '../../../../build/locales/*/interface/durations.json'],
+      { eager: true, import: 'default' },
+    ),
+  ),
 );
+
+let loading: Promise<void> | undefined;
+
+/** Loads the translations, once, and always returns the same promise. If they cannot be loaded, the messages stay English. */
+export function loadTranslations(): Promise<void> {
+  loading ??= import('./translations').then(
+    ({ translations }) => {
+      for (const [language, files] of translations) {
+        messageFiles.set(language, files);
+        catalogues.delete(language);
+      }
+    },
+    () => undefined,
+  );
+  return loading;
+}
+
+/** Reports whether a language's messages are complete only after `loadTranslations`. */
+export const needsTranslations = (language: Language): boolean => ![sourceLanguage, pseudoLanguage].includes(language);
 
 /** Text that ICU's apostrophes quote, in which braces are literal. */
 const quoted = /''|'[{}](?:''|[^'])*'/g;

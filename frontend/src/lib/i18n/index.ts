@@ -1,7 +1,7 @@
 import type { Catalogue } from './catalogue';
 import { type Language, sourceLanguage } from './languages';
 
-export { type Catalogue, textsIn } from './catalogue';
+export { type Catalogue, loadTranslations, needsTranslations, textsIn } from './catalogue';
 export { formatLocale, type Language, languages, matchLanguage, sourceLanguage } from './languages';
 
 /** Selects a message, for definitions that are made before the language is known. */

@@ -18,12 +18,12 @@ export function filesByLanguage<T>(files: Record<string, T>): ReadonlyMap<Langua
 }
 
 const names = filesByLanguage(
-  import.meta.glob<string>('../../../../build/locales/*/language.json', { eager: true, import: 'name' }),
+  import.meta.glob<{ name: string }>('../../../../build/locales/*/language.json', { eager: true, import: 'default' }),
 );
 
 /** The available languages, the source language first, each with its name in that language. */
 export const languages: readonly { tag: Language; name: string }[] = [...names]
-  .map(([tag, files]) => ({ tag, name: files['language'] ?? tag }))
+  .map(([tag, files]) => ({ tag, name: files['language']?.name ?? tag }))
   .sort((a, b) => Number(b.tag === sourceLanguage) - Number(a.tag === sourceLanguage));
 
 const primarySubtag = (tag: string): string => tag.toLowerCase().replace(/-.*/, '');
