@@ -42,6 +42,8 @@ import {
  */
 const transitionProps = { duration: 0 };
 
+export const tooltipDelayMs = 400;
+
 export const theme = createTheme({
   primaryColor: 'accent',
   primaryShade: { light: 7, dark: 8 },
@@ -74,7 +76,7 @@ export const theme = createTheme({
     Switch: Switch.extend({ defaultProps: { size: 'sm' } }),
     Kbd: Kbd.extend({ defaultProps: { size: 'xs' } }),
     Tooltip: Tooltip.extend({
-      defaultProps: { openDelay: 400, withArrow: false, events: { hover: true, focus: true, touch: false } },
+      defaultProps: { openDelay: tooltipDelayMs, withArrow: false, events: { hover: true, focus: true, touch: false } },
     }),
     Menu: Menu.extend({
       defaultProps: { withInitialFocusPlaceholder: false, shadow: 'md', transitionProps },

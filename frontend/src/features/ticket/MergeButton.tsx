@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button, Tooltip } from '@mantine/core';
+import { ActionIcon, Alert, Button } from '@mantine/core';
 import { IconArrowMerge } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
@@ -33,11 +34,11 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
   if (!canMerge) return null;
   return (
     <>
-      <Tooltip label={t.ticketMerge.open}>
+      <ButtonTooltip label={t.ticketMerge.open}>
         <ActionIcon aria-label={t.ticketMerge.open} onClick={show}>
           <IconArrowMerge size={18} stroke={1.5} />
         </ActionIcon>
-      </Tooltip>
+      </ButtonTooltip>
       <Dialog opened={open} onClose={close} title={t.ticketMerge.title({ count: 1, number: numberOf(ticket) })}>
         <MergeForm ids={[ticket.id]} close={close} />
       </Dialog>

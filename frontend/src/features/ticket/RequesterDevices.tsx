@@ -1,4 +1,4 @@
-import { ActionIcon, Tooltip } from '@mantine/core';
+import { ActionIcon } from '@mantine/core';
 import { IconLink, IconLinkOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { TicketView } from '@/bridge/api.gen';
@@ -8,6 +8,7 @@ import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { useLinking } from '@/records/page/Links';
 import { rawText } from '@/state/mutations';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import classes from './ticket.module.css';
 
 const maxShown = 6;
@@ -58,7 +59,7 @@ export function RequesterDevices({
                 {[t.term(device.words['class'] ?? ''), device.words['asset_tag']].filter(Boolean).join(' · ')}
               </span>
               {mayEdit && (
-                <Tooltip label={label}>
+                <ButtonTooltip label={label}>
                   <ActionIcon
                     size={22}
                     aria-label={label}
@@ -72,7 +73,7 @@ export function RequesterDevices({
                       <IconLinkOff size={14} stroke={1.5} />
                     )}
                   </ActionIcon>
-                </Tooltip>
+                </ButtonTooltip>
               )}
             </li>
           );

@@ -1,4 +1,4 @@
-import { ActionIcon, Alert, Button, Group, Select, Tooltip } from '@mantine/core';
+import { ActionIcon, Alert, Button, Group, Select } from '@mantine/core';
 import { IconArrowRight, IconBuildingCommunity } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -10,6 +10,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
@@ -41,7 +42,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
   if (!canTransfer) return null;
   return (
     <>
-      <Tooltip label={t.siteTransfer.open}>
+      <ButtonTooltip label={t.siteTransfer.open}>
         <ActionIcon
           aria-label={t.siteTransfer.open}
           onClick={() => {
@@ -50,7 +51,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
         >
           <IconBuildingCommunity size={18} stroke={1.5} />
         </ActionIcon>
-      </Tooltip>
+      </ButtonTooltip>
       <Dialog
         opened={open}
         onClose={() => {

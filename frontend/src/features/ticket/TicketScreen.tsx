@@ -16,6 +16,7 @@ import { rememberOpened } from '@/state/recent';
 import { useMay } from '@/state/metadata';
 import { type Shortcut, useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
 import { UnaskedApproval } from '@/records/approval/UnaskedApproval';
@@ -293,11 +294,11 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
       {ticket.pending > 0 && <PendingDot />}
       <CopyButton value={number}>
         {({ copied, copy }) => (
-          <Tooltip label={copied ? t.common.copied : t.ticket.copyLink}>
+          <ButtonTooltip label={copied ? t.common.copied : t.ticket.copyLink}>
             <ActionIcon aria-label={t.ticket.copyLink} onClick={copy} size={24}>
               <IconCopy size={15} stroke={1.5} />
             </ActionIcon>
-          </Tooltip>
+          </ButtonTooltip>
         )}
       </CopyButton>
       {ticket.archived && <span className="muted">{t.common.archived}</span>}

@@ -1,4 +1,4 @@
-import { ActionIcon, Tooltip } from '@mantine/core';
+import { ActionIcon } from '@mantine/core';
 import { IconBolt } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { bulkEdit } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { useToastWithUndo } from '@/records/useUndo';
 import { CategoryConfirmation } from '../restriction/CategoryWarning';
@@ -90,11 +91,11 @@ export function MacroButton({ record }: { record: RecordView }) {
   if (!offered) return null;
   return (
     <>
-      <Tooltip label={`${t.macros.open} (M)`}>
+      <ButtonTooltip label={`${t.macros.open} (M)`}>
         <ActionIcon aria-label={t.macros.open} onClick={show}>
           <IconBolt size={18} stroke={1.5} />
         </ActionIcon>
-      </Tooltip>
+      </ButtonTooltip>
       <Dialog
         opened={open}
         onClose={() => {

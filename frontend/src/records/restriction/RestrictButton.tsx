@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Group, Radio, Tooltip } from '@mantine/core';
+import { ActionIcon, Button, Group, Radio } from '@mantine/core';
 import { IconLock, IconLockOpen } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
@@ -8,6 +8,7 @@ import { useText } from '@/state/language';
 import { rawText, seenOfAll } from '@/state/mutations';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast } from '@/state/toasts';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '../fields/RefInput';
 import { optionsQuery, restrictionField, useReaders } from './restriction';
@@ -36,11 +37,11 @@ export function RestrictButton({ record }: { record: RecordView }) {
   const Lock = isRestricted ? IconLock : IconLockOpen;
   return (
     <>
-      <Tooltip label={label}>
+      <ButtonTooltip label={label}>
         <ActionIcon aria-label={label} onClick={open}>
           <Lock size={18} stroke={1.5} />
         </ActionIcon>
-      </Tooltip>
+      </ButtonTooltip>
       <Dialog opened={opened} onClose={close} title={label}>
         {kindTeam?.id === rawText(field.value) ? (
           <p>{t.restriction.wholeType({ team: kindTeam.title })}</p>

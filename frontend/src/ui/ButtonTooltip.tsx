@@ -1,0 +1,35 @@
+import { Tooltip } from '@mantine/core';
+import { useDebouncedCallback } from '@mantine/hooks';
+import { cloneElement, type DOMAttributes, type ReactElement, useState } from 'react';
+import { tooltipDelayMs } from './theme';
+
+interface ButtonTooltipProps {
+  label: string;
+  /** a button that has its own `aria-label`, and no pointer or focus handlers */
+  children: ReactElement<DOMAttributes<HTMLElement>>;
+}
+
+/** Shows the name of an icon button on hover or keyboard focus. The tooltip exists only meanwhile, because each slows down a screen's opening. */
+export function ButtonTooltip({ label, children }: ButtonTooltipProps) {
+  const [target, setTarget] = useState<HTMLElement | null>(null);
+  const setTargetSoon = useDebouncedCallback(setTarget, tooltipDelayMs);
+  const hide = () => {
+    setTargetSoon.cancel();
+    setTarget(null);
+  };
+  return (
+    <>
+      {cloneElement(children, {
+        onPointerEnter: ({ currentTarget, pointerType }) => {
+          if (pointerType !== 'touch') setTargetSoon(currentTarget);
+        },
+        onFocus: ({ currentTarget }) => {
+          if (currentTarget.matches(':focus-visible')) setTarget(currentTarget);
+        },
+        onPointerLeave: hide,
+        onBlur: hide,
+      })}
+      {target !== null && <Tooltip label={label} target={target} defaultOpened />}
+    </>
+  );
+}
