@@ -1,7 +1,7 @@
 import { Button, Kbd, Menu, UnstyledButton } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
 import { IconPlus, IconSearch } from '@tabler/icons-react';
-import { Outlet, useNavigate } from '@tanstack/react-router';
+import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { onWindowEvent } from '@/bridge/window';
 import { readStored, writeStored } from '@/lib/storage';
@@ -22,7 +22,8 @@ import { PageBanner } from './PageBanner';
 import { OutageBanner } from './OutageBanner';
 import { Palette } from './Palette';
 import { Sidebar } from './Sidebar';
-import { navEntries } from './features';
+import { navEntries, prerenderedScreens } from './features';
+import { ScreenOutlet } from './ScreenOutlet';
 import { ShortcutSheet } from './ShortcutSheet';
 import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
@@ -77,7 +78,7 @@ export function Frame() {
         <TeamRemovalNotices />
         <Tour />
         <div className={classes.screen}>
-          <Outlet />
+          <ScreenOutlet prerendered={prerenderedScreens} />
         </div>
       </main>
       <Palette

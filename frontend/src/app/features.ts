@@ -76,3 +76,4 @@ export const queues = features.flatMap((feature) => feature.queues ?? []);
 export const secondaryNavEntries = features.flatMap((feature) => feature.paletteEntries ?? []);
 export const kindConfigs = features.flatMap((feature) => feature.kinds ?? []);
 export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...genericScreens];
+export const prerenderedScreens = screens.filter(({ prerender }) => prerender);

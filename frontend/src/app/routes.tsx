@@ -1,12 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query';
-import {
-  createRootRouteWithContext,
-  createRoute,
-  createRouter,
-  Navigate,
-  redirect,
-  useNavigate,
-} from '@tanstack/react-router';
+import { createRootRouteWithContext, createRoute, createRouter, Navigate, redirect } from '@tanstack/react-router';
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { trackNavigation } from '@/state/listMemory';
 import { dismissErrorsOnNavigation } from '@/state/toasts';
@@ -15,6 +8,7 @@ import { NumberRedirect } from './NumberRedirect';
 import { screens } from './features';
 import { Frame } from './Frame';
 import { ErrorScreen, NotFound } from './ErrorScreen';
+import { Screen } from './Screen';
 
 interface RouterContext {
   client: QueryClient;
@@ -28,29 +22,22 @@ const root = createRootRouteWithContext<RouterContext>()({
 
 const acceptAnySearch = (search: Record<string, unknown>): Record<string, unknown> => search;
 
-/** Creates the route of a screen. The screen is keyed by its path parameters, so that no state carries over from one record to the next. */
-function createScreenRoute({ path, show: Show, prefetch }: ScreenRoute) {
+/** Creates the route of a screen. A prerendered screen is shown by `ScreenOutlet` instead of its route. */
+function createScreenRoute(screen: ScreenRoute) {
+  const { path, prefetch, prerender = false } = screen;
   const route = createRoute({
     getParentRoute: () => root,
     path,
     validateSearch: acceptAnySearch,
     ...(prefetch !== undefined && {
       beforeLoad: ({ context, params }: { context: RouterContext; params: ScreenProps['params'] }) => {
-        prefetch(context.client, params);
+        void prefetch(context.client, params);
       },
     }),
     component: function RouteScreen() {
-      const navigate = useNavigate();
       const params: Readonly<Record<string, string>> = route.useParams();
       const search: SearchParams = route.useSearch();
-      return (
-        <Show
-          key={Object.values(params).join('/')}
-          params={params}
-          search={search}
-          setSearch={(next) => void navigate({ to: path, params, search: next, replace: true })}
-        />
-      );
+      return prerender ? null : <Screen route={screen} params={params} search={search} />;
     },
   });
   return route;

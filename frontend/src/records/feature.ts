@@ -60,7 +60,12 @@ export interface ScreenRoute {
   path: string;
   show: ComponentType<ScreenProps>;
   /** starts to load what the screen shows, when it is opened or about to be; it must have no other effect */
-  prefetch?: (client: QueryClient, params: ScreenProps['params']) => void;
+  prefetch?: (client: QueryClient, params: ScreenProps['params']) => Promise<void>;
+  /**
+   * renders the screen out of sight when the pointer or the cursor rests on a link to it; whatever it reads outside props, state, queries
+   * and stores may have changed by the time it is shown
+   */
+  prerender?: boolean;
 }
 
 /** The messages of a record kind. Those of the built-in kinds are in the namespace `kinds`. */

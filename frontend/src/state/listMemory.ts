@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { use, useEffect } from 'react';
 import type { Page } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { RecordFilter } from '@/bridge/types';
+import { PrerenderContext } from './expectedScreen';
 
 /** The scroll position, cursor and selection of a list. They are kept in memory only. */
 export interface ListPosition {
@@ -121,6 +122,7 @@ export function useNeighbours(
   id: string,
   defaultList: ListSource,
 ): { before: string | undefined; after: string | undefined; position: number; total: number } {
+  use(PrerenderContext); // A page that was rendered ahead learns its list only when it is opened.
   const opened = neighbours.ids.includes(id);
   const known = opened ? neighbours : unlistedNeighbours;
   const at = known.ids.indexOf(id);

@@ -1,13 +1,14 @@
 import { Button, UnstyledButton } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, type QueryClient, queryOptions, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { FieldSuggestion } from '@/bridge/api.gen';
+import type { FieldSuggestion, TicketView } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
 import { keys } from '@/bridge/keys';
 import { numberOf, RecordLink } from '@/records/links';
 import { useText } from '@/state/language';
+import { rawText } from '@/state/mutations';
 import classes from './FieldSuggestions.module.css';
 
 const suggestedFields: readonly string[] = ['category', 'service', 'team'] satisfies FieldSuggestion['field'][];
@@ -15,6 +16,24 @@ const minTextLength = 3;
 /** The search uses only the first few dozen words. */
 const maxTextLength = 1000;
 const debounceMs = 250;
+
+const searchText = (title: string, description: string) => `${title}\n${description}`.trim().slice(0, maxTextLength);
+
+/** The suggestions for a text, which are enabled if it is long enough and one of the empty fields can be suggested. */
+const suggestionsFor = (text: string, ticket: string, emptyFields: readonly { name: string }[]) =>
+  queryOptions({
+    queryKey: [...keys.tickets, 'suggestions', ticket, text],
+    queryFn: loaderOf('/ticket-suggestions', { query: { text, except: ticket } }),
+    enabled: text.length >= minTextLength && emptyFields.some(({ name }) => suggestedFields.includes(name)),
+  });
+
+/** Loads what `FieldSuggestions` will show for an existing ticket. */
+export async function prefetchFieldSuggestions(client: QueryClient, ticket: TicketView): Promise<void> {
+  const description = rawText(ticket.fields.find(({ name }) => name === 'description')?.value);
+  const emptyFields = ticket.fields.filter(({ value }) => (value ?? '') === '');
+  const query = suggestionsFor(searchText(ticket.title, description), ticket.id, emptyFields);
+  if (query.enabled === true) await client.prefetchQuery(query);
+}
 
 interface FieldSuggestionsProps {
   title: string;
@@ -29,18 +48,13 @@ interface FieldSuggestionsProps {
 /** Suggests a ticket's missing category, service and team from similar tickets. It renders nothing if those do not agree. */
 export function FieldSuggestions({ title, description, ticket = '', emptyFields, onAccept }: FieldSuggestionsProps) {
   const t = useText();
-  const [text] = useDebouncedValue(`${title}\n${description}`.trim().slice(0, maxTextLength), debounceMs);
-  const enabled = text.length >= minTextLength && emptyFields.some(({ name }) => suggestedFields.includes(name));
-  const { data } = useQuery({
-    queryKey: [...keys.tickets, 'suggestions', ticket, text],
-    queryFn: loaderOf('/ticket-suggestions', { query: { text, except: ticket } }),
-    enabled,
-    placeholderData: keepPreviousData,
-  });
+  const [text] = useDebouncedValue(searchText(title, description), debounceMs);
+  const query = suggestionsFor(text, ticket, emptyFields);
+  const { data } = useQuery({ ...query, placeholderData: keepPreviousData });
   const offered = (data?.suggestions ?? []).flatMap((suggestion) =>
     emptyFields.filter(({ name }) => name === suggestion.field).map(({ label }) => ({ suggestion, label })),
   );
-  if (!enabled || offered.length === 0) return null;
+  if (query.enabled !== true || offered.length === 0) return null;
   return (
     <section className={classes.suggestions} aria-label={t.routing.suggestions}>
       <span className="muted">{t.routing.suggestions}</span>

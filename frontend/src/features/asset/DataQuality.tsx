@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import type { DataQualityIssue } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
+import { usePrerenderQuery } from '@/state/expectedScreen';
 import { formatDate } from '@/lib/time';
 import { storedDateToInstant } from '@/lib/dateOnly';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
@@ -21,6 +22,7 @@ import { MergeButton } from './MergeButton';
 /** Links from the asset list to the data quality screen. Renders nothing if no asset has an issue. */
 export function DataQualityLink() {
   const t = useText();
+  usePrerenderQuery(queries.assetIssues());
   const { data } = useQuery(queries.assetIssues());
   if (data === undefined || data.total === 0) return null;
   return (

@@ -5,7 +5,12 @@ import { type TicketFocus, TicketScreen } from './TicketScreen';
 
 export const ticket: Feature = {
   screens: [
-    { path: '/tickets/$id', show: TicketRoute, prefetch: (client, { id = '' }) => void prefetchTicket(client, id) },
+    {
+      path: '/tickets/$id',
+      show: TicketRoute,
+      prefetch: (client, { id = '' }) => prefetchTicket(client, id),
+      prerender: true,
+    },
   ],
 };
 

@@ -5,6 +5,7 @@ import { continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
 import { monitoringQueries } from '@/bridge/monitoring';
 import { queries } from '@/bridge/queries';
+import { prefetchFieldSuggestions } from '@/entities/ticket/FieldSuggestions';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { rawText } from '@/state/mutations';
 import { latestTicketsOf } from './RequesterCard';
@@ -19,27 +20,30 @@ export async function prefetchTicket(client: QueryClient, id: string): Promise<v
   const ticket = client.getQueryData<TicketView>(keys.ticket(id));
   if (ticket === undefined) return;
   const textOf = (field: string) => rawText(fieldNamed(ticket, field)?.value);
-  void client.prefetchQuery(queries.tasks(id));
-  void client.prefetchQuery(queries.attachments(id));
-  void client.prefetchQuery(queries.history(id));
-  void client.prefetchQuery(queries.links(id));
-  void client.prefetchQuery(queries.visits(id));
-  void client.prefetchQuery(queries.childTickets(id));
-  void client.prefetchQuery(queries.recentChanges(id));
-  void client.prefetchQuery(queries.macros([ticket.kind]));
-  void client.prefetchQuery(queries.places());
-  void client.prefetchQuery(connectionQueries.traffic(id));
-  void client.prefetchQuery(connectionQueries.alertLog(id));
-  if (textOf('description').trim() !== '') void client.prefetchQuery(queries.preview(textOf('description')));
-  if (textOf('caller') !== '') {
-    void client.prefetchQuery(queries.basicRecord(textOf('caller')));
-    void client.prefetchQuery(latestTicketsOf(textOf('caller')));
-    void client.prefetchQuery(devicesOf(textOf('caller')));
-  }
-  if (ticket.status.phase === 'open') void client.prefetchQuery(queries.suggestedArticles(ticket.title));
-  if (ticket.kind !== 'incident') return;
-  void client.prefetchQuery(continuityQueries.ticketMajor(id));
-  void client.prefetchQuery(monitoringQueries.alertsOf(id));
-  if (ticket.status.phase === 'open')
-    void client.prefetchQuery(queries.knownErrors(ticket.title.trim(), textOf('service')));
+  const [caller, description] = [textOf('caller'), textOf('description')];
+  const isIncident = ticket.kind === 'incident';
+  const isOpen = ticket.status.phase === 'open';
+  // Searching for similar tickets can be slow on a large site, so the page does not wait for it.
+  if (isOpen) void prefetchFieldSuggestions(client, ticket);
+  await Promise.all([
+    client.prefetchQuery(queries.tasks(id)),
+    client.prefetchQuery(queries.attachments(id)),
+    client.prefetchQuery(queries.history(id)),
+    client.prefetchQuery(queries.links(id)),
+    client.prefetchQuery(queries.visits(id)),
+    client.prefetchQuery(queries.childTickets(id)),
+    client.prefetchQuery(queries.recentChanges(id)),
+    client.prefetchQuery(queries.macros([ticket.kind])),
+    client.prefetchQuery(queries.places()),
+    client.prefetchQuery(connectionQueries.traffic(id)),
+    client.prefetchQuery(connectionQueries.alertLog(id)),
+    description.trim() !== '' && client.prefetchQuery(queries.preview(description)),
+    caller !== '' && client.prefetchQuery(queries.basicRecord(caller)),
+    caller !== '' && client.prefetchQuery(latestTicketsOf(caller)),
+    caller !== '' && client.prefetchQuery(devicesOf(caller)),
+    isOpen && client.prefetchQuery(queries.suggestedArticles(ticket.title)),
+    isIncident && client.prefetchQuery(continuityQueries.ticketMajor(id)),
+    isIncident && client.prefetchQuery(monitoringQueries.alertsOf(id)),
+    isIncident && isOpen && client.prefetchQuery(queries.knownErrors(ticket.title.trim(), textOf('service'))),
+  ]);
 }

@@ -62,8 +62,8 @@ export const tickets: Feature = {
   ],
   queues,
   screens: [
-    { path: '/tickets', show: TicketsRoute },
-    { path: '/requests', show: RequestsRoute },
+    { path: '/tickets', show: TicketsRoute, prerender: true },
+    { path: '/requests', show: RequestsRoute, prerender: true },
   ],
 };
 

@@ -5,12 +5,14 @@ import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { FacetCount, RecordRow, Row } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import type { RecordFilter } from '@/bridge/types';
 import { type Catalogue, formatLocale, type Language } from '@/lib/i18n';
 import { nextSort, recordParams, recordRequest } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
+import { useExpectScreen, usePrerenderQuery } from '@/state/expectedScreen';
 import { useLanguage, useText } from '@/state/language';
 import { type Neighbours, positionIn, rememberNeighbours, rememberPosition } from '@/state/listMemory';
-import { usePagedRecords } from '@/state/pages';
+import { pageRows, usePagedRecords } from '@/state/pages';
 import { usePrefs } from '@/state/prefs';
 import { useShortcuts } from '@/state/shortcuts';
 import { useRecordPath } from '@/records/kinds';
@@ -27,7 +29,6 @@ import { rowId, Rows } from './Rows';
 import { ExportButton } from './ExportButton';
 import { useColumns } from './useColumns';
 import { useListSelection } from './useListState';
-import { usePreloadRecord } from './usePreloadRecord';
 
 const headerHeight = 31;
 
@@ -81,7 +82,10 @@ export function RecordTable(props: ListLayoutProps) {
 
   const cursor = Math.max(0, Math.min(selection.cursor, total - 1));
   const active = rowAt(cursor);
-  const preload = usePreloadRecord();
+  const expectScreen = useExpectScreen();
+  const preload = (row: Row | undefined) => {
+    expectScreen(row === undefined ? undefined : { to: pathOf(row) });
+  };
   const move = (to: number) => {
     const index = Math.max(0, Math.min(total - 1, to));
     selection.point(index);
@@ -91,7 +95,7 @@ export function RecordTable(props: ListLayoutProps) {
   };
   const open = (row: RecordRow | undefined, index: number, focus?: string) => {
     if (row === undefined) return;
-    selection.point(index);
+    rememberPosition(list, { cursor: index }); // Moving the cursor would render the list once more before it is left.
     rememberNeighbours({ ...loadedNeighbours(rowAt, index), total, request, kinds });
     void navigate({ to: pathOf(row), search: focus === undefined ? {} : { focus } });
   };
@@ -196,7 +200,7 @@ export function RecordTable(props: ListLayoutProps) {
     }
   };
 
-  return (
+  const frame = (
     <RecordsFrame
       {...props}
       total={pages.total}
@@ -280,6 +284,18 @@ export function RecordTable(props: ListLayoutProps) {
       )}
     </RecordsFrame>
   );
+  return (
+    <>
+      <AwaitFirstPage kinds={kinds} request={{ ...request, fields }} />
+      {frame}
+    </>
+  );
+}
+
+/** Makes a list that is rendered ahead wait for its rows. It comes first, so that nothing else is rendered without them. */
+function AwaitFirstPage({ kinds, request }: { kinds: readonly string[]; request: RecordFilter }) {
+  usePrerenderQuery(queries.recordPage(kinds, request, 0, pageRows));
+  return null;
 }
 
 /** Builds the column that shows each row's group, with the group's size in its first row. */

@@ -31,7 +31,11 @@ interface ScreenOverrides {
 export function recordScreens({ kind, list, page, form }: KindConfig, own: ScreenOverrides = {}): ScreenRoute[] {
   const { page: Own, form: OwnForm } = own;
   return [
-    { path: list.to, show: own.list ?? ((props) => <KindList kind={kind} title={own.title} {...props} />) },
+    {
+      path: list.to,
+      show: own.list ?? ((props) => <KindList kind={kind} title={own.title} {...props} />),
+      prerender: own.list === undefined,
+    },
     ...(form === undefined
       ? []
       : [{ path: form.to, show: () => (OwnForm === undefined ? <NewRecordScreen kind={kind} /> : <OwnForm />) }]),

@@ -1,0 +1,41 @@
+import { useDebouncedCallback } from '@mantine/hooks';
+import { hashKey, type FetchQueryOptions, type QueryKey, useQueryClient } from '@tanstack/react-query';
+import { createContext, use } from 'react';
+import { createStore } from '@/lib/store';
+
+export interface ExpectedScreen {
+  to: string;
+  search?: Record<string, string>;
+}
+
+/** The screen that the user is probably about to open. The frame loads and renders it ahead of the click or key. */
+export const expectedScreen = createStore<ExpectedScreen | undefined>(undefined);
+
+/** How long the pointer or the cursor must rest on a link or row. Those that it only passes load nothing. */
+const restMs = 30;
+
+/** Returns a function that announces where the pointer or the cursor is: on the way to a screen, or on none. */
+export function useExpectScreen(): (screen: ExpectedScreen | undefined) => void {
+  return useDebouncedCallback((screen: ExpectedScreen | undefined) => {
+    if (screen !== undefined) expectedScreen.set({ ...screen });
+  }, restMs);
+}
+
+/** While a screen is rendered ahead, this holds the requests that it has waited for, by query. It is null once the screen is shown. */
+export const PrerenderContext = createContext<Map<string, Promise<void>> | null>(null);
+
+/**
+ * Makes a screen that is rendered ahead wait for a query, which `useQuery` would only send once the screen is shown. It does nothing on a
+ * visible screen. The caller renders again when the screen is shown, so it should be a small component.
+ */
+export function usePrerenderQuery<Data, Selected, Key extends QueryKey>(
+  query: FetchQueryOptions<Data, Error, Selected, Key>,
+): void {
+  const client = useQueryClient();
+  const requests = use(PrerenderContext);
+  if (requests === null) return;
+  const key = hashKey(query.queryKey);
+  const request = requests.get(key) ?? client.prefetchQuery(query);
+  requests.set(key, request);
+  use(request);
+}
