@@ -3,7 +3,8 @@ package store
 import "holdfast/backend/engine/record"
 
 // recentCache holds the decoded states of the most recently committed records, which lists, the search index and the leader read
-// immediately. It is guarded by Store.mu.
+// immediately. It also holds the current copies of recently read restricted records, which take a lookup in each space to find. It is
+// guarded by Store.mu.
 type recentCache struct {
 	newer, older map[record.ID]*record.State
 }
@@ -25,17 +26,33 @@ func (r *recentCache) drop(id record.ID) {
 	delete(r.older, id)
 }
 
-// addAll caches newly committed states, except those of records that may have copies in other spaces. When the newer half is full, it
-// replaces the older half, whose entries are evicted.
+// add caches a record's current committed state. When the newer half is full, it replaces the older half, whose entries are evicted.
+func (r *recentCache) add(id record.ID, state *record.State) {
+	if r.newer == nil || len(r.newer) >= recentMax {
+		r.newer, r.older = make(map[record.ID]*record.State, recentMax), r.newer
+	}
+	delete(r.older, id)
+	r.newer[id] = state
+}
+
+// addAll caches newly committed states, except those of records that may have a more current copy in another space.
 func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	for id, w := range committed {
-		if w.state == nil || w.state.MayHaveCopies() { // another copy may be the current one
-			continue
+		if w.state != nil && !w.state.MayHaveCopies() {
+			r.add(id, w.state)
 		}
-		if r.newer == nil || len(r.newer) >= recentMax {
-			r.newer, r.older = make(map[record.ID]*record.State, recentMax), r.newer
-		}
-		delete(r.older, id)
-		r.newer[id] = w.state
+	}
+}
+
+// cacheCurrentCopy caches the current one of a restricted record's copies, which r read at revision. It does nothing for nil, for a
+// record that was never restricted, or if the store has changed since.
+func (s *Store) cacheCurrentCopy(r *reader, current *record.State, revision uint64) {
+	if current == nil || !current.MayHaveCopies() {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.revision == revision && s.db == r.db {
+		s.recent.add(current.ID, current)
 	}
 }

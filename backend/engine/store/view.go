@@ -71,6 +71,7 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 	defer r.close()
 	if committed == nil {
 		committed, err = s.findCommitted(r, spaces, id)
+		s.cacheCurrentCopy(r, committed, revision)
 	}
 	if committed == nil {
 		committed = preview
