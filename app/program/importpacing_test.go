@@ -54,6 +54,8 @@ func ticketsAsJSONLines(b testing.TB, count int) []byte {
 
 // A user's edits during an import are committed between its tickets, not after them all, and few imported tickets are uncommitted at a
 // time.
+//
+//holdfast:slow
 func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits
 	p := foundSite(t, t.TempDir())

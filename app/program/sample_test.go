@@ -107,6 +107,7 @@ func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordLis
 	}
 }
 
+//holdfast:slow
 func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	const tickets = 300
 	withPast := func(seed uint32, language string) (*Program, string) {
