@@ -68,7 +68,7 @@ func TestStarterWorkflows(t *testing.T) {
 	}
 }
 
-// Checks the transitions that the starter workflows allow and those that they forbid. The request was made with a form.
+// Checks the transitions that the starter workflows allow and those that they forbid.
 func TestRequestAndIncidentTransitions(t *testing.T) {
 	made := load(t, starter(t))
 	for _, c := range []struct {
@@ -95,7 +95,7 @@ func TestRequestAndIncidentTransitions(t *testing.T) {
 		{"incident", "resolved", "cancelled", nil},
 		{"incident", "closed", "in_progress", nil},
 	} {
-		machine := made.Workflows[c.kind].For(func(field string) string { return map[string]string{"form": "laptop"}[field] })
+		machine := made.Workflows[c.kind]
 		err := machine.Allowed(c.from, c.to)
 		if (err == nil) != (c.required != nil) {
 			t.Errorf("%s from %s to %s: %v", c.kind, c.from, c.to, err)
@@ -253,7 +253,7 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			"workflows/request.yaml", "roles: [service-owner,", "roles: [service-ower,", "", `There is no role “service-ower”.`,
 			"requester technician",
 		},
-		{"workflows/request.yaml", "    initial: true\n", "", "4:3", "no initial status", ""},
+		{"workflows/request.yaml", "    initial: true\n", "", "3:3", "no initial status", ""},
 		{"priorities.yaml", `  - ["2", "3", "4"]`, `  - ["2", "1", "4"]`, "", "would lower the priority here.", ""},
 		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, "", `There is no priority “6”.`, "1 2 3 4 5"},
 		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4"]`, "", "Priorities: 2, urgencies: 3", ""},

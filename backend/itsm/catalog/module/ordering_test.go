@@ -59,10 +59,6 @@ func TestTheFounderOfANewSiteFulfilsOrdinaryRequestsWithoutAnApprover(t *testing
 		t.Run(language, func(t *testing.T) {
 			site := api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Starter: true, Language: language}
 			p := apptest.New(t, apptest.WithSite(site))
-			plain := p.Create(t, "request", apptest.Fields{"title": "Monitor", "caller_name": "Eva", "channel": "phone"}, "in_fulfilment")
-			p.CommitEdit(t, plain, apptest.Fields{"op": "transition", "to": "fulfilled", "with": apptest.Fields{"resolution_text": "Done"}})
-			p.RequireStatus(t, plain, "fulfilled")
-
 			services := map[string]string{}
 			for _, service := range apptest.Get[struct{ Rows []api.Row }](t, p, "/services").Rows {
 				for _, form := range apptest.Get[catalogapi.RequestForms](t, p, "/forms?service="+service.ID).Forms {

@@ -16,7 +16,7 @@ func TestIncidentsAndRequestsShareColumnsAndBulkEdits(t *testing.T) {
 	fields := apptest.Fields{"title": "Toner", "caller_name": "Eva", "channel": "phone", "service": service, "team": p.CreateTeam(t, "Desk")}
 	incident := p.Create(t, "incident", fields, "in_progress")
 	request := p.Create(t, "request", fields, "awaiting_approval", "approved", "in_fulfilment")
-	unapproved := p.Create(t, "request", apptest.Fields{"title": "Laptop", "caller_name": "Eva", "channel": "phone", "form": "laptop"})
+	unapproved := p.Create(t, "request", fields)
 	p.Settle(t)
 
 	var columns []string

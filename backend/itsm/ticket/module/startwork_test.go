@@ -8,17 +8,14 @@ import (
 	"holdfast/backend/itsm/desktest"
 )
 
-func TestStartingWorkMovesOnlyANewTicketThatNeedsNoApproval(t *testing.T) {
+func TestStartingWorkMovesOnlyANewIncident(t *testing.T) {
 	h := desktest.New(t)
 	held := h.NewIncident().ID
 	desktest.Must(t, h.TryTransition(held, "on_hold", desktest.TextPair("hold_reason", "Waiting for a part")))
 	fields := desktest.TicketFields(map[string]record.Value{"service": record.Ref(h.NewService())})
 	h.Device = "a"
 	request := h.MustCreate(desktest.Admin, "request", fields)
-	ordered := h.MustCreate(desktest.Admin, "request", desktest.TicketFields(map[string]record.Value{"form": record.Text("laptop")}))
-	for id, want := range map[record.ID]string{
-		h.NewIncident().ID: "in_progress", held: "on_hold", request: "in_fulfilment", ordered: "new",
-	} {
+	for id, want := range map[record.ID]string{h.NewIncident().ID: "in_progress", held: "on_hold", request: "new"} {
 		_, err := h.Desk.Transitions().StartWork(t.Context(), desktest.Admin, id)
 		if got := h.Status(id); err != nil || got != want {
 			t.Errorf("the status is %s, want %s: %v", got, want, err)

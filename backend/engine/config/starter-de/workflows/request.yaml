@@ -1,5 +1,4 @@
-# Der Workflow für Anfragen. Nennt ein Formular Genehmigende, wird die Anfrage zuerst genehmigt.
-# Ohne Formular kann die Umsetzung sofort beginnen.
+# Der Workflow für Anfragen. Eine Anfrage muss vor der Umsetzung genehmigt werden.
 states:
   - key: new
     label: Neu
@@ -20,6 +19,7 @@ states:
   - key: in_fulfilment
     label: In Umsetzung
     phase: open
+    required: [team]
   - key: on_hold
     label: Zurückgestellt
     phase: paused
@@ -38,10 +38,6 @@ states:
     required: [cancel_reason]
 
 transitions:
-  - from: new
-    to: in_fulfilment
-    label: Umsetzung starten
-    when: {form: [""]} # nur ohne Formular
   - from: new
     to: awaiting_approval
     label: Genehmigung anfordern
@@ -62,7 +58,6 @@ transitions:
   - from: approved
     to: in_fulfilment
     label: Umsetzung starten
-    required: [team]
   - from: approved
     to: cancelled
     label: Ticket abbrechen
@@ -78,14 +73,6 @@ transitions:
   - from: in_fulfilment
     to: fulfilled
     label: Erfüllen
-  - from: in_fulfilment
-    to: awaiting_approval
-    label: Genehmigung anfordern
-    when: {form: [""]} # nur ohne Formular
-  - from: in_fulfilment
-    to: cancelled
-    label: Ticket abbrechen
-    when: {form: [""]} # nur ohne Formular
   - from: on_hold
     to: in_fulfilment
     label: Fortsetzen

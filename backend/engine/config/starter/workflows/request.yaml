@@ -1,5 +1,4 @@
-# The request workflow. A request from a form is approved first if the form names approvers.
-# A request without a form can be started at once.
+# The request workflow. A request must be approved before it is fulfilled.
 states:
   - key: new
     label: New
@@ -20,6 +19,7 @@ states:
   - key: in_fulfilment
     label: In fulfilment
     phase: open
+    required: [team]
   - key: on_hold
     label: On hold
     phase: paused
@@ -38,10 +38,6 @@ states:
     required: [cancel_reason]
 
 transitions:
-  - from: new
-    to: in_fulfilment
-    label: Start fulfilment
-    when: {form: [""]} # only without a form
   - from: new
     to: awaiting_approval
     label: Request approval
@@ -62,7 +58,6 @@ transitions:
   - from: approved
     to: in_fulfilment
     label: Start fulfilment
-    required: [team]
   - from: approved
     to: cancelled
     label: Cancel ticket
@@ -78,14 +73,6 @@ transitions:
   - from: in_fulfilment
     to: fulfilled
     label: Fulfil
-  - from: in_fulfilment
-    to: awaiting_approval
-    label: Request approval
-    when: {form: [""]} # only without a form
-  - from: in_fulfilment
-    to: cancelled
-    label: Cancel ticket
-    when: {form: [""]} # only without a form
   - from: on_hold
     to: in_fulfilment
     label: Resume
