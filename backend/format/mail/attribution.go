@@ -44,7 +44,21 @@ func linesOf(text string) (lines []textLine) {
 			quoted: strings.HasPrefix(plain, ">"), indented: strings.HasPrefix(plain, "    "),
 		})
 	}
+	for at := 1; at < len(lines); at++ {
+		if above := lines[at-1]; above.quoted && !lines[at].code && closesWhatIsOpen(above.plain, lines[at].plain) {
+			lines[at].quoted = true
+		}
+	}
 	return lines
+}
+
+// closesWhatIsOpen reports whether a line ends a quotation, bracket or link that the long line above it began. It is then the rest of that
+// line, which was wrapped after it had been quoted.
+func closesWhatIsOpen(above, line string) bool {
+	const wrappedBytesMin = 60
+	open := func(text, pair string) int { return strings.Count(text, pair[:1]) - strings.Count(text, pair[1:]) }
+	return len(above) >= wrappedBytesMin && (strings.Count(above, `"`)%2 == 1 && strings.Count(line, `"`) == 1 && endsWithAny(line, `"`) ||
+		open(above, "<>") > 0 && open(line, "<>") < 0 && endsWithAny(line, ">"))
 }
 
 // joinLines returns the original Markdown of the lines, without surrounding white space.
@@ -67,28 +81,34 @@ func nextText(lines []textLine, at int) int {
 // What mail clients write above an earlier mail, in their languages.
 const (
 	fromLabels = `from|von|de|da|van|od|från|fra|feladó|lähettäjä|saatja|kimden|nadawca|de la|šalje|от|отправитель|від|від кого|από|` +
-		`发件人|寄件者|差出人|送信元|보낸 ?사람`
+		`mittente|expéditeur|absender|remitente|remetente|afzender|avsändare|avsender|afsender|odesílatel|发件人|寄件者|差出人|送信元|보낸 ?사람`
 	subjectLabels = `subject|betreff|objet|sujet|asunto|assunto|oggetto|onderwerp|ämne|emne|aihe|teema|tárgy|temat|předmět|predmet|konu|` +
 		`subiect|naslov|тема|θέμα|主题|主旨|件名|제목`
 	forwardWords = `forward|weitergeleitet|transféré|réexpédié|reenviad|encaminhad|inoltrat|doorgestuurd|vidarebefordr|videresend|` +
 		`edelleenlähet|välitet|továbbított|przekaz|přepos|prepos|iletilen|redirecționat|proslijeđ|переадрес|перенаправ|пересыл|пересил|` +
-		`переслан|转发|転送`
+		`переслан|转发|転送|message transmis|[iİ]letilmiş|mesaj redirec|edastatud|전달`
 	originalWords = `original message|ursprüngliche nachricht|original-?nachricht|message d.origine|mensaje original|messaggio originale|` +
-		`mensagem original|oorspronkelijk bericht`
-	wroteWords = `wrote|schrieb|écrit|escribió|escreveu|scritto|schreef|skrev|kirjoitti|napisał|napsal|napísal|írta|yazdı|писал|пишет`
+		`mensagem original|oorspronkelijk bericht|origineel bericht|op(p)?rinn?delig (besked|meddelelse|melding)|ursprungligt meddelande|` +
+		`alkuperäinen viesti|wiadomość oryginalna|oryginalna wiadomość|původní (zpráva|e-mail)|eredeti üzenet|исходное сообщение|` +
+		`reply message|原始邮件|元のメッセージ|원본 메[시일]`
+	dateLabels = `date|sent|datum|gesendet|envoyé|message du|fecha|data|dato`
+	wroteWords = `wrote|schrieb|écrit|escribió|escreveu|scritto|schreef|skrev|kirjoitti|napisał|napsal|napísal|írta|yazdı|писал|пишет|` +
+		`έγραψε|a scris|写道|寫道|書きました|작성`
 )
 
 var (
 	headerField  = regexp.MustCompile(`^\*?(\pL[\pL() -]{0,24}?)[\s\pZ]*[:：]\*?[\s\pZ]*(.*)`)
 	fromLabel    = regexp.MustCompile(`(?i)^(` + fromLabels + `)$`)
+	dateLabel    = regexp.MustCompile(`(?i)^(` + dateLabels + `)$`)
 	subjectLabel = regexp.MustCompile(`(?i)^(` + subjectLabels + `)$`)
 	// A separator may have the whole header on its line, as Yahoo writes it.
-	separator   = regexp.MustCompile(`^(?:[-_]{3,}$|-{2,} ?([^-]+?) ?-{2,}\s*(.*))`)
+	separator   = regexp.MustCompile(`^(?:[-_=]{3,}$|-{2,} ?([^-]+?) ?-{2,}\s*(.*))`)
 	forwardWord = regexp.MustCompile(`(?i)` + forwardWords)
 	earlierMail = regexp.MustCompile(`(?i)` + forwardWords + `|` + originalWords)
 	wroteWord   = regexp.MustCompile(`(?i)` + wroteWords)
 	datePattern = regexp.MustCompile(`\b(20\d\d|\d?\d:\d\d|\d?\d[./]\d?\d[./]\d\d)\b`)
 	dateOpening = regexp.MustCompile(`^(On|Am|Le|El|Il|Op|Em|Den|Dne|Dnia|W dniu) `)
+	youWrote    = regexp.MustCompile(`(?i)\b(you wrote|schrieben Sie|schriebst du|vous avez écrit) ?:$`)
 	quotedName  = regexp.MustCompile(`["«„“]([^"«»„“”]+)["»“”]`)
 	nameAtEnd   = regexp.MustCompile(`(\p{Lu}[\pL'.-]*\p{Ll}[\pL.]* ?)+$`)
 )
@@ -99,6 +119,7 @@ type attribution struct {
 	from       Address
 	subject    string
 	header     bool // it is a block of fields or a separator, not a sentence
+	toReader   bool // it says "you wrote", so what follows is not the sender's own
 	forwarded  bool // it says that the mail is forwarded
 }
 
@@ -121,10 +142,10 @@ func attributionAt(lines []textLine, at int) (attribution, bool) {
 	found.forwarded = appleIntro || forwardWord.MatchString(parts[1])
 	switch {
 	case parts != nil && parts[2] != "":
-		_, sender, _ := strings.Cut(parts[2], ":")
+		label, sender, _ := strings.Cut(parts[2], ":")
 		sender, _, _ = strings.Cut(sender, ">")
 		found.from = senderIn(sender)
-		return found, found.from.Email != "" && earlierMail.MatchString(parts[1])
+		return found, found.from.Email != "" && (earlierMail.MatchString(parts[1]) || fromLabel.MatchString(strings.TrimSpace(label)))
 	case found.readFields(lines, nextText(lines, at+1), true):
 		return found, true
 	case parts != nil && earlierMail.MatchString(parts[1]):
@@ -141,8 +162,11 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 	fields, hasSubject, end := 0, false, at
 	for ; end < min(len(lines), at+linesMax) && !lines[end].code; end++ {
 		field := headerField.FindStringSubmatch(lines[end].plain)
-		if field == nil && fields > 0 && strings.Contains(lines[end].plain, "@") && endsWithAny(lines[end-1].plain, ",;<") {
-			continue // a wrapped list of recipients
+		if fields > 0 && continuesAddresses(lines[end-1].plain, lines[end].plain, field != nil) {
+			if sender != "" && !strings.Contains(sender, "@") && strings.HasSuffix(lines[end-1].plain, sender) {
+				sender += " " + lines[end].plain
+			}
+			continue
 		}
 		if field == nil {
 			break
@@ -152,7 +176,7 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 			sender = field[2]
 		case subjectLabel.MatchString(field[1]):
 			subject, hasSubject = field[2], true
-		case fields == 1 && !separated:
+		case fields == 1 && !separated && !dateLabel.MatchString(field[1]):
 			return false
 		case fields == 1:
 			firstValue = field[2]
@@ -166,20 +190,30 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 	return true
 }
 
+// continuesAddresses reports whether a line is the rest of the address field above it. hasLabel means that it starts like a field.
+func continuesAddresses(above, line string, hasLabel bool) bool {
+	return strings.Contains(line, "@") && (strings.HasPrefix(line, "mailto:") ||
+		!hasLabel && (endsWithAny(above, ",;<[") || strings.HasSuffix(above, "mailto:") || strings.ContainsAny(line[:1], "<[")))
+}
+
 // sentenceAt recognises a sentence that introduces a quoted mail, such as "On 3 May 2026, Jane wrote:", starting at lines[at]. It returns
 // the sentence's line range and any sender address. The mail client may have wrapped it over up to three lines.
 func sentenceAt(lines []textLine, at int) (attribution, bool) {
-	text, end := lines[at].plain, at+1
-	if !datePattern.MatchString(text) {
+	text, end := strings.ReplaceAll(lines[at].plain, "：", ":"), at+1
+	dated := datePattern.MatchString(text)
+	if !dated && !(dateOpening.MatchString(text) && strings.ContainsAny(text, "0123456789")) {
 		return attribution{}, false
 	}
-	for ; end < min(len(lines), at+3) && !endsWithAny(text, ":-") && lines[end].plain != ""; end++ {
-		if !dateOpening.MatchString(text) && !endsWithAny(text, "<(") && !strings.HasPrefix(lines[end].plain, "<") {
+	for ; end < min(len(lines), at+3) && !endsWithAny(text, ":-") && !strings.HasSuffix(text, "> wrote") && lines[end].plain != ""; end++ {
+		inAddress := endsWithAny(text, "<(") || strings.Count(text, "<") > strings.Count(text, ">") ||
+			strings.HasPrefix(lines[end].plain, "<")
+		beforeVerb := endsWithAny(text, ">") && len(strings.Fields(lines[end].plain)) <= 2 && wroteWord.MatchString(lines[end].plain)
+		if !dateOpening.MatchString(text) && !inAddress && !beforeVerb {
 			break
 		}
 		text += " " + lines[end].plain
 	}
-	found := attribution{start: at, end: end}
+	found := attribution{start: at, end: end, toReader: dateOpening.MatchString(text) && youWrote.MatchString(text)}
 	if address := emailPattern.FindStringIndex(text); address != nil {
 		before := strings.TrimRight(text[:address[0]], " <([")
 		name := nameAtEnd.FindString(before)
@@ -188,8 +222,11 @@ func sentenceAt(lines []textLine, at int) (attribution, bool) {
 		}
 		found.from = Address{singleLine(name), strings.ToLower(text[address[0]:address[1]])}
 	}
-	ends := strings.HasSuffix(text, ":") || strings.HasSuffix(text, "--")
-	return found, ends && (found.from.Email != "" || wroteWord.MatchString(text))
+	ends, wrote := strings.HasSuffix(text, ":") || strings.HasSuffix(text, "--"), wroteWord.MatchString(text)
+	if !dated { // a day without a year or time is weaker evidence
+		return found, ends && wrote && found.from.Email != ""
+	}
+	return found, ends && (found.from.Email != "" || wrote) || found.from.Email != "" && strings.HasSuffix(text, "> wrote")
 }
 
 // senderIn returns the name and address in "Doe, John <john@k.example>" or Outlook's "John Doe [mailto:john@k.example]". It returns the

@@ -15,26 +15,23 @@ import (
 	"holdfast/backend/format/icalendar"
 )
 
-// readBody fills in the text, the attachments (also those inside winmail.dat), placeholders for inline images, and any invitation or bounce
-// report. A bounce report also marks the mail as automatic. Text and attachments are cut to their limits, and Partial is set if content was
-// unreadable or over a limit.
+// readBody fills in the text, the attachments (also those inside winmail.dat), placeholders for inline images, and any invitation. Text and
+// attachments are cut to their limits, and Partial is set if content was unreadable or over a limit.
 func (m *Mail) readBody(e *enmime.Envelope) {
 	placeholders := map[string]string{} // by Content-ID
-	var packed winmail
+	var unpacker winmailReader
+	packedText := ""
 	for _, part := range slices.Concat(e.Attachments, e.Inlines, e.OtherParts) {
 		file := File{Name: toUTF8(part.FileName), Media: part.ContentType, Content: part.Content}
 		switch {
 		case len(part.Content) == 0, part.FileName == "" && isText(part):
 			continue
-		case part.ContentType == "message/delivery-status":
-			m.Bounces = parseBounces(string(part.Content))
-			m.Automatic, m.Reaction, m.NoReceipt = true, true, true
-			continue
 		case strings.HasSuffix(part.ContentType, "ms-tnef"), strings.EqualFold(part.FileName, "winmail.dat"):
-			if inner, complete := readWinmail(part.Content); complete &&
-				(len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
-				m.Files = append(m.Files, inner.files...)
-				packed = inner
+			packed := unpacker.read(part.Content, 0)
+			packedText = truncate(strings.TrimSpace(packedText+"\n\n"+m.addWinmail(packed, placeholders)), 2*textBytesMax)
+			// Without the correlator, the file is somebody's attachment and does not describe this mail.
+			m.Reaction = m.Reaction || reactionClass.MatchString(packed.class) && e.GetHeader("X-MS-TNEF-Correlator") != ""
+			if !packed.incomplete && !packed.isEmpty() {
 				continue
 			}
 		case part.ContentType == "text/calendar", part.ContentType == "application/ics":
@@ -42,9 +39,8 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 				continue // the invitation was also attached as a file
 			}
 			m.readInvitation(string(part.Content))
-		case part.ContentID != "" && attachment.IsSafeImage(part.ContentType):
-			file.Placeholder = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(part.ContentID)))
-			placeholders[part.ContentID] = file.Placeholder
+		default:
+			file.Placeholder = addPlaceholder(placeholders, part.ContentID, part.ContentType)
 		}
 		endings := map[string]string{"message/rfc822": "eml", "text/calendar": "ics", "text/plain": "txt"}
 		file.Name = cmp.Or(file.Name, "attachment."+cmp.Or(endings[file.Media], path.Base(file.Media)))
@@ -53,14 +49,32 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 	if e.Root.FirstChild == nil && e.HTML != "" {
 		e.Root.Content = []byte(e.HTML) // decoded by the charset that the page itself names
 	}
-	m.Text = cmp.Or(textOf(e.Root, placeholders), fromPlain(packed.text), fromHTML(packed.page, placeholders))
-	lost := slices.ContainsFunc(e.Errors, func(parseErr *enmime.Error) bool { return parseErr.Severe }) || m.Text == "" && packed.richText
+	m.Text = withPackedText(textOf(e.Root, placeholders), packedText)
+	lost := m.Partial || slices.ContainsFunc(e.Errors, func(parseErr *enmime.Error) bool { return parseErr.Severe })
 	m.Partial = lost || len(m.Text) > textBytesMax || len(e.HTML) > pageBytesMax || len(m.Files) > filesMax ||
-		m.Text == "" && len(m.Files) == 0 && len(e.Errors)+len(e.HTML)+len(packed.page) > 0
+		m.Text == "" && len(m.Files) == 0 && len(e.Errors)+len(e.HTML) > 0
 	m.Text, m.Files = truncate(strings.TrimSpace(m.Text), textBytesMax), m.Files[:min(len(m.Files), filesMax)]
-	if m.Reaction {
-		m.readReturnedID(e.Text)
+}
+
+// addWinmail adds the attachments of a winmail.dat and returns its body as Markdown.
+func (m *Mail) addWinmail(packed winmail, placeholders map[string]string) string {
+	for _, file := range packed.files {
+		if strings.Contains(packed.page, "cid:"+file.contentID) { // Outlook gives a Content-ID to ordinary attachments too
+			file.Placeholder = addPlaceholder(placeholders, file.contentID, file.Media)
+		}
+		m.Files = append(m.Files, file.File)
 	}
+	m.Partial = m.Partial || packed.incomplete && !packed.isEmpty() || len(packed.page) > pageBytesMax
+	return preferredAlternative(fromPlain(packed.text), fromHTML(packed.page, placeholders))
+}
+
+// addPlaceholder registers and returns the temporary address of an embedded picture. It returns "" for any other file.
+func addPlaceholder(placeholders map[string]string, contentID, media string) string {
+	if contentID == "" || !attachment.IsSafeImage(media) {
+		return ""
+	}
+	placeholders[contentID] = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(contentID)))
+	return placeholders[contentID]
 }
 
 // readInvitation sets Invitation to the earliest occurrence in a calendar attachment that starts less than two years after the mail's

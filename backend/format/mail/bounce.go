@@ -1,23 +1,33 @@
 package mail
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// Bounce is a server's report of a failed delivery to one recipient (RFC 3464).
-type Bounce struct{ Email, Status, Diagnosis string }
+// Bounce is a server's report of a failed delivery to one recipient.
+type Bounce struct {
+	Email, Status, Diagnosis string
+	inferred                 bool // the report does not clearly tie the status to this address
+}
+
+// senderRefused matches a response about the sender, for which some servers use the statuses meant for recipients.
+var senderRefused = regexp.MustCompile(`(?i)sender( address| domain)? (rejected|refused|verif|unknown|invalid|not found|does not)|` +
+	`(invalid|unknown|bad) sender|(after|reply to) MAIL FROM|too many (recipients|messages)|spamhaus|(black|block) ?list`)
 
 // IsBadAddress reports whether the address itself is bad: no such mailbox or domain, bad syntax, moved, or a domain without mail
 // service. Any other status, such as a full mailbox, a policy or the sender's quota, says nothing about the address.
 func (b Bounce) IsBadAddress() bool {
-	status := StatusIn(b.Status)
-	if status == "" || status == "5.0.0" { // some relays give the exact status only in the diagnosis
-		status = StatusIn(b.Diagnosis)
+	isBad := func(status string) bool {
+		return slices.Contains([]string{"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10"}, status)
 	}
-	return slices.Contains([]string{"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10"}, status)
+	// Some relays give the exact status only in the diagnosis, and others report any refusal as 5.1.1.
+	statuses := slices.DeleteFunc([]string{StatusIn(b.Status), StatusIn(b.Diagnosis)}, func(status string) bool {
+		return status == "" || status == "5.0.0" || status == "5.1.0"
+	})
+	return len(statuses) > 0 && isBad(statuses[0]) && isBad(statuses[len(statuses)-1]) && !b.inferred &&
+		!senderRefused.MatchString(b.Diagnosis)
 }
 
 // LimitsSender reports whether a status means that the sending mailbox is over a quota or is blocked. Such a status looks permanent,
@@ -39,20 +49,32 @@ func StatusIn(response string) string {
 
 const bouncesMax = 50
 
-// parseBounces returns the recipients whose delivery failed according to a message/delivery-status report, at most bouncesMax.
-func parseBounces(report string) (bounces []Bounce) {
-	for block := range strings.SplitSeq(strings.NewReplacer("\r", "", "\n ", " ", "\n\t", " ").Replace(report), "\n\n") {
-		fields := map[string]string{}
-		for reportLine := range strings.Lines(block) {
-			name, value, _ := strings.Cut(reportLine, ":")
-			fields[strings.ToLower(name)] = singleLine(value)
+// parseBounces returns the recipients whose delivery failed according to the fields of a delivery status (RFC 3464), at most bouncesMax.
+// conclusive means that the outcome for some recipient is stated, be it a failure, a delay or a delivery.
+func parseBounces(report string) (bounces []Bounce, conclusive bool) {
+	fields := map[string]string{}
+	endRecipient := func() {
+		email := strings.ToLower(emailPattern.FindString(fields["original-recipient"] + " " + fields["final-recipient"]))
+		action := strings.ToLower(fields["action"])
+		failed := strings.HasPrefix(action, "fail") || action == "expired" || action == "" && strings.HasPrefix(fields["status"], "5")
+		conclusive = conclusive || email != "" && (failed || action != "")
+		if failed && email != "" && len(bounces) < bouncesMax {
+			bounces = append(bounces, Bounce{Email: email, Status: fields["status"], Diagnosis: fields["diagnostic-code"]})
 		}
-		email := strings.ToLower(emailPattern.FindString(cmp.Or(fields["original-recipient"], fields["final-recipient"])))
-		if strings.EqualFold(fields["action"], "failed") && email != "" && len(bounces) < bouncesMax {
-			bounces = append(bounces, Bounce{email, fields["status"], fields["diagnostic-code"]})
+		clear(fields)
+	}
+	for line := range strings.Lines(strings.NewReplacer("\r", "", "\n ", " ", "\n\t", " ").Replace(report)) {
+		name, value, _ := strings.Cut(line, ":")
+		name = strings.ToLower(strings.TrimSpace(name))
+		if name == "" || fields[name] != "" && strings.HasSuffix(name, "-recipient") { // some servers omit the empty line
+			endRecipient()
+		}
+		if slices.Contains([]string{"original-recipient", "final-recipient", "action", "status", "diagnostic-code"}, name) {
+			fields[name] = singleLine(value)
 		}
 	}
-	return bounces
+	endRecipient()
+	return bounces, conclusive
 }
 
 var returnedID = regexp.MustCompile(`(?im)^message-id:\s*<.*>`)

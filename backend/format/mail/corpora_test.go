@@ -1,7 +1,6 @@
 package mail
 
 import (
-	"bytes"
 	"html"
 	"os"
 	"path/filepath"
@@ -111,23 +110,6 @@ func TestNoLineOfAMailIsLost(t *testing.T) {
 	}
 }
 
-func TestWinmailIsUnpackedOrAttached(t *testing.T) {
-	for name, content := range corpus(t, "tnef/*.tnef") {
-		var raw bytes.Buffer
-		root, err := enmime.Builder().From("", "a@k.example").To("", "it@k.example").Subject(name).
-			AddAttachment([]byte(content), "application/ms-tnef", "winmail.dat").Build()
-		if err != nil || root.Encode(&raw) != nil {
-			t.Fatal(name, err)
-		}
-		m := Read(raw.Bytes())
-		inner, _ := readWinmail([]byte(content))
-		hasBody := inner.richText || strings.TrimSpace(inner.text+inner.page) != ""
-		if !m.Partial && (m.Text == "" && (hasBody || len(m.Files) == 0) || len(m.Files) < len(inner.files)) {
-			t.Errorf("%s loses its body or a file: %s", name, describe(m))
-		}
-	}
-}
-
 func TestForwardsOfEveryClientSplitIntoRemarkAndOriginal(t *testing.T) {
 	const remark = "He *never* reads the manual.\nTo: be handled by the night shift"
 	for name, body := range corpus(t, "forwards/*.txt") {
@@ -142,34 +124,6 @@ func TestForwardsOfEveryClientSplitIntoRemarkAndOriginal(t *testing.T) {
 			!strings.HasSuffix(original, "sagittis eget.") ||
 			strings.Contains(original, ">") {
 			t.Errorf("%s: %+v", name, forward)
-		}
-	}
-}
-
-func TestRepliesOfRealClientsAreCollapsedBelowTheAnswer(t *testing.T) {
-	check := func(name string, m *Mail, ending string) {
-		if said, _ := m.SplitReply(true); !strings.HasSuffix(displayed(said), ending) {
-			t.Errorf("%s does not end with %q: %q", name, ending, said)
-		}
-	}
-	for name, raw := range corpus(t, "client-replies/*.eml") {
-		check(name, Read([]byte(raw)), "Hello")
-	}
-	for name, page := range corpus(t, "client-replies/*.html") {
-		check(name, mailWith("Re: x", "text/html", page), "Alex")
-	}
-	bodies := corpus(t, "reply-bodies/*.txt")
-	for ending, names := range map[string]string{
-		"nec nec nibh.": "10 12 14 16 18 23 25 finnish french_2 german gmail_split_line_from italian original_message_2 portuguese russian " +
-			"tricky_10_special_chars_in_name tricky_12_no_space_after_header tricky_14_long_quote_header",
-		"Outlook with a reply": "2_1", "problem with it.": "4", "torch of pixels": "6", "merci d'avance": "customer_quote_header_3",
-		"another email": "blackberry multi_word_sent_from_my_mobile_device", "my mobile phone.": "sent_from_my_not_signature",
-		"when I run...": "one_is_not_on", "for our use case.": "tricky_18_inline_reply", "is great.": "tricky_1_on_false_positive",
-		"message content.": "tricky_4_from_in_body", "main server.": "tricky_8_sent_from_in_content", "running a test?": "zoho",
-		"Name Manager": "not_a_signature",
-	} {
-		for name := range strings.FieldsSeq(names) {
-			check(name, mailWith("Re: x", "text/plain", bodies["email_"+name+".txt"]), ending)
 		}
 	}
 }

@@ -66,10 +66,10 @@ type Mail struct {
 // Read parses a mail and never fails. If the input is malformed or larger than BytesMax, it returns only the headers and sets Partial.
 func Read(raw []byte) *Mail {
 	m := &Mail{}
-	if len(raw) > BytesMax || !m.parse(raw, true) {
+	if len(raw) > BytesMax || !m.parse(raw, raw, true) {
 		*m = Mail{Partial: true}
 		head, _, _ := bytes.Cut(bytes.ReplaceAll(raw[:min(len(raw), textBytesMax)], []byte("\r"), nil), []byte("\n\n"))
-		m.parse(append(contentHeaders.ReplaceAll(head, []byte("X-")), "\n\n"...), false)
+		m.parse(append(contentHeaders.ReplaceAll(head, []byte("X-")), "\n\n"...), raw, false)
 	}
 	if m.ID == "" {
 		fingerprint := []byte(m.From.Email + m.Date.UTC().String() + m.Subject + m.Text)
@@ -86,20 +86,21 @@ var (
 	mboxLine       = regexp.MustCompile(`^From +[^\s:].*\n`) // mail exported from an mbox file starts with it
 )
 
-// parse fills m from a raw message, including the body if withBody is true, and reports whether it succeeded. It fails for malformed
-// MIME, more than partsMax parts or a panic in the parser.
-func (m *Mail) parse(raw []byte, withBody bool) (ok bool) {
+// parse fills m from source, which is either the raw message or, if withBody is false, its headers. It reports whether it succeeded, and
+// fails for malformed MIME, more than partsMax parts or a panic in the parser.
+func (m *Mail) parse(source, raw []byte, withBody bool) (ok bool) {
 	defer func() { ok = recover() == nil && ok }() // a parser panic on one mail must not block those after it
-	if bytes.Count(bytes.ToLower(raw), []byte("\ncontent-type:")) > partsMax {
+	if bytes.Count(bytes.ToLower(source), []byte("\ncontent-type:")) > partsMax {
 		return false
 	}
-	envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(bytes.NewReader(raw[len(mboxLine.Find(raw)):]))
+	envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(bytes.NewReader(source[len(mboxLine.Find(source)):]))
 	if err != nil {
 		return false
 	}
 	if m.readHeaders(envelope); withBody {
 		m.readBody(envelope)
 	}
+	m.readReport(envelope, raw)
 	m.Partial = m.Partial || m.From.Email == ""
 	return true
 }
@@ -121,11 +122,8 @@ func (m *Mail) readHeaders(e *enmime.Envelope) {
 	m.From = cmp.Or(Addresses(header.Get("From"))...)
 	m.Others = Addresses(strings.Join(slices.Concat(header.Values("To"), header.Values("Cc")), ","))
 	m.References = messageIDsIn(header.Get("References") + header.Get("In-Reply-To"))
-	sender, _, _ := strings.Cut(m.From.Email, "@")
 	submitted := lower("Auto-Submitted")
-	m.Reaction = strings.HasPrefix(submitted, "auto-replied") || lower("Return-Path") == "<>" || lower("Precedence") == "auto_reply" ||
-		lower("X-Autoreply")+lower("X-Autorespond") != "" || sender == "mailer-daemon" || sender == "postmaster" ||
-		sender == "" && strings.Contains(lower("From"), "mailer-daemon")
+	m.Reaction = m.isReactionByHeaders(header)
 	fromList := lower("List-Id") != "" || lower("Precedence") == "list"
 	m.readOnBehalfOf(header, fromList)
 	m.Automatic = m.Reaction || submitted != "" && submitted != "no" || fromList && !m.Relayed ||

@@ -41,7 +41,7 @@ func TestTheSamples(t *testing.T) {
 		"02": {"{Okafor, Maren maren.okafor@", "|It prints again", "although it is full.|", "refers [LYO-00042.3@"},
 		"03": {"|The part is in stock, it leaves today.|", "automatic false"},
 		"04": {"automatic true"},
-		"05": {"[{j.lindqvist@kestrel.example 5.1.1 smtp; 550 5.1.1 No such mailbox here}]", "refers [LYO-00042.7@"},
+		"05": {"[{j.lindqvist@kestrel.example 5.1.1 smtp; 550 5.1.1 No such mailbox here false}]", "refers [LYO-00042.7@"},
 		"06": {"[readings-december.csv:38 meter P2-002.png:83]"},
 		"07": {"**Save**:\n\n![](cid:", ")\n\nIt happens every time.|", "image002.png"},
 		"08": {"森 はるか", "会議室のプロジェクターが映りません", "①", "②"},
@@ -108,14 +108,21 @@ func TestUserInputCannotInjectHeaders(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	for _, number := range []string{"02", "05", "06", "07", "10", "11", "12", "winmail"} {
+	for _, number := range []string{"02", "05", "06", "07", "10", "11", "12"} {
 		f.Add(sample(f, number))
 	}
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		readWinmail(raw)
-		propertyIn(raw, propertyPage)
 		if m := Read(raw); m.ID == "" || !utf8.ValidString(describe(m)) {
 			t.Errorf("%q", describe(m))
 		}
 	})
+}
+
+func BenchmarkReadOrdinaryMail(b *testing.B) {
+	mails := [][]byte{sample(b, "01"), sample(b, "02"), sample(b, "03"), sample(b, "07"), sample(b, "10")}
+	for b.Loop() {
+		for _, raw := range mails {
+			Read(raw)
+		}
+	}
 }

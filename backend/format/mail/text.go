@@ -2,7 +2,10 @@ package mail
 
 import (
 	"mime"
+	"regexp"
+	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/jhillyerd/enmime/v2"
@@ -36,15 +39,41 @@ func textOf(part *enmime.Part, placeholders map[string]string) string {
 	if part.ContentType != "multipart/alternative" || len(texts) < 2 {
 		return strings.Join(texts, "\n\n")
 	}
-	// The plain alternative comes first. It is preferred unless it lacks the pictures, or is a stub such as "Open this mail as HTML".
+	return preferredAlternative(texts[0], texts[len(texts)-1])
+}
+
+// preferredAlternative returns the plain version of a text, unless it lacks the pictures or is a stub such as "Open this mail as HTML".
+func preferredAlternative(plain, rich string) string {
 	const stubWordsMax = 25
-	plain, rich := texts[0], texts[len(texts)-1]
 	words := len(strings.Fields(plain))
 	if strings.Contains(rich, "![](cid:") || words <= stubWordsMax && len(strings.Fields(rich)) > 2*words {
 		return rich
 	}
 	return plain
 }
+
+// withPackedText combines a mail's text with that of its winmail.dat. Outlook usually sends the same text in both, but the outer one may
+// also be missing, or be a gateway's notice.
+func withPackedText(outer, packed string) string {
+	if outer == "" || packed == "" {
+		return outer + packed
+	}
+	wordsOf := func(text string) []string {
+		return strings.FieldsFunc(linkTarget.ReplaceAllString(text, ""), func(char rune) bool { return !unicode.IsLetter(char) })
+	}
+	known := map[string]bool{}
+	for _, word := range wordsOf(outer) {
+		known[word] = true
+	}
+	words := wordsOf(packed)
+	const wordsPerDifference = 20
+	if count := len(words); len(slices.DeleteFunc(words, func(word string) bool { return known[word] }))*wordsPerDifference > count {
+		return outer + "\n\n" + packed
+	}
+	return preferredAlternative(outer, packed)
+}
+
+var linkTarget = regexp.MustCompile(`\]\([^)]*\)`)
 
 // contentOf returns the text of a part as UTF-8. It repairs undeclared UTF-8, which the parser has misread as Windows-1252.
 func contentOf(part *enmime.Part) string {

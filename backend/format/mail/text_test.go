@@ -24,6 +24,22 @@ func TestAnswersAreNotCollapsed(t *testing.T) {
 		{"text/plain", "At 10:30 the server wrote:\ndisk full", "disk full", ""},
 		{"text/plain", "I am away\nFrom: Monday\nTo: Friday\nReason: training\nPhone: 12", "Phone: 12", ""},
 		{"text/plain", "Log\n________________________________\nError 5", "Error 5", ""},
+		{
+			"text/plain", "Done\nKind regards\nEva Doe\nHead of Sales\nTel: +49 30 123456", "Done",
+			"Kind regards Eva Doe Head of Sales Tel: +49 30 123456",
+		},
+		{"text/plain", "Done\nKind regards\nEva Doe\nRoom 214", "Room 214", ""},
+		{"text/plain", "Done\nRegards\nEva\nit still fails", "it still fails", ""},
+		{"text/plain", "Done\n-- \nEva\nPS: I leave at three", "I leave at three", ""},
+		{"text/plain", "Hi\nSent from my iPhone\nIt works", "It works", ""},
+		{"text/plain", "On 3 May I asked it@k.example for this:\nA laptop", "A laptop", ""},
+		{"text/plain", "Hi\nOn 3 May 2026 I mailed <it@k.example> and wrote\nthat it is down", "that it is down", ""},
+		{"text/plain", "Which one?\nGet Windows 11", "Get Windows 11", ""},
+		{"text/html", `Yes<p>Get <a href="https://aka.ms/o">Outlook for iOS</a>`, "Yes", "Get Outlook for iOS"},
+		{
+			"text/plain", "Yes\n\n" + intro + "\n> Floor?\n____\nit mailing list\nit@k.example", "Yes",
+			intro + "> Floor? ____ it mailing list it@k.example",
+		},
 	} {
 		said, below := mailWith("Re: x", c.media, c.body).SplitReply(true)
 		if !strings.HasSuffix(compact(displayed(said)), compact(c.visible)) || compact(displayed(below)) != compact(c.collapsed) {

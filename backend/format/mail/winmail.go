@@ -1,129 +1,202 @@
 package mail
 
 import (
+	"bytes"
 	"cmp"
-	"encoding/binary"
+	"crypto/sha256"
+	"fmt"
 	"mime"
+	rfc5322 "net/mail"
 	"path"
-	"slices"
+	"strings"
+	"time"
 
-	"golang.org/x/text/encoding/unicode"
+	"github.com/jhillyerd/enmime/v2"
 )
 
-// The parts of MS-OXTNEF that are read: attributes, and the MAPI properties within two of them.
+// The attributes of MS-OXTNEF that are read.
 const (
 	winmailSignature        = 0x223E9F78
+	attributeSubject        = 0x8004
+	attributeClass          = 0x8008
 	attributeBody           = 0x800C
 	attributeFileContent    = 0x800F
 	attributeFileName       = 0x8010
 	attributeNextFile       = 0x9002
 	attributeProperties     = 0x9003
 	attributeFileProperties = 0x9005
-	propertyText            = 0x1000
-	propertyRichText        = 0x1009
-	propertyPage            = 0x1013
-	propertyLongName        = 0x3707
+	attributeCodePage       = 0x9007
+)
+
+const (
+	richTextBytesMax = 16 << 20 // of all decompressed RTF in one mail
+	embeddingMax     = 3        // a message that is embedded deeper remains a winmail.dat
 )
 
 // winmail is what Outlook packed into winmail.dat.
 type winmail struct {
-	text, page string
-	richText   bool // it has a body in RTF, which is not read
-	files      []File
+	from           Address
+	date           time.Time
+	class, subject string
+	text, page     string
+	files          []packedFile
+	incomplete     bool // something is damaged, over a limit or cannot be converted
 }
 
-// cursor reads from a byte slice. Reading past the end returns nothing and sets short.
-type cursor struct {
-	rest  []byte
-	short bool
+// packedFile is an attachment inside winmail.dat.
+type packedFile struct {
+	File
+	contentID string
 }
 
-// take consumes and returns the next size bytes. If fewer remain, it sets short and returns nil from then on.
-func (c *cursor) take(size uint64) (taken []byte) {
-	if c.short = c.short || size > uint64(len(c.rest)); !c.short {
-		taken, c.rest = c.rest[:size], c.rest[size:]
+// winmailReader unpacks the winmail.dat files of one mail, which share the limit on decompressed text.
+type winmailReader struct{ richTextBytes int }
+
+// read unpacks as much of a winmail.dat as it can. depth is the number of messages that it is embedded in.
+func (r *winmailReader) read(raw []byte, depth int) (w winmail) {
+	message, files, codePage, intact := readAttributes(raw)
+	w = winmail{
+		class: message.text(codePage, propertyClass), subject: singleLine(message.text(codePage, propertySubject)),
+		date: message.time(propertySubmitTime), text: message.text(codePage, propertyText), incomplete: !intact,
+		page: message.text(cmp.Or(message.number(propertyPageCodePage), codePage), propertyPage),
+		from: Address{
+			singleLine(message.text(codePage, propertySenderName)),
+			emailPattern.FindString(message.text(codePage, propertySenderSMTP, propertySenderAddress)),
+		},
 	}
-	return taken
+	if compressed := message[propertyRichText].value; len(compressed) > 0 && w.page == "" {
+		source, whole := decompressRTF(compressed, richTextBytesMax-r.richTextBytes)
+		r.richTextBytes += len(source)
+		body := readRTF(source)
+		w.incomplete = w.incomplete || !whole || body.incomplete
+		if body.isHTML {
+			w.page = body.content
+		} else if strings.TrimSpace(body.content) != "" {
+			w.text = body.content
+		}
+	}
+	for _, file := range files {
+		if file[propertyFileContent].value == nil { // such as a reference to a file on the sender's network
+			w.incomplete = true
+		} else {
+			w.files = append(w.files, r.readFile(file, codePage, depth))
+		}
+	}
+	return w
 }
 
-// readUint reads a little-endian integer of size bytes.
-func (c *cursor) readUint(size uint64) uint64 {
-	var whole [8]byte
-	copy(whole[:], c.take(size))
-	return binary.LittleEndian.Uint64(whole[:])
-}
-
-// readPadded reads a length-prefixed value and skips its padding to a multiple of four bytes.
-func (c *cursor) readPadded() []byte {
-	size := c.readUint(4)
-	defer c.take(-size % 4)
-	return c.take(size)
-}
-
-// readWinmail unpacks a winmail.dat. complete is false if the file is invalid or truncated, or if an attachment could not be extracted. A
-// rich text body is not converted and only sets w.richText.
-func readWinmail(raw []byte) (w winmail, complete bool) {
+// readAttributes returns the properties of the message and of each attachment. An attribute of the older kind stands in for the
+// property that replaced it. Checksums are ignored, because files with a wrong one are still readable.
+func readAttributes(raw []byte) (message properties, files []properties, codePage int, intact bool) {
+	const attributeBytesMin = 11 // fewer bytes at the end are a line break or padding
 	c := &cursor{rest: raw}
 	if c.readUint(4) != winmailSignature {
-		return w, false
+		return nil, nil, 0, false
 	}
 	c.take(2)
-	file := &File{}
-	for len(c.rest) > 2 && !c.short && len(w.files) <= filesMax {
+	message, intact = properties{}, true
+	file := properties{}
+	for len(c.rest) >= attributeBytesMin && !c.short && len(files) <= filesMax {
 		c.take(1)
 		attribute := c.readUint(4) & 0xFFFF
 		content := c.take(c.readUint(4))
-		c.take(2)
-		switch attribute {
-		case attributeBody:
-			w.text = toUTF8(string(content))
-		case attributeProperties:
-			w.text, w.page = cmp.Or(propertyIn(content, propertyText), w.text), propertyIn(content, propertyPage)
-			w.richText = propertyIn(content, propertyRichText) != ""
-		case attributeNextFile:
-			w.files = append(w.files, File{})
-			file = &w.files[len(w.files)-1]
-		case attributeFileName:
-			file.Name = cmp.Or(file.Name, toUTF8(string(content)))
-		case attributeFileProperties:
-			file.Name = cmp.Or(propertyIn(content, propertyLongName), file.Name)
-		case attributeFileContent:
-			file.Content = content
+		c.take(uint64(min(2, len(c.rest)))) // the checksum, which the last attribute may lack
+		standIn := func(owner properties, id uint64) {
+			if owner[id].value == nil {
+				owner[id] = property{value: content}
+			}
 		}
-		file.Media = mime.TypeByExtension(path.Ext(file.Name))
+		switch attribute {
+		case attributeCodePage:
+			codePage = int((&cursor{rest: content}).readUint(4))
+		case attributeClass:
+			standIn(message, propertyClass)
+		case attributeSubject:
+			standIn(message, propertySubject)
+		case attributeBody:
+			standIn(message, propertyText)
+		case attributeProperties:
+			intact = message.read(content) && intact
+		case attributeNextFile:
+			file = properties{}
+			files = append(files, file)
+		case attributeFileName:
+			standIn(file, propertyShortName)
+		case attributeFileContent:
+			standIn(file, propertyFileContent)
+		case attributeFileProperties:
+			intact = file.read(content) && intact
+		}
 	}
-	return w, !c.short && !slices.ContainsFunc(w.files, func(f File) bool { return f.Content == nil })
+	return message, files, codePage, intact && !c.short && len(files) <= filesMax
 }
 
-// propertyIn returns a text property from a list of MAPI properties, or "" if it is absent.
-func propertyIn(list []byte, wanted uint64) string {
-	const several, named, wide = 0x1000, 0x8000, 0x1F
-	fixed := map[uint64]uint64{2: 4, 3: 4, 4: 4, 0xA: 4, 0xB: 4, 5: 8, 6: 8, 7: 8, 0x14: 8, 0x40: 8, 0x48: 16}
-	c := &cursor{rest: list}
-	for c.take(4); !c.short; {
-		propertyType, id := c.readUint(2), c.readUint(2)
-		if id >= named {
-			if c.take(16); c.readUint(4) == 0 {
-				c.take(4)
-			} else {
-				c.readPadded()
-			}
+// readFile returns an attachment. An embedded message becomes an .eml file, which any mail client opens.
+func (r *winmailReader) readFile(p properties, codePage, depth int) packedFile {
+	const interfaceIDBytes = 16
+	name, content := singleLine(p.text(codePage, propertyLongName, propertyShortName, propertyDisplayName)), p[propertyFileContent].value
+	declared := p.text(codePage, propertyMedia)
+	if p[propertyFileContent].dataType == typeObject {
+		content = content[min(len(content), interfaceIDBytes):]
+		if (&cursor{rest: content}).readUint(4) == winmailSignature {
+			return packedFile{File: r.readEmbedded(content, name, depth+1)}
 		}
-		count, size := uint64(1), fixed[propertyType&^several]
-		if size == 0 || propertyType&several != 0 {
-			count = c.readUint(4)
-		}
-		c.take(count * size)
-		for ; size == 0 && count > 0 && !c.short; count-- {
-			value := c.readPadded()
-			if id == wanted && propertyType == wide {
-				// the decoder replaces invalid input
-				value, _ = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder().Bytes(value)
-			}
-			if id == wanted {
-				return toUTF8(string(value))
+	}
+	media, _, _ := mime.ParseMediaType(cmp.Or(mime.TypeByExtension(path.Ext(name)), declared)) // "" if neither is known
+	return packedFile{
+		File{Name: cmp.Or(name, "attachment.dat"), Media: cmp.Or(media, "application/octet-stream"), Content: content},
+		strings.Trim(singleLine(p.text(codePage, propertyContentID)), "<>"),
+	}
+}
+
+// readEmbedded converts an embedded message to MIME. One that would lose content, such as a contact, remains in Outlook's format.
+func (r *winmailReader) readEmbedded(raw []byte, name string, depth int) File {
+	if depth <= embeddingMax {
+		if inner := r.read(raw, depth); !inner.incomplete && !inner.isEmpty() {
+			if converted, err := inner.encode(); err == nil {
+				return File{Name: cmp.Or(inner.subject, name, "attachment") + ".eml", Media: "message/rfc822", Content: converted}
 			}
 		}
 	}
-	return ""
+	return File{Name: cmp.Or(name, "winmail") + ".dat", Media: "application/ms-tnef", Content: raw}
+}
+
+// isEmpty reports whether there is neither a body nor an attachment.
+func (w winmail) isEmpty() bool { return len(w.files) == 0 && strings.TrimSpace(w.text+w.page) == "" }
+
+// encode returns the message in MIME format. Its boundaries depend only on the content, so that every device stores the same file.
+func (w winmail) encode() ([]byte, error) {
+	root, body := enmime.NewPart("multipart/mixed"), enmime.NewPart("multipart/alternative")
+	root.Header.Set("MIME-Version", "1.0")
+	root.Header.Set("Subject", w.subject)
+	if w.from.Email != "" {
+		root.Header.Set("From", (&rfc5322.Address{Name: w.from.Name, Address: w.from.Email}).String())
+	}
+	if !w.date.IsZero() {
+		root.Header.Set("Date", w.date.Format(time.RFC1123Z))
+	}
+	root.AddChild(body)
+	addText := func(media, text string) {
+		part := enmime.NewPart(media)
+		part.Content, part.Charset = []byte(text), "utf-8"
+		body.AddChild(part)
+	}
+	if w.text != "" || w.page == "" {
+		addText("text/plain", w.text)
+	}
+	if w.page != "" {
+		addText("text/html", w.page)
+	}
+	digest := sha256.New()
+	digest.Write([]byte(w.text + w.page))
+	for _, file := range w.files {
+		part := enmime.NewPart(file.Media)
+		part.Content, part.FileName, part.ContentID, part.Disposition = file.Content, file.Name, file.contentID, "attachment"
+		root.AddChild(part)
+		digest.Write(file.Content)
+	}
+	root.Boundary, body.Boundary = fmt.Sprintf("files-%.16x", digest.Sum(nil)), fmt.Sprintf("text-%.16x", digest.Sum(nil))
+	var out bytes.Buffer
+	err := root.Encode(&out)
+	return out.Bytes(), err
 }
