@@ -1,13 +1,12 @@
 import {
   IconAlertTriangleFilled,
   IconArchive,
+  IconArrowDown,
+  IconArrowDownDashed,
   IconArrowMerge,
   IconArrowRight,
+  IconArrowUp,
   IconBolt,
-  IconChevronDown,
-  IconChevronsDown,
-  IconChevronsUp,
-  IconChevronUp,
   IconCircle,
   IconCircleCheck,
   IconCircleHalf2,
@@ -16,6 +15,7 @@ import {
   IconEye,
   IconPencil,
   IconPlayerPause,
+  IconPoint,
   type Icon,
 } from '@tabler/icons-react';
 import type { CSSProperties } from 'react';
@@ -103,13 +103,16 @@ export function StatusBadge({
   );
 }
 
-/** Priority keys are configurable, so their style is chosen by pattern: "1", "p1" or "critical" is the highest. */
+/**
+ * Priority keys are configurable, so their style is chosen by pattern: "1", "p1" or "critical" is the highest. The icons are arrows,
+ * because a chevron at the start of a row looks like a button that expands it.
+ */
 const priorityStyles: [RegExp, Tone, Icon][] = [
   [/^(p?1|critical|urgent|very_high)/i, 'bad', IconAlertTriangleFilled],
-  [/^(p?2|high)/i, 'risk', IconChevronsUp],
+  [/^(p?2|high)/i, 'risk', IconArrowUp],
   [/^(p?3|medium|moderate|normal)/i, 'busy', IconEqual],
-  [/^(p?4|low)/i, 'idle', IconChevronDown],
-  [/^(p?5|very_low|planning|lowest)/i, 'idle', IconChevronsDown],
+  [/^(p?4|low)/i, 'idle', IconArrowDown],
+  [/^(p?5|very_low|planning|lowest)/i, 'idle', IconArrowDownDashed],
 ];
 
 /** Shows a priority with the colour and icon that its key suggests. An unrecognised key is neutral. */
@@ -125,7 +128,7 @@ export function PriorityBadge({
   /** shows only the icon, with the label as a tooltip and for screen readers */ bare?: boolean;
 }) {
   const found = priorityStyles.find(([pattern]) => pattern.test(priority));
-  const [, tone, icon] = found ?? [null, 'idle', IconChevronUp];
+  const [, tone, icon] = found ?? [null, 'idle', IconPoint];
   const t = useText();
   if (bare)
     return (

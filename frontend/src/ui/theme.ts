@@ -122,6 +122,8 @@ function variablesOf(scheme: 'light' | 'dark'): Record<string, string> {
     '--mantine-color-disabled': colors.line[scheme],
     '--mantine-color-error': colors.bad[scheme],
     '--mantine-color-anchor': colors.accent[scheme],
+    // Mantine's own shade is almost white in dark mode, in which a button without a border looks like a heading.
+    ...(scheme === 'dark' && { '--mantine-color-accent-light-color': colors.accent.dark }),
     '--mantine-shadow-md': shadows.floating[scheme],
   };
 }

@@ -57,7 +57,7 @@ export function Notifications() {
           ],
         }))}
       />
-      <Group mt="sm">
+      <Group mt="sm" mb="xs">
         {(['quietFrom', 'quietUntil'] as const).map((end) => (
           <TextInput
             key={end}

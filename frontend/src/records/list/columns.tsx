@@ -66,7 +66,7 @@ const textMaxWidth = 280;
 const statusMaxWidth = 210;
 
 /** These columns are never truncated, because a partial value is useless. */
-const untruncatedColumns = ['number', 'phone', 'changedAt', 'createdAt'];
+const untruncatedColumns = ['number', 'phone', 'start', 'end', 'changedAt', 'createdAt'];
 
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
