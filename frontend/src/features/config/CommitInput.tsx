@@ -1,5 +1,5 @@
-import { TextInput } from '@mantine/core';
-import { type KeyboardEvent, useState } from 'react';
+import { Textarea, TextInput } from '@mantine/core';
+import { type ChangeEvent, type KeyboardEvent, useState } from 'react';
 import { isFullDay } from '@/lib/days';
 import { useText } from '@/state/language';
 
@@ -10,7 +10,8 @@ interface CommitInputProps {
   commit: (text: string) => boolean | undefined;
   placeholder?: string;
   error?: string;
-  type?: 'text' | 'date';
+  /** In a multiline input, Enter starts a new line. A value that has line breaks always gets one. */
+  type?: 'text' | 'multiline' | 'date';
   /** Whether the label is shown above the input. Otherwise only screen readers get it. */
   visible?: boolean;
 }
@@ -41,23 +42,27 @@ export function CommitInput({
   };
   const emptyError = typed?.trim() === '' ? t.requests.wrong.missing : true;
   const defaultError = type === 'date' ? t.common.notDate : emptyError;
+  const input = {
+    size: 'xs',
+    ...(visible ? { label } : { 'aria-label': label }),
+    value: typed ?? value,
+    placeholder,
+    error: rejected ? (error ?? defaultError) : undefined,
+    'data-left-open': rejected || undefined,
+    onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => {
+      setTyped(event.currentTarget.value);
+      setRejected(false); // Not on blur, which would shift the layout under a click.
+    },
+    onBlur: commitTyped,
+  };
+  if (type === 'multiline' || value.includes('\n')) return <Textarea {...input} autosize minRows={2} maxRows={16} />;
   return (
     <TextInput
+      {...input}
       type={type}
-      size="xs"
-      {...(visible ? { label } : { 'aria-label': label })}
-      value={typed ?? value}
       title={value}
-      placeholder={placeholder}
       autoComplete="off"
       spellCheck={false}
-      error={rejected ? (error ?? defaultError) : undefined}
-      data-left-open={rejected || undefined}
-      onChange={(event) => {
-        setTyped(event.currentTarget.value);
-        setRejected(false); // Not on blur, which would shift the layout under a click.
-      }}
-      onBlur={commitTyped}
       onKeyDown={(event: KeyboardEvent) => {
         if (event.key === 'Enter') commitTyped();
       }}

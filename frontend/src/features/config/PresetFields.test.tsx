@@ -8,10 +8,11 @@ import type { Mapping } from './formValue';
 import { PresetFields } from './PresetFields';
 
 const assignee = { name: 'assignee', label: 'Assignee', type: 'ref', rule: 'register', target: 'person' };
-const incident = { fields: [assignee] } as unknown as KindDetail;
+const description = { name: 'description', label: 'Description', type: 'markdown', rule: 'text' };
+const incident = { fields: [assignee, description] } as unknown as KindDetail;
 
-function Actions() {
-  const [fields, setFields] = useState<Mapping>({ assignee: 'me' });
+function Actions({ initial = { assignee: 'me' } }: { initial?: Mapping }) {
+  const [fields, setFields] = useState(initial);
   return (
     <>
       <PresetFields detail={incident} fields={fields} change={setFields} />
@@ -43,4 +44,12 @@ it('stores an unknown name only after an explicit choice', async () => {
   await userEvent.click(screen.getByRole('combobox', { name: 'Assignee' }));
   await userEvent.click(await screen.findByRole('option', { name: /^Use “Nobody Here” anyway/ }));
   expect(screen.getByText(JSON.stringify({ assignee: 'Nobody Here' }))).toBeVisible();
+});
+
+it('keeps the line breaks of a Markdown text that is edited', async () => {
+  mockApi({});
+  await renderWithProviders(<Actions initial={{ description: '## Steps\n\n1. Restart' }} />);
+  await userEvent.type(screen.getByRole('textbox', { name: 'Description' }), '{Enter}2. Sign in');
+  await userEvent.tab();
+  expect(screen.getByText(JSON.stringify({ description: '## Steps\n\n1. Restart\n2. Sign in' }))).toBeVisible();
 });

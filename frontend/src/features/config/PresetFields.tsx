@@ -142,6 +142,7 @@ export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
             ) : (
               <CommitInput
                 label={label}
+                type={definition?.type === 'markdown' ? 'multiline' : 'text'}
                 value={getString(fields, field)}
                 placeholder={definition?.type === 'ref' ? t.automation.recordReference : undefined}
                 commit={(text) => void setField(field, text)}

@@ -137,10 +137,11 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
   );
 }
 
-/** Links to a referenced record. If its kind is not given, the record is fetched to find it. */
+/** Links to a referenced record. If its kind is not given, the link appears once the record has been fetched. */
 function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: ReactNode }) {
   const { data } = useQuery({ ...queries.basicRecord(id), enabled: kind === '' });
-  return <RecordLink record={{ id, kind: kind === '' ? (data?.kind ?? '') : kind, title: '' }} {...rest} />;
+  const known = kind === '' ? data?.kind : kind;
+  return known === undefined ? null : <RecordLink record={{ id, kind: known, title: '' }} {...rest} />;
 }
 
 interface AnyPropertyProps {
