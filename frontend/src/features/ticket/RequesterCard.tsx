@@ -56,6 +56,7 @@ export function RequesterCard({ ticket, person }: { ticket: TicketView; person: 
           )}
         </div>
       ))}
+      {valueOf('email') === '' && <span className="muted">{t.requester.noEmail}</span>}
       {others.length > 0 && (
         <>
           <h2>{t.requester.otherTickets}</h2>

@@ -48,7 +48,12 @@ const tickets: ListDefinition = {
   labels: ticketListTexts,
   viewHeaders: { team: ShiftNotes },
 };
-const requests: ListDefinition = { ...tickets, kinds: ['request'], address: '/requests' };
+const requests: ListDefinition = {
+  ...tickets,
+  kinds: ['request'],
+  address: '/requests',
+  labels: (t) => ({ ...t.tickets, newOne: t.newTicket.request, emptyHint: t.tickets.emptyRequestsHint }),
+};
 
 /** Lists the incidents and requests that match `query`, or only the requests, with an action that opens the form for a new ticket. */
 export function TicketsScreen({ query, onQuery, title, only }: TicketsScreenProps) {

@@ -3625,6 +3625,7 @@ export interface Messages {
     card: string;
     phone: string;
     email: string;
+    noEmail: string;
     department: string;
     location: string;
     otherTickets: string;
@@ -4717,6 +4718,7 @@ export interface Messages {
     showAll: string;
     emptyTitle: string;
     emptyHint: string;
+    emptyRequestsHint: string;
     emptyView: string;
     emptyViewHint: string;
     emptyFiltered: string;

@@ -17,3 +17,16 @@ it('deselects the rows that have left the list, but not those that are only not 
   rerender({ rows: rowsOf('b', 'c'), total: 2 });
   expect([...result.current.selected]).toEqual(['b']);
 });
+
+it('keeps the cursor on its row when others arrive, and in place when that row is edited', () => {
+  const { result, rerender } = renderHook(({ rows }) => useListSelection('/assets', (i) => rows[i], rows.length), {
+    initialProps: { rows: rowsOf('a', 'b', 'c') },
+  });
+  act(() => {
+    result.current.point(1);
+  });
+  rerender({ rows: rowsOf('new', 'a', 'b', 'c') });
+  expect(result.current.cursor).toBe(2);
+  rerender({ rows: [{ id: 'b', changedAt: '2026-12-29T08:00:00Z' } as Row, ...rowsOf('new', 'a', 'c')] });
+  expect(result.current.cursor).toBe(2);
+});

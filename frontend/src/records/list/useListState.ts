@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
-import { positionIn, rememberPosition } from '@/state/listMemory';
+import { type ListPosition, positionIn, rememberPosition } from '@/state/listMemory';
 import type { RecordColumn } from './columns';
 
 type Visibility = Readonly<Record<string, boolean>>;
@@ -42,13 +42,38 @@ function stillListed(selected: ReadonlySet<string>, rowAt: RowAt, total: number 
   return new Set([...selected].filter((id) => listed.has(id)));
 }
 
+/** How far from the cursor its row is looked for after the list has changed. */
+const followedRowsMax = 200;
+
+/**
+ * Returns the index of `pointed` if other rows have pushed it away from the cursor. If it has itself changed or left the list, the cursor
+ * stays in place, so that working through a list does not jump to wherever the last edited row went.
+ */
+function followRow(cursor: number, pointed: Row | undefined, rowAt: RowAt): number {
+  if (pointed === undefined || rowAt(cursor)?.id === pointed.id) return cursor;
+  for (let i = Math.max(0, cursor - followedRowsMax); i <= cursor + followedRowsMax; i++) {
+    const row = rowAt(i);
+    if (row?.id === pointed.id) return row.changedAt === pointed.changedAt ? i : cursor;
+  }
+  return cursor;
+}
+
+interface ListState extends ListPosition {
+  list: string;
+  /** the row to which the user last moved the cursor, as it was then */
+  pointed?: Row | undefined;
+}
+
 /** Tracks the active and selected rows, and remembers them for when the list is reopened. `total` is undefined while it loads. */
 export function useListSelection(list: string, rowAt: RowAt, total: number | undefined) {
-  const [state, setState] = useState(() => ({ list, ...positionIn(list) }));
+  const [state, setState] = useState<ListState>(() => ({ list, ...positionIn(list) }));
+  const followed = followRow(state.cursor, state.pointed, rowAt);
   if (state.list !== list) setState({ list, ...positionIn(list) });
+  else if (followed !== state.cursor) setState({ ...state, cursor: followed });
   const selected = useMemo(() => stillListed(state.selected, rowAt, total), [state.selected, rowAt, total]);
   const update = (part: { cursor?: number; selected?: ReadonlySet<string> }) => {
-    setState((before) => ({ ...before, ...part }));
+    const pointing = part.cursor === undefined ? {} : { pointed: rowAt(part.cursor) };
+    setState((before) => ({ ...before, ...part, ...pointing }));
     rememberPosition(list, part);
   };
   const select = (row: Row, index: number, range: boolean) => {

@@ -12,6 +12,7 @@ import {
 } from '@tabler/icons-react';
 import { createElement, type KeyboardEvent } from 'react';
 import { useText } from '@/state/language';
+import { continueList } from './listContinuation';
 
 /** `style` is the library's name for a format, and `key` applies it together with Ctrl. */
 const formats = [
@@ -27,8 +28,22 @@ const formats = [
 
 const buttonId = (textareaId: string, format: string) => `${textareaId}-${format}`;
 
-/** Applies bold for Ctrl+B and italic for Ctrl+I in a text area that has a `FormattingToolbar`. Other keys are ignored. */
-export function formatOnShortcut(event: KeyboardEvent): void {
+/** Makes Enter continue or end the list in which the caret is. */
+function continueListOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const { value, selectionStart, selectionEnd } = event.currentTarget;
+  const isModified = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
+  if (isModified || event.nativeEvent.isComposing || selectionStart !== selectionEnd) return;
+  const edit = continueList(value, selectionStart);
+  if (edit === undefined) return;
+  event.preventDefault();
+  event.currentTarget.setSelectionRange(edit.start, selectionEnd);
+  // No other way of inserting text keeps the browser's undo history.
+  document.execCommand('insertText', false, edit.text);
+}
+
+/** Handles Ctrl+B, Ctrl+I and Enter in a list for a text area that has a `FormattingToolbar`. Other keys are ignored. */
+export function formatOnShortcut(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  if (event.key === 'Enter') continueListOnEnter(event);
   const format = formats.find(({ key }) => key === event.key);
   if (format === undefined || !(event.ctrlKey || event.metaKey) || event.altKey) return;
   event.preventDefault();
