@@ -128,10 +128,17 @@ func genericCapabilities(r *ReadContext) []Capability {
 		return !device.Shown(identity.FieldMayAdmit).AsFlag() || isRevoked(device)
 	}))
 	admission := Capability{
-		Key: "spare_laptops", Sentence: i18n.T("api.cannotAdmit", "No device within reach is authorised to admit spare laptops."),
+		Key: "spare_laptops",
+		Sentence: i18n.T(
+			"api.cannotAdmit", "Spare laptops can join this site only with the recovery key, because no device within reach may invite them.",
+		),
 	}
 	if !r.IsOutage() {
-		admission.Sentence = i18n.T("api.cannotAdmitAnywhere", "No device is authorised to admit spare laptops.")
+		admission.Sentence = i18n.T(
+			"api.cannotAdmitAnywhere",
+			"While the nodes are down, spare laptops can join this site only with the recovery key. "+
+				"To let a laptop invite them, edit it under Sync → Devices.",
+		)
 	}
 	if len(admitting) > 0 {
 		admission.Available = true

@@ -76,6 +76,9 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	if from == (sla.Date{}) {
 		from = defaultStart
 	}
+	if r.Every == "" {
+		return Schedule{}, fault.New(fault.Invalid, op, i18n.T("automation.missingPeriod", "Choose how often this repeats."))
+	}
 	frequency, known := periods[r.Every]
 	if !known {
 		return Schedule{}, fault.New(

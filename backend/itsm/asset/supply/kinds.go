@@ -47,7 +47,7 @@ func Kinds() []record.Kind {
 			}, trait.EffectiveDated(trait.FieldPriceFrom)...),
 		}, trait.HasComments),
 		trait.Extend(record.Kind{
-			Name: Receipt, Label: "Receipt", Title: trait.FieldTitle, Like: "ticket",
+			Name: Receipt, Label: "Asset handover receipt", Title: trait.FieldTitle, Like: "ticket",
 			Fields: []record.Definition{
 				{Name: trait.FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 				{Name: FieldPerson, Label: "Person", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},

@@ -3,6 +3,7 @@ package module_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -56,7 +57,7 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 		waittest.True(t, "the form to arrive", func() bool { return p.Desk().Rulebook().Form("token") != nil })
 		p.CatchUpWith(t, ana)
 	}
-	if admission := spareLaptopCapability(t, ben); admission != "No device is authorised to admit spare laptops." {
+	if admission := spareLaptopCapability(t, ben); !strings.HasPrefix(admission, "While the nodes are down, spare laptops can join") {
 		t.Errorf("with a node, the admission of spare laptops is described as %q", admission)
 	}
 	ana.GoOffline(t)

@@ -4,7 +4,6 @@ import { api } from '@/bridge/api';
 import type { ConfigForm } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { type Catalogue, lookUp } from '@/lib/i18n';
 import { waitForPickers } from '@/records/fields/useSubmission';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -17,6 +16,7 @@ import { DraftImpact } from './DraftImpact';
 import { ExportsForm } from './ExportsForm';
 import { FieldsForm } from './FieldsForm';
 import type { UpdateValue } from './formValue';
+import { withKeyLabels } from './keyLabels';
 import classes from './sla.module.css';
 import { WorkflowForm } from './WorkflowForm';
 import { MacroForm } from './MacroForm';
@@ -44,13 +44,7 @@ interface FormDefinition {
   show: ComponentType<FormProps>;
   /** Set if the file can affect the due dates of tickets. */
   due?: true;
-  /** The form's labels for the keys of the file, which replace those keys in validation problems. */
-  keyLabels?: (t: Catalogue) => Record<string, string>;
 }
-
-/** Replaces the quoted keys in a validation problem with their labels. */
-const withKeyLabels = (problem: string, labels: Record<string, string>): string =>
-  problem.replaceAll(/(?<=[“„])\w+(?=[”“])/g, (key) => lookUp(labels, key) ?? key);
 
 /** The files that have a form. */
 const forms: readonly FormDefinition[] = [
@@ -111,11 +105,6 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^macros\/[^/]+\.yaml$/,
-    keyLabels: (t) =>
-      Object.fromEntries([
-        ['label', t.macros.name],
-        ['then', t.automation.then],
-      ]),
     show: ({ form, change }) => <MacroForm value={form.value} change={change} />,
   },
   {
@@ -126,11 +115,6 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^(automation|chat-rules)\/[^/]+\.yaml$/,
-    keyLabels: ({ automation: labels }) =>
-      Object.fromEntries([
-        ['label', labels.name],
-        ...(['when', 'after', 'if', 'unless', 'then'] as const).map((key) => [key, labels[key]] as const),
-      ]),
     show: ({ path, form, change }) => (
       <>
         <AutomationForm value={form.value} change={change} />
@@ -145,12 +129,6 @@ const forms: readonly FormDefinition[] = [
   },
   {
     pathPattern: /^recurring\/[^/]+\.yaml$/,
-    keyLabels: (t) => ({
-      label: t.sla.name,
-      every: t.recurring.every,
-      at: t.recurring.at,
-      fields: t.recurring.fieldValues,
-    }),
     show: ({ form, change }) => (
       <RecurringForm value={form.value} next={form.opens ?? []} zone={form.zone} change={change} />
     ),
@@ -250,9 +228,7 @@ export function FileForm({ ref, onTyping, isShown, path, text, write, open }: Fi
       {readable && definition.due === undefined && problems.length > 0 && text.trim() !== '' && (
         <ul className={classes.wrong} aria-label={t.editors.errors}>
           {problems.map((problem) => (
-            <li key={`${String(problem.line)} ${problem.what}`}>
-              {withKeyLabels(problem.what, definition.keyLabels?.(t) ?? {})}
-            </li>
+            <li key={`${String(problem.line)} ${problem.what}`}>{withKeyLabels(t, path, problem.what)}</li>
           ))}
         </ul>
       )}

@@ -3,15 +3,23 @@ import type { ConfigProblem } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './config.module.css';
 import { useFileTitle } from './fileNames';
+import { withKeyLabels } from './keyLabels';
 
 type OpenAtLine = (path: string, line: number) => void;
 
+interface ProblemListProps {
+  problems: readonly ConfigProblem[];
+  open: OpenAtLine;
+  /** Whether keys are named as in YAML. Otherwise they are named as in the forms. */
+  namesKeys?: boolean;
+}
+
 /** Lists the draft's validation errors by file and line, with the allowed values. A click jumps to the line. */
-export function ProblemList({ problems, open }: { problems: readonly ConfigProblem[]; open: OpenAtLine }) {
+export function ProblemList({ problems, open, namesKeys = false }: ProblemListProps) {
   const t = useText();
   return (
     <Findings
-      findings={problems}
+      findings={namesKeys ? problems : problems.map((one) => ({ ...one, what: withKeyLabels(t, one.file, one.what) }))}
       tone="bad"
       icon={IconAlertTriangle}
       title={t.config.problems({ count: problems.length })}
