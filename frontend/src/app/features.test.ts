@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KindDetail, RecordRow } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
+import { hasOwnPage } from '@/records/kinds';
 import { configuredColumns, columnsOf, computeGridLayout, smallListWidth } from '@/records/list/columns';
 import { navEntries, screens, kindConfigs } from './features';
 
@@ -10,6 +11,10 @@ it('no two features register the same route, key or kind', () => {
   expect(duplicates(screens.map((screen) => screen.path))).toEqual([]);
   expect(duplicates(navEntries.flatMap((place) => place.key ?? []))).toEqual([]);
   expect(duplicates(kindConfigs.map((one) => one.kind))).toEqual([]);
+});
+
+it.each(['en', 'de'] as const)('no two record types that people can open have the same name: %s', (language) => {
+  expect(duplicates(kindConfigs.filter(hasOwnPage).map(({ texts }) => texts(textsIn(language)).plural))).toEqual([]);
 });
 
 it('every navigation entry, list, page and form has a screen', () => {

@@ -27,6 +27,9 @@ export function useKindConfig(kind: string): KindConfig | undefined {
   return use(KindsContext).find((config) => config.kind === kind);
 }
 
+/** Reports whether each record of a kind has a page. Internal kinds are only shown as part of another record. */
+export const hasOwnPage = (config: KindConfig): boolean => config.page.includes('$id');
+
 /** Returns a function that builds the path of a record's page. */
 export function useRecordPath(): (record: { kind: string; id: string }) => string {
   const shown = use(KindsContext);

@@ -1,6 +1,5 @@
 import { Checkbox, MultiSelect, Select } from '@mantine/core';
 import { useText } from '@/state/language';
-import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
 import { CommitInput } from './CommitInput';
 import {
@@ -16,13 +15,12 @@ import {
 } from './formValue';
 import { NewItem, ReorderButtons } from './OrderedList';
 import { choicesFromLabels, newCustomField, isCustomFieldType, customFieldTypes, withType } from './customFields';
+import { useKindOptions } from './useKindOptions';
 
 /** Edits a set of custom fields and the kinds of record that get them. */
 export function FieldsForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const kinds = useAllKinds()
-    .filter((item) => item.detail?.may.create === true)
-    .map((item) => ({ value: item.kind, label: item.texts(t).plural }));
+  const kinds = useKindOptions(({ detail }) => detail?.may.create === true, 'plural');
   const chosen = getStrings(value, 'kinds');
   const fields = getMappings(value, 'fields');
   const set = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {

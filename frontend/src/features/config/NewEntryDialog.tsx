@@ -3,7 +3,6 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { siteZone } from '@/lib/zone';
-import { useAllKinds } from '@/records/kinds';
 import { writeDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -12,6 +11,7 @@ import { newEntryPath, newEntryValue } from './newEntry';
 import { keyOf, type Topic } from './topicList';
 import { draftKey, type UnsavedText } from './unsavedText';
 import { useOpenFile } from './useOpenFile';
+import { useKindOptions } from './useKindOptions';
 
 interface NewEntryDialogProps {
   topic: Topic;
@@ -27,10 +27,12 @@ export function NewEntryDialog({ topic, title, entries, onClose }: NewEntryDialo
   const open = useOpenFile();
   const [typed, setTyped] = useState('');
   const name = typed.trim();
-  const kinds = useAllKinds()
-    .filter(({ detail }) => (topic.id === 'workflows' ? (detail?.states.length ?? 0) > 0 : detail?.may.create === true))
-    .filter(({ kind }) => !entries.some(({ path }) => keyOf(path) === kind))
-    .map(({ kind, texts }) => ({ value: kind, label: texts(t).plural }));
+  const kinds = useKindOptions(
+    ({ kind, detail }) =>
+      (topic.id === 'workflows' ? (detail?.states.length ?? 0) > 0 : detail?.may.create === true) &&
+      !entries.some(({ path }) => keyOf(path) === kind),
+    'plural',
+  );
   const starting = useMutation({
     mutationFn: async () => {
       const taken = entries.map((entry) => entry.path);

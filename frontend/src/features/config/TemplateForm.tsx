@@ -1,5 +1,5 @@
 import { Select } from '@mantine/core';
-import { useAllKinds, useKind } from '@/records/kinds';
+import { useKind } from '@/records/kinds';
 import { useText } from '@/state/language';
 import { CommitTextarea } from './ActionFields';
 import { CommitInput } from './CommitInput';
@@ -17,6 +17,7 @@ import {
 } from './formValue';
 import { NewItem, ReorderButtons } from './OrderedList';
 import { PresetFields } from './PresetFields';
+import { useKindOptions } from './useKindOptions';
 
 const ticketKinds = ['incident', 'request'];
 
@@ -33,9 +34,10 @@ export function TemplateForm({ value, change, ticketsOnly }: TemplateFormProps) 
   const texts = t.configPages.template;
   const kind = getString(value, 'kind');
   const { detail } = useKind(kind);
-  const kinds = useAllKinds()
-    .filter((one) => one.kind === kind || (ticketsOnly ? ticketKinds.includes(one.kind) : one.detail?.may.create))
-    .map((one) => ({ value: one.kind, label: one.texts(t).singular }));
+  const kinds = useKindOptions(
+    (one) => one.kind === kind || (ticketsOnly ? ticketKinds.includes(one.kind) : one.detail?.may.create === true),
+    'singular',
+  );
   const fields = getMapping(value, 'fields');
   const hasDescription = detail?.fields.some(({ name }) => name === 'description') === true;
   const tasks = getMappings(value, 'tasks');
