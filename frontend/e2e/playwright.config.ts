@@ -4,12 +4,19 @@ import { readEnvironment } from './support/environment';
 
 const { chromium, out } = readEnvironment();
 
-/** Two journeys run at a time, and none is retried: a journey that fails now and then is a fault. */
+/** These journeys visit every screen. They start first, so that the run does not end with one of them on an idle machine. */
+const crawls = /(layout|pseudo-locale)\.journey\.ts$/;
+
+/** Journeys often wait, so three run at a time on two cores. None is retried: a journey that fails now and then is a fault. */
 export default defineConfig({
   testDir: './journeys',
   testMatch: '*.journey.ts',
   outputDir: join(out, 'failures'),
-  workers: 2,
+  projects: [
+    { name: 'crawls', testMatch: crawls },
+    { name: 'tasks', testIgnore: crawls },
+  ],
+  workers: 3,
   fullyParallel: true,
   retries: 0,
   forbidOnly: true,

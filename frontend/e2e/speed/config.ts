@@ -4,6 +4,7 @@ import journeys from '../playwright.config';
 /** Runs the interface's benchmark. Chromium keeps the optimising compiler that the journeys turn off. */
 export default defineConfig({
   ...journeys,
+  projects: [{}],
   testDir: '.',
   testMatch: 'benchmark.ts',
   workers: 1,
