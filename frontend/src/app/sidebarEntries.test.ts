@@ -18,3 +18,10 @@ it.each([
   const entry = findCurrentEntry([...queues, ...navEntries], path, search);
   expect([entry?.to, entry?.search]).toEqual(['/tickets', marked]);
 });
+
+it.each([
+  ['/licences/42', '/contracts'],
+  ['/supplies', '/stock'],
+])('keeps the parent of %s marked', (path, parent) => {
+  expect(findCurrentEntry(navEntries, path, {})?.to).toBe(parent);
+});

@@ -18,7 +18,9 @@ export function findCurrentEntry(
   path: string,
   search: SearchParams,
 ): NavEntry | undefined {
-  const onPath = entries.filter(({ to }) => path === to || path.startsWith(`${to}/`));
+  const onPath = entries.filter(({ to, subLists = [] }) =>
+    [to, ...subLists].some((one) => path === one || path.startsWith(`${one}/`)),
+  );
   const matchesSearch = (entry: NavEntry) =>
     entry.search !== undefined && Object.entries(entry.search).every(([name, value]) => search[name] === value);
   return onPath.find(matchesSearch) ?? onPath.find((entry) => entry.search === undefined);

@@ -37,6 +37,8 @@ export interface NavEntry extends RouteTarget {
   /** other names under which the command palette finds the screen, separated by commas */
   synonyms?: Message;
   icon: Icon;
+  /** the addresses of other lists that its screen leads to; the entry stays marked on them */
+  subLists?: readonly string[];
   /** the letter after "g" */
   key?: string;
   /** its place in the sidebar; without one it is listed under More */

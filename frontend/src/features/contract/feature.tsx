@@ -82,6 +82,7 @@ export const contract: Feature = {
   navEntries: [
     {
       to: '/contracts',
+      subLists: ['/licences', '/suppliers'],
       label: (t) => t.navigation.contracts,
       synonyms: (t) => t.synonyms.screens.contracts,
       icon: IconFileText,

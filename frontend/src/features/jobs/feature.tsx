@@ -22,6 +22,7 @@ export const jobs: Feature = {
   navEntries: [
     {
       to: '/jobs',
+      subLists: ['/visits'],
       label: (t) => t.navigation.todaysJobs,
       synonyms: (t) => t.synonyms.screens.todaysJobs,
       icon: IconRoute,

@@ -42,6 +42,7 @@ export const stock: Feature = {
   navEntries: [
     {
       to: '/stock',
+      subLists: ['/stocktakes', '/supplies', '/receipts'],
       label: (t) => t.navigation.stock,
       synonyms: (t) => t.synonyms.screens.stock,
       icon: IconBuildingWarehouse,
