@@ -211,7 +211,8 @@ func TestAMovedTicketIsRestrictedAtBothSites(t *testing.T) {
 func TestTheImportPreviewCountsTheRowsThatACategoryRestricts(t *testing.T) {
 	p, _ := siteWithHR(t)
 	p.PublishFile(t, config.FileRestrictions, "categories:\n  - {category: security, team: HR}\n")
-	plan := p.PlanImport(t, "Number,Title,Status,Priority,Requester,Category\nINC1,Phishing,New,3,Eva,Security\nINC2,Toner,New,3,Eva,Hardware\n").Plan
+	const table = "Number,Title,Status,Priority,Requester,Category\nINC1,Phishing,New,3,Eva,Security\nINC2,Toner,New,3,Eva,Hardware\n"
+	plan := p.PlanImport(t, table).Plan
 	if plan.Create["incident"] != 2 || len(plan.Restricted) != 1 || plan.Restricted["HR"] != 1 {
 		t.Errorf("the plan is %+v", plan)
 	}

@@ -81,7 +81,8 @@ func nextText(lines []textLine, at int) int {
 // What mail clients write above an earlier mail, in their languages.
 const (
 	fromLabels = `from|von|de|da|van|od|från|fra|feladó|lähettäjä|saatja|kimden|nadawca|de la|šalje|от|отправитель|від|від кого|από|` +
-		`mittente|expéditeur|absender|remitente|remetente|afzender|avsändare|avsender|afsender|odesílatel|发件人|寄件者|差出人|送信元|보낸 ?사람`
+		`mittente|expéditeur|absender|remitente|remetente|afzender|avsändare|avsender|afsender|odesílatel|` +
+		`发件人|寄件者|差出人|送信元|보낸 ?사람`
 	subjectLabels = `subject|betreff|objet|sujet|asunto|assunto|oggetto|onderwerp|ämne|emne|aihe|teema|tárgy|temat|předmět|predmet|konu|` +
 		`subiect|naslov|тема|θέμα|主题|主旨|件名|제목`
 	forwardWords = `forward|weitergeleitet|transféré|réexpédié|reenviad|encaminhad|inoltrat|doorgestuurd|vidarebefordr|videresend|` +
@@ -89,7 +90,8 @@ const (
 		`переслан|转发|転送|message transmis|[iİ]letilmiş|mesaj redirec|edastatud|전달`
 	originalWords = `original message|ursprüngliche nachricht|original-?nachricht|message d.origine|mensaje original|messaggio originale|` +
 		`mensagem original|oorspronkelijk bericht|origineel bericht|op(p)?rinn?delig (besked|meddelelse|melding)|ursprungligt meddelande|` +
-		`alkuperäinen viesti|wiadomość oryginalna|oryginalna wiadomość|původní (zpráva|e-mail)|eredeti üzenet|исходное сообщение|` +
+		`alkuperäinen viesti|wiadomość oryginalna|oryginalna wiadomość|původní (zpráva|e-mail)|` +
+		`eredeti üzenet|исходное сообщение|` +
 		`reply message|原始邮件|元のメッセージ|원본 메[시일]`
 	dateLabels = `date|sent|datum|gesendet|envoyé|message du|fecha|data|dato`
 	wroteWords = `wrote|schrieb|écrit|escribió|escreveu|scritto|schreef|skrev|kirjoitti|napisał|napsal|napísal|írta|yazdı|писал|пишет|` +

@@ -14,8 +14,9 @@ const noticeBytesMax = 16 << 10
 
 var (
 	// returnedMail starts the copy of the mail that failed, whose words say nothing about the failure.
-	returnedMail = regexp.MustCompile(`(?im)^(received|return-path|dkim-signature):|^\W*(the header of the |below (this line )?is a copy of the |` +
-		`this is a copy of (the|your) |(original|returned|unsent) (message|mail)( follows| headers| as follows)?\W*$)|^content-type: message/rfc822`)
+	returnedMail = regexp.MustCompile(`(?im)^(received|return-path|dkim-signature):|` +
+		`^\W*(the header of the |below (this line )?is a copy of the |this is a copy of (the|your) |` +
+		`(original|returned|unsent) (message|mail)( follows| headers| as follows)?\W*$)|^content-type: message/rfc822`)
 	mailFailure = regexp.MustCompile(`(?is)\b(e?mail|message|recipients?)\b.{0,80}(not be delivered|not delivered|undeliverable)|` +
 		`(unable|failed) to deliver (your |the )?(e?mail|message)|following (recipient|address)|\b55\d[ -]5\.\d\.\d`)
 	anyFailure = regexp.MustCompile(`(?i)fail|error|undeliver|unable|(not|n't)( be| been)? (deliver|reach|sen[dt]|found)|unknown|reject|` +

@@ -23,7 +23,8 @@ func TestPeopleWhoWriteAboutBouncesOpenTickets(t *testing.T) {
 	}
 	for _, bounce := range corpus(t, "bounces/*-01.eml") {
 		mails = append(mails, "From: ben@k.example\nSubject: Why?\n\n"+bounce,
-			"From: ben@k.example\nSubject: Why?\nContent-Type: multipart/mixed; boundary=z\n\n--z\nContent-Type: message/rfc822\n\n"+bounce+"\n--z--")
+			"From: ben@k.example\nSubject: Why?\nContent-Type: multipart/mixed; boundary=z\n\n"+
+				"--z\nContent-Type: message/rfc822\n\n"+bounce+"\n--z--")
 	}
 	for _, raw := range mails {
 		if m := Read([]byte(raw)); m.Reaction || m.NoReceipt || len(m.Bounces) > 0 {
@@ -49,9 +50,11 @@ func TestOrdinaryMailIsNoReport(t *testing.T) {
 func TestWhatReportsSayAboutRecipients(t *testing.T) {
 	const daemon = "From: MAILER-DAEMON@k.example\nTo: it@k.example\n"
 	for raw, want := range map[string]string{
-		daemon + "Subject: failure notice\n\n" + failureNotice:                                                      "eva@k.example bad",
-		daemon + "Subject: Undeliverable: Delayed order\n\n" + failureNotice + "\nReceived: x\n\nIt is delayed":     "eva@k.example bad",
-		daemon + "\n" + failureNotice + "\n<tom@k.example>: 552 5.2.2 Full":                                         "eva@k.example bad tom@k.example",
+		daemon + "Subject: failure notice\n\n" + failureNotice:                                                  "eva@k.example bad",
+		daemon + "Subject: Undeliverable: Delayed order\n\n" + failureNotice + "\nReceived: x\n\nIt is delayed": "eva@k.example bad",
+
+		daemon + "\n" + failureNotice + "\n<tom@k.example>: 552 5.2.2 Full": "eva@k.example bad tom@k.example",
+
 		daemon + "\nFailed:\neva@k.example\ntom@k.example\n\nTranscript: 550 5.1.1 <eva@k.example> unknown":         "eva@k.example tom@k.example",
 		daemon + "X-Failed-Recipients: eva@k.example\n\nNo.":                                                        "eva@k.example",
 		daemon + "\nFailed:\neva@k.example\n550 5.1.1 <it@k.example>: Sender address rejected":                      "eva@k.example",

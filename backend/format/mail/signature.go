@@ -29,10 +29,12 @@ var (
 		`\.?(?: ?<+https?://\S+ ?>|\]\(https?://\S+\))?$`)
 	closing = regexp.MustCompile(`(?i)^(((with )?(best|kind|warm|warmest) )?regards|best( wishes)?|cheers|(yours )?(sincerely|faithfully)|` +
 		`(mit )?(freundliche|beste|viele|liebe|herzliche|schöne)n? grü(ß|ss)en?|gru(ß|ss)|mfg|(bien )?cordialement|(un )?saludos?|` +
-		`atentamente|atenciosamente|cordiali saluti|met vriendelijke groet(en)?|med v[eä]nlig h(ilsen|älsning)|pozdrawiam|с уважением)[^\pL\d]*$`)
+		`atentamente|atenciosamente|cordiali saluti|met vriendelijke groet(en)?|med v[eä]nlig h(ilsen|älsning)|` +
+		`pozdrawiam|с уважением)[^\pL\d]*$`)
 	personName     = regexp.MustCompile(`^\p{Lu}[\pL'.-]*( (\p{Lu}[\pL'.-]*|von|van|de[rn]?)){0,3}$`)
 	contactDetails = regexp.MustCompile(`\S+@\S+\.\pL+\S*|(https?://|www\.)\S+|(\+\d|\(?\b0\d)[\d ()/.-]{6,}\d`)
-	postalAddress  = regexp.MustCompile(`(?i:stra(ß|ss)e|str\.|weg|platz|allee|gasse) \d|^\d+,? .*\b(Street|Road|Avenue|Lane|rue)\b|^\d{4,5} \p{Lu}\pL+$`)
+	postalAddress  = regexp.MustCompile(`(?i:stra(ß|ss)e|str\.|weg|platz|allee|gasse) \d|^\d+,? .*\b(Street|Road|Avenue|Lane|rue)\b|` +
+		`^\d{4,5} \p{Lu}\pL+$`)
 	horizontalRule = regexp.MustCompile(`^[-_=—–─]+$`)
 	listFooter     = regexp.MustCompile(`(?i)^\S+ mailing list( -- \S+)?$|^You received this message because you are subscribed`)
 	postscript     = regexp.MustCompile(`^(P\.? ?){1,2}S\b`)

@@ -66,7 +66,10 @@ test('Chromium', async ({ browser }) => {
 
 test('WebKitGTK', () => withWebKit((tab) => measure('WebKitGTK', tab)));
 
-/** Starts the desktop program on the site and returns the milliseconds until its first screen. bench.sh builds both tools beside `binary`. */
+/**
+ * Starts the desktop program on the site and returns the milliseconds until its first screen. bench.sh builds that program and the
+ * `screen` tool beside `binary`.
+ */
 async function startWindow(): Promise<number> {
   const [screen, desktop] = [join(dirname(binary), 'screen'), join(dirname(binary), 'holdfast-desktop')];
   const report = await runCommand(

@@ -9,7 +9,10 @@ interface ButtonTooltipProps {
   children: ReactElement<DOMAttributes<HTMLElement>>;
 }
 
-/** Shows the name of an icon button on hover or keyboard focus. The tooltip exists only meanwhile, because each slows down a screen's opening. */
+/**
+ * Shows the name of an icon button on hover or keyboard focus. The tooltip is mounted only while it shows, because each mounted one slows
+ * down the opening of a screen.
+ */
 export function ButtonTooltip({ label, children }: ButtonTooltipProps) {
   const [target, setTarget] = useState<HTMLElement | null>(null);
   const setTargetSoon = useDebouncedCallback(setTarget, tooltipDelayMs);

@@ -273,7 +273,7 @@ function Editor({
           write={write}
           save={save}
         >
-          {(current) => <ProblemList problems={current} open={goTo} namesKeys />}
+          {(current) => <ProblemList problems={current} open={goTo} showsYamlKeys />}
         </CodeView>
       ) : (
         <ProblemList problems={problems} open={goTo} />

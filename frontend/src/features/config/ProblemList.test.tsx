@@ -58,11 +58,11 @@ it('renders nothing without problems or notices', () => {
 it.each([
   [false, 'Fill in “Actions”, which is required.'],
   [true, 'Fill in “then”, which is required.'],
-])('names a key as the form does, except beside its YAML (%s)', (namesKeys, shown) => {
+])('names a key as the form does, except beside its YAML (%s)', (showsYamlKeys, shown) => {
   const problem = { file: 'automation/a.yaml', line: 1, column: 1, what: 'Fill in “then”, which is required.' };
   render(
     <MantineProvider>
-      <ProblemList problems={[problem]} open={vi.fn()} namesKeys={namesKeys} />
+      <ProblemList problems={[problem]} open={vi.fn()} showsYamlKeys={showsYamlKeys} />
     </MantineProvider>,
   );
   expect(screen.getByText(shown)).toBeVisible();

@@ -11,15 +11,17 @@ interface ProblemListProps {
   problems: readonly ConfigProblem[];
   open: OpenAtLine;
   /** Whether keys are named as in YAML. Otherwise they are named as in the forms. */
-  namesKeys?: boolean;
+  showsYamlKeys?: boolean;
 }
 
 /** Lists the draft's validation errors by file and line, with the allowed values. A click jumps to the line. */
-export function ProblemList({ problems, open, namesKeys = false }: ProblemListProps) {
+export function ProblemList({ problems, open, showsYamlKeys = false }: ProblemListProps) {
   const t = useText();
   return (
     <Findings
-      findings={namesKeys ? problems : problems.map((one) => ({ ...one, what: withKeyLabels(t, one.file, one.what) }))}
+      findings={
+        showsYamlKeys ? problems : problems.map((one) => ({ ...one, what: withKeyLabels(t, one.file, one.what) }))
+      }
       tone="bad"
       icon={IconAlertTriangle}
       title={t.config.problems({ count: problems.length })}
