@@ -19,9 +19,16 @@ function noteBundled(): Plugin {
   };
 }
 
+const source = fileURLToPath(new URL('./src', import.meta.url));
+
 export default defineConfig({
   plugins: [react(), noteBundled()],
-  resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
+  resolve: {
+    alias: [
+      { find: '@', replacement: source },
+      { find: /^.*\/use-id\/use-id\.mjs$/, replacement: `${source}/ui/useStableId.ts` },
+    ],
+  },
   // Browsers read the messages faster as JSON than as thousands of variables.
   json: { stringify: true, namedExports: false },
   server: { host: '127.0.0.1', fs: { allow: ['.', '../build/locales'] } },

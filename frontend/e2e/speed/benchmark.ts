@@ -8,7 +8,7 @@ import { type Click, measureClick, type Sample, waitForStart } from './inPage';
 import { type Tab, withWebKit } from './webKit';
 
 const tickets = 100_000;
-const rounds = 3;
+const rounds = 5;
 
 const { binary, out } = readEnvironment();
 const device = Device.desktop(binary, 'speed-site', out);

@@ -3,7 +3,6 @@ import { Link } from '@tanstack/react-router';
 import { memo } from 'react';
 import { recordRequest } from '@/lib/recordQuery';
 import { ListCount } from '@/records/list/ListCount';
-import { useExpectScreen } from '@/state/expectedScreen';
 import { useText } from '@/state/language';
 import classes from './frame.module.css';
 import type { SidebarEntry } from './sidebarEntries';
@@ -19,21 +18,12 @@ interface NavItemProps {
 export const NavItem = memo(function NavItem({ entry, collapsed, active }: NavItemProps) {
   const label = entry.label(useText());
   const { icon: EntryIcon, badge: Badge, view } = entry;
-  const expectScreen = useExpectScreen();
-  const announce = () => {
-    expectScreen({ to: entry.to, search: entry.search ?? {} });
-  };
   const link = (
     <Link
       to={entry.to}
       search={entry.search ?? {}}
       className={classes.place ?? ''}
       activeOptions={{ exact: true }}
-      onPointerEnter={announce}
-      onPointerLeave={() => {
-        expectScreen(undefined);
-      }}
-      onFocus={announce}
       data-active={active}
       aria-current={active ? 'page' : undefined}
       {...(collapsed ? { 'aria-label': label } : {})}

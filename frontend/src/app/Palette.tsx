@@ -26,6 +26,7 @@ import { formatSearch } from '@/lib/search';
 import { useStore } from '@/lib/store';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
+import { useLikelyScreen } from '@/state/expectedScreen';
 import { tourStep } from '@/state/tour';
 import { useLanguage, useText } from '@/state/language';
 import { useSavePrefs } from '@/state/prefs';
@@ -58,6 +59,8 @@ interface Item {
   shortcut?: string;
   /** the other name of a screen that matches the query */
   synonym?: string | undefined;
+  /** the path of the record that `run` opens */
+  path?: string | undefined;
   run: () => void;
 }
 
@@ -194,6 +197,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     side: [t.term(hit.status ?? ''), hit.placeholder === true ? '' : dated(hit.changedAt), numberOf(hit)]
       .filter((part) => part !== undefined && part !== '')
       .join(' · '),
+    path: hit.placeholder === true ? undefined : pathOf(hit),
     run: openHit(hit),
   }));
   const opened =
@@ -205,6 +209,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
           icon: IconHistory,
           title: record.title,
           side: record.number,
+          path: pathOf(record),
           run: go(pathOf(record)),
         }));
   // Without a query, show only the everyday commands. The first kind is skipped because "New ticket" is listed separately.
@@ -380,6 +385,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
   }, []);
   const { items, settled } = useItems(typed, showShortcuts);
   const active = Math.min(index, items.length - 1);
+  useLikelyScreen(settled ? items[active]?.path : undefined);
   const choose = (item: Item | undefined) => {
     if (item === undefined) return;
     close();

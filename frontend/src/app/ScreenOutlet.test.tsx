@@ -6,7 +6,7 @@ import {
   createRouter,
   RouterProvider,
 } from '@tanstack/react-router';
-import { act, render, screen, waitFor } from '@testing-library/react';
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { useEffect, useState } from 'react';
 import { expect, it } from 'vitest';
 import { newQueryClient } from '@/bridge/queryClient';
@@ -50,6 +50,7 @@ async function openNotes() {
   return {
     client,
     opened,
+    rendered,
     /** Returns the number of the instance that was rendered ahead. */
     async pointAt(id: string) {
       await act(() => Promise.resolve().then(() => void expectedScreen.set({ to: `/notes/${id}` })));
@@ -99,4 +100,19 @@ it('discards the copy when cached data is dropped, as after an erasure', async (
     notes.client.removeQueries({ queryKey: ['note', '2'] });
   });
   expect(await notes.open('2')).not.toBe(ahead);
+});
+
+it.each(['pointerOver', 'focusIn'] as const)('renders the screen of any link ahead after %s', async (event) => {
+  const notes = await openNotes();
+  render(<a href="/notes/3?sort=title">Third</a>);
+  await act(async () => {
+    const announced = new Promise<void>((resolve) => void expectedScreen.subscribe(resolve));
+    fireEvent[event](screen.getByText('Third'));
+    await announced;
+  });
+  await waitFor(() => {
+    expect(notes.rendered.at(-1)).toContain('Note 3');
+  });
+  const ahead = notes.rendered.at(-1);
+  expect(`Note 3, instance ${String(await notes.open('3', '?sort=title'))}`).toBe(ahead);
 });

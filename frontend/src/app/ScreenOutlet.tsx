@@ -2,9 +2,9 @@ import { useQueryClient } from '@tanstack/react-query';
 import { type AnyRouteMatch, CatchBoundary, Outlet, useRouter, useRouterState } from '@tanstack/react-router';
 import { Activity, memo, useCallback, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
+import { formatSearch, type SearchParams } from '@/lib/search';
 import type { ScreenProps, ScreenRoute } from '@/records/feature';
-import { expectedScreen, PrerenderContext } from '@/state/expectedScreen';
+import { expectedScreen, PrerenderContext, useExpectLinkedScreens } from '@/state/expectedScreen';
 import { ErrorScreen } from './ErrorScreen';
 import { Screen } from './Screen';
 
@@ -46,11 +46,12 @@ export function ScreenOutlet({ prerendered }: { prerendered: readonly ScreenRout
     setEntered(current);
     setNext(undefined);
   }
+  useExpectLinkedScreens();
   useEffect(() => {
     let latest: Visit | undefined;
     const prepare = async () => {
       const { to = '', search = {} } = expectedScreen.get() ?? {};
-      const visit = visitOf(router.matchRoutes(to, parseSearch(formatSearch(search))), prerendered);
+      const visit = visitOf(router.matchRoutes(to, search), prerendered);
       if (visit.route === undefined || visit.pathname === entered.pathname) return;
       latest = visit;
       await visit.route.prefetch?.(client, visit.params);

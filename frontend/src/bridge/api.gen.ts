@@ -11269,6 +11269,8 @@ export interface components {
             createdBy: components["schemas"]["Ref"] | null;
             /** @description the files that arrived with the description */
             descriptionFiles?: components["schemas"]["EntryFile"][];
+            /** @description the description, rendered from its Markdown */
+            descriptionHtml?: string;
             /** @description it has no configured approvers, and its approval or rejection is not committed yet */
             directDecisionProvisional?: boolean;
             duplicateOf: components["schemas"]["Ref"][];

@@ -10,6 +10,7 @@ export const keys = {
   meta: ['meta'] as const,
   kinds: ['meta', 'kinds'] as const,
   tickets: ['tickets'] as const,
+  ticketPages: ['tickets', 'page'] as const,
   ticketPage: (query: object, offset: number) => ['tickets', 'page', query, offset] as const,
   ticketCount: (query: object) => ['tickets', 'count', query] as const,
   handovers: ['list', 'handover', 'waiting'] as const,

@@ -1,10 +1,10 @@
 import { IconFileText } from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
 import { createContext, use, useMemo } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { type Catalogue, fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
+import { sharedQuery } from '@/state/sharedQuery';
 import { type KindConfig, type KindTexts, standardRoutes } from './feature';
 
 /** The kind configurations of all features, collected by src/app/features.ts. */
@@ -44,10 +44,12 @@ export interface ResolvedKind extends KindConfig {
   generic: boolean;
 }
 
+const useKindDetails = sharedQuery(queries.kinds());
+
 /** Returns all record kinds: those of the features in sidebar order, then the server's other kinds. */
 export function useAllKinds(): readonly ResolvedKind[] {
   const shown = use(KindsContext);
-  const { data } = useQuery(queries.kinds());
+  const data = useKindDetails();
   return useMemo(() => {
     const details = data ?? [];
     const others = details.filter((detail) => !shown.some((config) => config.kind === detail.name));
@@ -68,14 +70,22 @@ export function useAllKinds(): readonly ResolvedKind[] {
 
 /** Returns a kind's configuration and definition. An unknown kind gets the generic configuration and no definition. */
 export function useKind(name: string): ResolvedKind {
-  const found = useAllKinds().find((config) => config.kind === name);
-  return found ?? { ...genericKindConfig(name, name), detail: undefined, generic: true };
+  const config = useKindConfig(name);
+  const detail = useKindDetails()?.find((kind) => kind.name === name);
+  return useMemo(
+    () => ({
+      ...(config ?? genericKindConfig(name, detail?.label ?? name, detail?.many)),
+      detail,
+      generic: config === undefined,
+    }),
+    [name, config, detail],
+  );
 }
 
 /** Returns a function that finds the label of a field that is only known by its name, in whichever kind has it. */
 export function useFieldLabelByName(): (name: string) => string {
   const t = useText();
-  const fields = useQuery(queries.kinds()).data?.flatMap((kind) => kind.fields) ?? [];
+  const fields = useKindDetails()?.flatMap((kind) => kind.fields) ?? [];
   return (name) => fieldLabel(t, fields.find((field) => field.name === name)?.label ?? labelFromKey(t, name));
 }
 

@@ -1,11 +1,12 @@
-import { useDebouncedCallback } from '@mantine/hooks';
+import { useDebouncedCallback, useWindowEvent } from '@mantine/hooks';
 import { hashKey, type FetchQueryOptions, type QueryKey, useQueryClient } from '@tanstack/react-query';
 import { createContext, use, useEffect } from 'react';
+import { parseSearch, type SearchParams } from '@/lib/search';
 import { createStore } from '@/lib/store';
 
 export interface ExpectedScreen {
   to: string;
-  search?: Record<string, string>;
+  search?: SearchParams;
 }
 
 /** The screen that the user is probably about to open. The frame loads and renders it ahead of the click or key. */
@@ -19,6 +20,35 @@ export function useExpectScreen(): (screen: ExpectedScreen | undefined) => void 
   return useDebouncedCallback((screen: ExpectedScreen | undefined) => {
     if (screen !== undefined) expectedScreen.set({ ...screen });
   }, restMs);
+}
+
+/** Expects the screen of any link in the app on which the pointer or the focus rests. */
+export function useExpectLinkedScreens(): void {
+  const expectScreen = useExpectScreen();
+  const announce = ({ target }: Event) => {
+    const link = target instanceof Element ? target.closest('a[href^="/"]') : null;
+    expectScreen(
+      link instanceof HTMLAnchorElement ? { to: link.pathname, search: parseSearch(link.search) } : undefined,
+    );
+  };
+  useWindowEvent('pointerover', announce);
+  useWindowEvent('focusin', announce);
+}
+
+/** How long a choice must stand before its screen is rendered, so that the rendering does not delay somebody who is still typing. */
+const choiceRestMs = 150;
+
+/** Expects the screen that the next key would open, such as that of a highlighted search result. */
+export function useLikelyScreen(to: string | undefined): void {
+  useEffect(() => {
+    if (to === undefined) return undefined;
+    const timer = setTimeout(() => {
+      expectedScreen.set({ to });
+    }, choiceRestMs);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [to]);
 }
 
 /** How long a list must have been shown before the screen of a row is rendered on speculation. */

@@ -1,20 +1,20 @@
-import { useQuery } from '@tanstack/react-query';
 import type { Choice, Meta, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
+import { sharedQuery } from './sharedQuery';
 
 /** Returns the server's metadata, such as the current user, their permissions and the field choices; undefined while loading. */
-export function useMeta(): Meta | undefined {
-  return useQuery(queries.meta()).data;
-}
+export const useMeta = sharedQuery(queries.meta());
+
+const useMe = sharedQuery(queries.me());
 
 /** The current user. */
 export function useMyself(): Ref | null {
-  return useQuery(queries.me()).data?.person ?? null;
+  return useMe()?.person ?? null;
 }
 
 /** Whether the user's roles allow an action. True while that is unknown, because the Raft leader enforces it anyway. */
 export function useMay(action: string): boolean {
-  return useQuery(queries.me()).data?.may[action] ?? true;
+  return useMe()?.may[action] ?? true;
 }
 
 /** The choices of a field of a kind. */

@@ -5,12 +5,12 @@ import { tooltipDelayMs } from './theme';
 
 interface ButtonTooltipProps {
   label: string;
-  /** a button that has its own `aria-label`, and no pointer or focus handlers */
+  /** a button that has its own text or `aria-label`, and no pointer or focus handlers */
   children: ReactElement<DOMAttributes<HTMLElement>>;
 }
 
 /**
- * Shows the name of an icon button on hover or keyboard focus. The tooltip is mounted only while it shows, because each mounted one slows
+ * Shows a button's name or hint on hover or keyboard focus. The tooltip is mounted only while it shows, because each mounted one slows
  * down the opening of a screen.
  */
 export function ButtonTooltip({ label, children }: ButtonTooltipProps) {

@@ -34,6 +34,7 @@ type TicketView struct {
 	Next           []api.Transition        `json:"next"`
 	Priority       api.PriorityView        `json:"priority"`
 	Conversation   []api.ConversationEntry `json:"conversation"`
+	Description    string                  `json:"descriptionHtml,omitempty" doc:"the description, rendered from its Markdown"`
 	Files          []api.EntryFile         `json:"descriptionFiles,omitempty" doc:"the files that arrived with the description"`
 	Parked         []api.ParkedEdit        `json:"parked"`
 	Clocks         []SLAClock              `json:"clocks"`
@@ -192,6 +193,7 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 	view.Next = v.TransitionViews(state.Kind, steps)
 	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
 	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)
+	view.Description = v.RenderMarkdown(state.Text("description"))
 	view.Conversation, view.Files = v.Conversation(state), api.DescriptionFiles(state)
 	if err := addMergeInfo(v, state, &view); err != nil {
 		return view, err

@@ -38,19 +38,20 @@ export function SendAndSetStatus({ ticket, edits, label, send, reply, disabled }
     else void save('transition', [{ op: 'transition', to: next.to, from: ticket.status.key, with: {} }]);
   };
   const allowed = ticket.next.filter((next) => next.allowed);
+  const button = (
+    <Button variant="default" disabled={disabled} rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}>
+      {label}
+    </Button>
+  );
+  // The menu is mounted only once there is something to send, because it slows down the opening of a ticket.
+  const [hasMenu, setHasMenu] = useState(false);
+  if (!disabled && !hasMenu) setHasMenu(true);
   return (
     <>
-      {allowed.length > 0 && (
+      {allowed.length > 0 && !hasMenu && button}
+      {allowed.length > 0 && hasMenu && (
         <Menu position="top-start">
-          <Menu.Target>
-            <Button
-              variant="default"
-              disabled={disabled}
-              rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
-            >
-              {label}
-            </Button>
-          </Menu.Target>
+          <Menu.Target>{button}</Menu.Target>
           <Menu.Dropdown>
             {allowed.map((next) => (
               <Menu.Item

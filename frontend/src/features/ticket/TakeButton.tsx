@@ -1,4 +1,4 @@
-import { Button, Tooltip } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { FieldView, TicketView } from '@/bridge/api.gen';
@@ -10,6 +10,7 @@ import { useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { describeEdit, pushUndo, trackEdit } from '@/state/undo';
+import { ButtonTooltip } from '@/ui/ButtonTooltip';
 import { isMovedOrMerged } from './redirect';
 
 /**
@@ -44,7 +45,7 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
   useShortcuts(canTake ? [{ keys: 't', label: t.ticket.assignToMe, group: 'ticket', run: takeOnce }] : []);
   if (!canTake) return null;
   return (
-    <Tooltip label={t.ticket.assignToMeHint}>
+    <ButtonTooltip label={t.ticket.assignToMeHint}>
       <Button
         variant="light"
         size="compact-xs"
@@ -55,6 +56,6 @@ export function TakeButton({ ticket, field }: { ticket: TicketView; field: Field
       >
         {t.ticket.assignToMe}
       </Button>
-    </Tooltip>
+    </ButtonTooltip>
   );
 }

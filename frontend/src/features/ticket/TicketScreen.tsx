@@ -50,6 +50,7 @@ import { MajorIncidentLink } from './MajorIncidentLink';
 import { ChildTickets } from './ChildTickets';
 import { RecentChanges } from './RecentChanges';
 import { RelatedProblem } from './RelatedProblem';
+import { useTicketWithSections } from './prefetch';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
 import { ReplySuggestions } from './ReplySuggestions';
@@ -69,7 +70,8 @@ export type TicketFocus = 'title' | 'status' | 'assign' | '';
  * conflicts of a ticket that was transferred to another site are hidden.
  */
 export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) {
-  const query = useQuery(queries.ticket(id));
+  const query = useTicketWithSections(id);
+  if (query === undefined) return <span aria-busy="true" />;
   return (
     <LoadedRecord query={query}>
       {(ticket) => <TicketPage key={id} ticket={hideConflictsIfTransferred(ticket)} focus={focus} />}
@@ -327,9 +329,13 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
       <ActionIcon aria-label={t.common.back} onClick={back}>
         <IconArrowLeft size={18} stroke={1.5} />
       </ActionIcon>
-      <Tooltip label={t.ticket.provisionalHint} disabled={ticket.number !== null}>
-        <span className={`${classes.number ?? ''} ${ticket.number === null ? 'muted' : ''}`}>{number}</span>
-      </Tooltip>
+      {ticket.number === null ? (
+        <Tooltip label={t.ticket.provisionalHint}>
+          <span className={`${classes.number ?? ''} muted`}>{number}</span>
+        </Tooltip>
+      ) : (
+        <span className={classes.number}>{number}</span>
+      )}
       {ticket.pending > 0 && <PendingDot />}
       <CopyButton value={number}>
         {({ copied, copy }) => (

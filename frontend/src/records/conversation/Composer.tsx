@@ -1,4 +1,4 @@
-import { ActionIcon, Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
+import { ActionIcon, Button, Kbd, SegmentedControl } from '@mantine/core';
 import { IconEye } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useState } from 'react';
@@ -13,6 +13,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushIrreversible, trackEdit } from '@/state/undo';
 import { FormattingToolbar, formatOnShortcut } from '@/ui/inputs/FormattingToolbar';
+import { GrowingTextarea } from '@/ui/inputs/GrowingTextarea';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
 import { mentionMutations, mentionsIn, useMentions } from './mentions';
 import { MentionWarning } from './MentionWarning';
@@ -231,15 +232,12 @@ export function Composer({
         </span>
       </div>
       {email?.renderHeader(draft, setDraft, focusSignal > 0)}
-      <Textarea
+      <GrowingTextarea
         ref={box}
         id={textareaId}
         aria-label={texts[kind].placeholder}
         placeholder={texts[kind].placeholder}
         value={draft.text}
-        autosize
-        minRows={2}
-        maxRows={10}
         onKeyDown={onKeyDown}
         onDrop={(event) => {
           event.currentTarget.focus(); // so that dropped files join this draft

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
+import { afterPaint } from '@/lib/afterPaint';
 import { useText } from '@/state/language';
 import classes from './conversation.module.css';
 
@@ -44,7 +45,7 @@ export function Presence({ id, text }: { id: string; text: string }) {
   const client = useQueryClient();
   const { data } = useQuery({
     queryKey: keys.presence(id),
-    queryFn: () => api.presence(id, 'open'),
+    queryFn: () => afterPaint().then(() => api.presence(id, 'open')),
     refetchInterval: (query) => ((query.state.data?.people.length ?? 0) > 0 ? activePollMs : idlePollMs),
     refetchIntervalInBackground: true,
     retry: false,

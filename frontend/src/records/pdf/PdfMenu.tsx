@@ -1,4 +1,4 @@
-import { ActionIcon, Menu, Tooltip } from '@mantine/core';
+import { ActionIcon, Menu } from '@mantine/core';
 import { IconPrinter } from '@tabler/icons-react';
 import { api } from '@/bridge/api';
 import type { RecordView } from '@/bridge/api.gen';
@@ -34,11 +34,9 @@ export function PdfMenu({ record }: { record: RecordView }) {
   return (
     <Menu position="bottom-end">
       <Menu.Target>
-        <Tooltip label={t.pdf.title}>
-          <ActionIcon aria-label={t.pdf.title}>
-            <IconPrinter size={18} stroke={1.5} />
-          </ActionIcon>
-        </Tooltip>
+        <ActionIcon aria-label={t.pdf.title} title={t.pdf.title}>
+          <IconPrinter size={18} stroke={1.5} />
+        </ActionIcon>
       </Menu.Target>
       <Menu.Dropdown>
         {actions.map(({ label, run }) => (
