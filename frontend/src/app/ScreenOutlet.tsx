@@ -4,6 +4,7 @@ import { Activity, memo, useCallback, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { formatSearch, type SearchParams } from '@/lib/search';
 import type { ScreenProps, ScreenRoute } from '@/records/feature';
+import { PrerenderedScreensContext } from '@/records/list/usePrefetchedRows';
 import { expectedScreen, PrerenderContext, useExpectLinkedScreens } from '@/state/expectedScreen';
 import { ErrorScreen } from './ErrorScreen';
 import { Screen } from './Screen';
@@ -70,7 +71,7 @@ export function ScreenOutlet({ prerendered }: { prerendered: readonly ScreenRout
     };
   }, [router, client, prerendered, entered.pathname]);
   return (
-    <>
+    <PrerenderedScreensContext value={prerendered}>
       {[
         <Slot key={entered.address} visit={current} isShown />,
         next !== undefined && next.pathname !== current.pathname && (
@@ -78,7 +79,7 @@ export function ScreenOutlet({ prerendered }: { prerendered: readonly ScreenRout
         ),
       ]}
       <Outlet />
-    </>
+    </PrerenderedScreensContext>
   );
 }
 

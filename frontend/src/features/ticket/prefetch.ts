@@ -84,11 +84,13 @@ async function prefetchSections(
 /** How long a ticket's page waits for its sections before it is drawn without them. */
 const sectionsWaitMaxMs = 100;
 
-/** Returns a ticket's query, or undefined while a ticket that was not in the cache is held back briefly for its sections. */
+/** Returns a ticket's query, or undefined while an uncached or outdated ticket is held back briefly to load with its sections. */
 export function useTicketWithSections(id: string): Loadable<TicketView> | undefined {
   const client = useQueryClient();
   const query = useQuery(queries.ticket(id));
-  const [isWaiting, setWaiting] = useState(query.data === undefined);
+  const [isWaiting, setWaiting] = useState(
+    () => client.getQueryState(keys.ticket(id))?.isInvalidated === true || query.data === undefined,
+  );
   useEffect(() => {
     if (!isWaiting) return undefined;
     const show = () => {

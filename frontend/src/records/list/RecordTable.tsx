@@ -27,6 +27,7 @@ import { NoRecords } from './NoRecords';
 import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
 import { rowId, Rows } from './Rows';
 import { ExportButton } from './ExportButton';
+import { usePrefetchedRows } from './usePrefetchedRows';
 import { useColumns } from './useColumns';
 import { useListSelection } from './useListState';
 
@@ -83,6 +84,10 @@ export function RecordTable(props: ListLayoutProps) {
   const cursor = Math.max(0, Math.min(selection.cursor, total - 1));
   const active = rowAt(cursor);
   useWarmUpScreen(active === undefined ? undefined : pathOf(active));
+  usePrefetchedRows(
+    kinds[0] ?? '',
+    Array.from({ length: shown.last - shown.first + 1 }, (_, i) => rowAt(shown.first + i)),
+  );
   const expectScreen = useExpectScreen();
   const preload = (row: Row | undefined) => {
     expectScreen(row === undefined ? undefined : { to: pathOf(row) });
