@@ -95,7 +95,7 @@ func startSQLite(b *testing.B, p *Program, indexed bool) func(sql string) {
 		b.Fatal("sqlite3 has ended")
 	}
 	for table, columns := range map[string][]string{
-		"ticket": {"createdAt", "resolved_at", "assignee", "team", "caller", "priority", "category", "service"},
+		"ticket": {"createdAt", "resolved_at", "assignee", "team", "caller", "priority", "category", "service", "title"},
 		"person": {"title", "department"}, "asset": {"site", "model", "price"},
 	} {
 		query := url.Values{"kind": {table}, "columns": columns, "headings": columns}
@@ -130,7 +130,7 @@ func BenchmarkReportsBesideSQLite(b *testing.B) {
 		{"created?by=assignee,week&period=90d", `SELECT assignee, strftime('%Y-%W', createdAt), count(*) FROM ticket
 			WHERE createdAt >= date('now', '-89 days') GROUP BY 1, 2`},
 		{"count?by=caller.department,month", `SELECT department, substr(createdAt, 1, 7), count(*) FROM ticket
-			LEFT JOIN person ON title = caller GROUP BY 1, 2`},
+			LEFT JOIN person ON person.title = caller GROUP BY 1, 2`},
 		{"count?by=caller,week", "SELECT caller, strftime('%Y-%W', createdAt), count(*) FROM ticket GROUP BY 1, 2"},
 		{"count?by=month,resolved_at:month", "SELECT substr(createdAt, 1, 7), substr(resolved_at, 1, 7), count(*) FROM ticket GROUP BY 1, 2"},
 		{"resolution?statistic=mean&by=service,priority", "SELECT service, priority, avg(" + minutes + ") FROM ticket GROUP BY 1, 2"},
@@ -141,6 +141,7 @@ func BenchmarkReportsBesideSQLite(b *testing.B) {
 		{"backlog?by=team,age", `SELECT team, (d > 7) + (d > 30) + (d > 90), count(*)
 			FROM (SELECT team, julianday(date('now')) - julianday(date(createdAt)) d FROM ticket WHERE resolved_at = '') GROUP BY 1, 2`},
 		{"sum?kind=asset&field=price&by=site,model", "SELECT site, model, sum(price) FROM asset GROUP BY 1, 2"},
+		{"count?by=title,priority", "SELECT title, priority, count(*) FROM ticket GROUP BY 1, 2"},
 		// An export lacks the data of these.
 		{"sla?by=team,month&period=12m&compare=true", ""},
 		{"backlog?by=assignee,day", ""},

@@ -61,7 +61,7 @@ func (w rowWriter) arrange(dimension int, keys []string) {
 	isCut := w.params.Top > 0 && (!g.Ordered || !slices.ContainsFunc(w.groupings, func(other *grouping) bool { return !other.Ordered }) &&
 		dimension == slices.IndexFunc(w.groupings, func(other *grouping) bool { return !other.Time }))
 	if g.Ordered = g.Ordered && !isCut; !g.Ordered {
-		slices.SortStableFunc(g.Groups, w.compareRanks)
+		slices.SortFunc(g.Groups, w.compareRanks)
 	}
 	if isCut && len(g.Groups) > w.params.Top {
 		g.Groups, g.Omitted = g.Groups[:w.params.Top], len(g.Groups)-w.params.Top
@@ -89,7 +89,10 @@ func (w rowWriter) compareRanks(a, b ReportRow) int {
 	if a.Value != nil && b.Value != nil {
 		order = cmp.Or(w.q.Better, metrics.LowerIsBetter) * cmp.Compare(*a.Value, *b.Value)
 	}
-	return cmp.Or(order, strings.Compare(a.Label, b.Label))
+	if order != 0 {
+		return order
+	}
+	return cmp.Or(strings.Compare(a.Label, b.Label), strings.Compare(a.Key, b.Key))
 }
 
 // setGroups gives a dimension one group, with its subtotal, for each key.
