@@ -237,7 +237,7 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 			return nil, err
 		}
 		for i := range changes {
-			if !isShownInHistory(&changes[i]) {
+			if !isShownInHistory(v, row.Kind, &changes[i]) {
 				continue
 			}
 			if entry := historyEntry(v, row.Kind, &changes[i]); !hintsAtRestrictedRecord(row.Kind, &entry) {

@@ -83,7 +83,7 @@ func (s *Server) listKinds(ctx context.Context, _ *None) (*Body[KindList], error
 			States:         workflowStates(v, kind.Name),
 			SharedStatuses: sharedStatuses(v, table.Kinds()),
 			Asked:          requiredFields(v, kind),
-			Filters:        table.Facets(),
+			Filters:        withoutHiddenFields(kind, table.Facets()),
 			Sorts:          withoutInapplicableDue(kind, table.Orders()),
 			Dates:          withoutInapplicableDue(kind, table.Dates()),
 			NumericFields:  append([]string{}, table.NumericFields()...),
@@ -119,6 +119,14 @@ func withoutInapplicableDue(kind *record.Kind, names []string) []string {
 		return names
 	}
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == query.OrderDue })
+}
+
+// withoutHiddenFields removes the kind's hidden fields from names.
+func withoutHiddenFields(kind *record.Kind, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		field, _ := kind.Field(name)
+		return field.Hidden
+	})
 }
 
 // traitsOf returns the names of a kind's traits.
@@ -252,7 +260,7 @@ func kindView(v *Services, kind *record.Kind) KindView {
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),
 	}
 	for _, field := range kind.Fields {
-		if record.IsPlacementField(field.Name) {
+		if field.Hidden || record.IsPlacementField(field.Name) {
 			continue
 		}
 		view.Fields = append(view.Fields, FieldMeta{

@@ -143,7 +143,7 @@ func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]tableColumn, error) {
 	var known []tableColumn
 	for _, field := range kind.Fields {
-		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !record.IsPlacementField(field.Name) {
+		if field.Rule != record.RuleList && field.Type != record.TypeEntry && !field.Hidden && !record.IsPlacementField(field.Name) {
 			known = append(known, tableColumn{field.Name, kind.ReleasedLabel(field), i18n.Term(field.Label)})
 		}
 	}

@@ -275,7 +275,7 @@ func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 		return full, nil
 	}
 	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || record.IsPlacementField(definition.Name) ||
+		if definition.Rule == record.RuleList || definition.Hidden || record.IsPlacementField(definition.Name) ||
 			len(fields) > 0 && !slices.Contains(fields, definition.Name) {
 			continue
 		}

@@ -530,7 +530,7 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	}
 	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
 	for i := range changes {
-		if isShownInHistory(&changes[i]) {
+		if isShownInHistory(v, state.Kind, &changes[i]) {
 			history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
 		}
 	}
@@ -539,7 +539,13 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 
 // isShownInHistory reports whether people should see a history row. It is false for the engine's bookkeeping of restricted records, and for
 // a provisional approval that has since been committed, because the deciding vote's rows show the real transition.
-func isShownInHistory(change *record.Change) bool {
+// Hidden and routine fields are left out too.
+func isShownInHistory(v *Services, kindName string, change *record.Change) bool {
+	if kind, known := v.Kinds.Kind(kindName); known {
+		if field, _ := kind.Field(change.Field); field.Hidden || field.Routine {
+			return false
+		}
+	}
 	return !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
 }
 

@@ -95,7 +95,8 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		view.Number = &number
 	}
 	for _, definition := range kind.Fields {
-		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || record.IsPlacementField(definition.Name) {
+		if definition.Rule == record.RuleList || definition.Rule == record.RuleNumber || definition.Hidden ||
+			record.IsPlacementField(definition.Name) {
 			continue
 		}
 		field := se.shownField(state, definition.Name)
@@ -230,7 +231,7 @@ func (se *Services) IsReadOnly(kind string, definition record.Definition) bool {
 		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
 		kind == identity.Device && (definition.Name == identity.FieldPeople || definition.Name == identity.FieldSignInCodes) ||
 		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted ||
-		definition.Name == identity.FieldDirectoryGrants {
+		definition.Hidden || definition.Name == identity.FieldDirectoryGrants {
 		return true
 	}
 	switch definition.Name {

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -11,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/app/imports"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -119,6 +119,7 @@ func isUnchanged(before, now fs.FileInfo) bool {
 func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 	var errs []error
 	var read []fs.FileInfo
+	var counts []int // of the inventories in each file that was read
 	var all []*inventory.Inventory
 	for _, file := range files {
 		parsed, err := f.read(file.Name())
@@ -126,23 +127,24 @@ func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 			errs = append(errs, f.moveProcessed(file, err))
 			continue
 		}
-		read = append(read, file)
-		all = append(all, parsed)
+		read, counts, all = append(read, file), append(counts, len(parsed)), append(all, parsed...)
 	}
-	for i, failure := range f.importAll(ctx, all...) {
-		errs = append(errs, f.moveProcessed(read[i], failure))
+	failures := f.importAll(ctx, all...)
+	for i, file := range read {
+		errs = append(errs, f.moveProcessed(file, cmp.Or(failures[:counts[i]]...)))
+		failures = failures[counts[i]:]
 	}
 	return errors.Join(errs...)
 }
 
 // read parses the named file in the folder as an inventory.
-func (f *Folder) read(name string) (*inventory.Inventory, error) {
+func (f *Folder) read(name string) ([]*inventory.Inventory, error) {
 	file, err := f.root.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
-	return imports.ReadInventory(file)
+	return inventory.Read(file)
 }
 
 // moveProcessed moves a file to the done folder, or to the refused folder with the reason beside it. The file stays if a retry may

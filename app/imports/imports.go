@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
@@ -51,10 +52,12 @@ type Config struct {
 	Store Store
 	Files Files
 	Kinds func() record.Catalogue // from the current configuration
-	// DeviceWalker returns a walker over all people and the assets whose name, tag or serial number matches. It omits archived records.
-	DeviceWalker func(matches func(name string) bool) exchange.Walker
-	Actor        desk.Actor
-	May          func(person record.ID, permission string) (bool, error)
+	// Tables returns the lists of all records, and CatchUp waits until they reflect the store.
+	Tables        func() *query.Tables
+	CatchUp       func(context.Context)
+	Configuration func() *config.Configuration // the published one
+	Actor         desk.Actor
+	May           func(person record.ID, permission string) (bool, error)
 	// LogMapping parses a mapping for incident logs and returns it with its text. An empty text selects the configured mapping.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial returns the initial state of a kind, and RequiredFields the fields that a person must fill in to create a record.
@@ -326,6 +329,7 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections api
 			summary, err = exchange.Plan(ctx, im.withValidation(ctx, j, items, source.view != nil), im.progress(j))
 		}
 		im.update(j, func(view *api.Import) {
+			maps.Copy(summary.NewTitles, source.newTitles)
 			view.Plan = im.planOf(&summary)
 			view.Mapping, view.Columns, view.Table = source.mapping, source.columns, source.view
 			view.Total = view.Done

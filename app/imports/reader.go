@@ -17,9 +17,6 @@ func (im *Imports) forRequest(ctx context.Context) *Imports {
 	own.Actor = api.ActorFrom(ctx, all.Actor)
 	filter := visibility.For(all.Store, own.Actor.Person)
 	own.Store = readersStore{all.Store, filter}
-	own.DeviceWalker = func(matches func(string) bool) exchange.Walker {
-		return readersWalker{all.DeviceWalker(matches), filter}
-	}
 	own.Validate = func(draft record.Draft) (i18n.Text, error) {
 		for i, m := range draft.Mutations {
 			if (i == 0 || m.Record != draft.Mutations[i-1].Record) && filter.HidesID(m.Record) {

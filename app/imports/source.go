@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store/sealedfile"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/reconcile"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/ticket"
 )
@@ -24,14 +25,14 @@ import (
 // source is a file being read, with the mapping that is in use.
 type source struct {
 	exchange.Source
-	agent            bool // the file is an agent's inventory
 	file             *sealedfile.File
-	content          io.ReadSeeker // the table to read: the file itself, or the CSV made from an inventory
+	content          io.ReadSeeker // the table to read
 	mapping          string
 	columns          []string
 	view             *api.ImportTable
 	hasOpenQuestions bool // questions must be answered before the import
 	directory        *exchange.Directory
+	newTitles        map[record.ID]string // of the assets that an inventory creates
 	// survey is the table's survey, from the plan or from this read.
 	survey    *exchange.Survey
 	onScanned func(rows int)
@@ -184,7 +185,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		Space:     im.space(), Views: im.config.Store, Directory: s.directory, Choice: im.choice, Phase: im.config.Phase,
 		Initial: im.config.Initial,
 		Zone:    im.config.Zone(),
-		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(), FromAgent: s.agent,
+		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
 		Outdated: outdated,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
@@ -199,7 +200,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 			return marshalErr
 		}
 		s.mapping = string(shown)
-		s.Source = table
+		s.Source = reconcile.WithPrecedence(table, im.cmdb(ctx))
 	}
 	return err
 }

@@ -23,8 +23,9 @@ func (im *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	}
 	if kind, known := im.config.Kinds().Kind(layout.Mapping.Kind); known {
 		for _, name := range exchange.TableFields(kind) {
-			field, _ := kind.Field(name)
-			view.Fields = append(view.Fields, api.Choice{Key: name, Label: cmp.Or(field.Label, virtualFieldLabels[name])})
+			if field, _ := kind.Field(name); !field.Hidden {
+				view.Fields = append(view.Fields, api.Choice{Key: name, Label: cmp.Or(field.Label, virtualFieldLabels[name])})
+			}
 		}
 	}
 	for _, word := range layout.Words {

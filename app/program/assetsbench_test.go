@@ -1,6 +1,7 @@
 package program
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -61,8 +62,8 @@ func BenchmarkAssets(b *testing.B) {
 		b.Run(fmt.Sprint(count, "/stocktake"), benchmarkPath(p, "/records/"+round.ID+"/stocktake"))
 		b.Run(fmt.Sprint(count, "/inventory"), func(b *testing.B) {
 			for n := 0; b.Loop(); n++ {
-				told, _ := inventory.Read(inventoryOf(fmt.Sprint("nb-", count-1-n), "Book", "Editor"))
-				if err := p.ImportInventories(b.Context(), told)[0]; err != nil {
+				told, _ := inventory.Read(bytes.NewReader(inventoryOf(fmt.Sprint("nb-", count-1-n), "Book", "Editor")))
+				if err := p.ImportInventories(b.Context(), told...)[0]; err != nil {
 					b.Fatal(err)
 				}
 			}

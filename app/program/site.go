@@ -29,7 +29,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/exchange"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/finance/financeconfig"
@@ -350,10 +349,9 @@ func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
-		Actor: s.actor(),
-		DeviceWalker: func(matches func(string) bool) exchange.Walker {
-			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: matches}
-		},
+		Actor:  s.actor(),
+		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
+		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },
 		May: func(person record.ID, permission string) (bool, error) {
 			may, err := s.desk.May(person, []string{permission})
 			return may[permission], err

@@ -148,6 +148,14 @@ var dutiesKeys = explanations{
 	"access_grants":   i18n.T("fileformat.dutiesAccessGrants", "Nobody may approve or record their own access."),
 }
 
+var precedenceKeys = explanations{
+	"order":            i18n.T("fileformat.precedenceOrder", "The sources of asset data, the most trusted first."),
+	"stale_days":       i18n.T("fileformat.precedenceStaleDays", "Days after which a value loses its rank. 0 means never. Default: 30."),
+	"attributes":       i18n.T("fileformat.precedenceAttributes", "Attributes with an order of their own."),
+	"attributes.field": i18n.T("fileformat.precedenceAttributesField", "The asset field, such as location or own_ip_address."),
+	"attributes.order": i18n.T("fileformat.precedenceAttributesOrder", "The sources that come first for this field."),
+}
+
 var restrictionsKeys = explanations{
 	"kinds":               i18n.T("fileformat.restrictionsKinds", "Record types whose records are restricted."),
 	"kinds.kind":          i18n.T("fileformat.restrictionsKindsKind", "The record type."),
@@ -730,6 +738,7 @@ var byPattern = map[string]explanations{
 	"restrictions/defaults.yaml":      restrictionsKeys,
 	"fields/*.yaml":                   fieldsKeys,
 	"classes/*.yaml":                  classKeys,
+	"inventory/precedence.yaml":       precedenceKeys,
 	"calendars/*.yaml":                calendarKeys,
 	"sla/*.yaml":                      slaKeys,
 	"levels/*.yaml":                   slaOptionsKeys,

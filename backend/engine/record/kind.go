@@ -44,6 +44,10 @@ type Definition struct {
 	Day bool
 	// Judged marks a field that is subject to approval: a decision applies only to the value that the approver saw.
 	Judged bool
+	// Hidden marks an area's own bookkeeping, which no generic view, table, report or history shows.
+	Hidden bool
+	// Routine marks a field that the program updates so often that the history does not show it.
+	Routine bool
 	// ShownWhen lists conditions on the same record, at least one of which must hold for forms to show the field. Empty means always.
 	ShownWhen []Condition
 	// Open means that a choice field also accepts values that a site adds.

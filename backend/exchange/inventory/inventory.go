@@ -1,276 +1,93 @@
-// Package inventory parses the device inventories of the GLPI agent into table rows for the asset import: one for the device and one
-// for each of its monitors.
+// Package inventory defines what a source reports about a device, and parses the JSON and XML inventories of the GLPI, FusionInventory
+// and OCS Inventory agents. Package reconcile applies inventories to assets.
 package inventory
 
 import (
-	"bytes"
-	"cmp"
-	"encoding/csv"
-	"encoding/json"
-	"errors"
-	"math"
-	"slices"
-	"strconv"
+	"encoding/hex"
+	"net"
+	"net/netip"
 	"strings"
+	"time"
+	"unicode"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
-	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 )
 
-// BytesMax bounds an inventory. One with 5,000 programs has 1 MB.
-const BytesMax = 16 << 20
+// Inventory is one source's report on one device. A nil slice or a missing key means that something was not reported and stays as it
+// is, whereas an empty slice means that the device has none.
+type Inventory struct {
+	Source     string    `json:"source"`
+	ObservedAt time.Time `json:"observedAt,omitzero"` // zero means now
+	Site       string    `json:"site,omitzero"`       // of a new asset; empty means the importing person's
+	Rows       []Row     `json:"rows"`                // the device itself, followed by its parts, such as monitors
 
-// ErrNotInventory is returned by Read for input that is not an inventory.
-var ErrNotInventory = errors.New("no inventory of GLPI's agent")
+	ExternalID string   `json:"externalId,omitzero"` // the source's permanent id; within Related, it is unique only on its host
+	UUID       string   `json:"uuid,omitzero"`
+	MACs       []string `json:"macs,omitzero"`      // in addition to those of the row and the ports
+	Addresses  []string `json:"addresses,omitzero"` // in addition to that of the row
 
-// agentReport is the subset of the agent's format that is imported.
-type agentReport struct {
-	DeviceID string `json:"deviceid"`
-	Action   string `json:"action"`
-	ItemType string `json:"itemtype"`
-	Content  *struct {
-		networkSections
-		Hardware struct {
-			Name    string  `json:"name"`
-			Chassis string  `json:"chassis_type"`
-			Memory  float64 `json:"memory"` // MB
-			Machine string  `json:"vmsystem"`
-			User    string  `json:"lastloggeduser"`
-		} `json:"hardware"`
-		Bios struct {
-			Manufacturer string `json:"smanufacturer"`
-			Model        string `json:"smodel"`
-			Serial       string `json:"ssn"`
-			Tag          string `json:"assettag"`
-		} `json:"bios"`
-		System struct {
-			Name    string `json:"full_name"`
-			Version string `json:"version"`
-		} `json:"operatingsystem"`
-		Processors []struct {
-			Name  string `json:"name"`
-			Cores int    `json:"core"`
-		} `json:"cpus"`
-		Drives []struct {
-			System    bool   `json:"systemdrive"`
-			Mount     string `json:"type"`
-			Encrypted string `json:"encrypt_status"`
-		} `json:"drives"`
-		Guards []struct {
-			Enabled bool `json:"enabled"`
-			Current bool `json:"uptodate"`
-		} `json:"antivirus"`
-		Disks []struct {
-			Megabytes float64 `json:"disksize"`
-			Type      string  `json:"type"`
-		} `json:"storages"`
-		Networks []struct {
-			Address string `json:"ipaddress"`
-			MAC     string `json:"mac"`
-			Virtual bool   `json:"virtualdev"`
-			Status  string `json:"status"`
-		} `json:"networks"`
-		Screens []struct {
-			Name         string `json:"name"`
-			Caption      string `json:"caption"`
-			Manufacturer string `json:"manufacturer"`
-			Serial       string `json:"serial"`
-		} `json:"monitors"`
-		Software []struct {
-			Name      string `json:"name"`
-			Version   string `json:"version"`
-			Publisher string `json:"publisher"`
-		} `json:"softwares"`
-	} `json:"content"`
+	// DefaultName and DefaultClass are assumed for a new asset whose row has none.
+	DefaultName  string `json:"defaultName,omitzero"`
+	DefaultClass string `json:"defaultClass,omitzero"`
+
+	Programs   []string                     `json:"programs,omitzero"` // each as asset.Program.Text; empty means not scanned
+	Ports      []asset.Port                 `json:"ports,omitzero"`
+	Supplies   []asset.Supply               `json:"supplies,omitzero"`
+	Volumes    []asset.Volume               `json:"volumes,omitzero"`
+	Counters   map[string]int64             `json:"counters,omitzero"`
+	Properties map[string]string            `json:"properties,omitzero"`
+	Components map[string][]asset.Component `json:"components,omitzero"` // by type
+	Related    []Related                    `json:"related,omitzero"`
 }
 
-// Row holds a device's values by asset field. Fields that the agent did not report are absent.
+// Related is the complete list of one type of configuration item that a device reports on, such as its virtual machines.
+type Related struct {
+	Section string       `json:"section"`
+	As      string       `json:"as"` // the link type from the device to the items
+	Items   []*Inventory `json:"items"`
+}
+
+// Row holds a device's values by asset field. The user is a login, an email address or a person's id.
 type Row map[string]string
 
-// Inventory is an agent's report on one device.
-type Inventory struct {
-	Rows []Row // the device itself first
-	// Programs is the installed software, sorted, each as asset.Program.Text. It is empty if the agent did not scan for software.
-	Programs []string
-
-	defaultName, defaultClass string // of a new device whose inventory has none
-}
-
-// Read parses an agent's JSON inventory, in UTF-8 or in UTF-16 as PowerShell writes it, into rows for the device and for each monitor
-// with a serial number, and a list of installed programs. It also accepts SNMP scans of network devices. Its error is ErrNotInventory.
-func Read(raw []byte) (*Inventory, error) {
-	var report agentReport
-	raw, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), raw)
-	if err == nil {
-		err = json.Unmarshal(raw, &report)
+// Set stores a cleaned value, unless it is blank or a manufacturer's placeholder such as "To Be Filled By O.E.M.".
+func (r Row) Set(field, value string) {
+	if field == asset.FieldMACAddress {
+		value = NormaliseMAC(value)
 	}
-	// Agents on different systems write some values as numbers or as strings. A type mismatch skips only that value.
-	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || collapseSpaces(report.DeviceID) == "" ||
-		report.Content == nil {
-		return nil, errors.Join(ErrNotInventory, err)
-	}
-	c := report.Content
-	if c.Device != nil || strings.HasPrefix(report.Action, "net") {
-		return c.inventory(report.ItemType), nil
-	}
-	device := Row{}
-	device.set(asset.FieldName, c.Hardware.Name)
-	device.set(asset.FieldClass, classOf(report.ItemType, c.Hardware.Chassis, c.Hardware.Machine))
-	device.setUnlessPlaceholder(asset.FieldSerial, c.Bios.Serial)
-	device.setUnlessPlaceholder(asset.FieldTag, c.Bios.Tag)
-	device.setUnlessPlaceholder(asset.FieldManufacturer, c.Bios.Manufacturer)
-	device.setUnlessPlaceholder(asset.FieldModel, c.Bios.Model)
-	device.set(asset.FieldUser, c.Hardware.User)
-	system := collapseSpaces(c.System.Name)
-	if version := collapseSpaces(c.System.Version); system != "" && !strings.Contains(system, version) {
-		system += " " + version
-	}
-	device.set(record.CustomFieldPrefix+"operating_system", system)
-	if len(c.Processors) > 0 {
-		device.set(record.CustomFieldPrefix+"processor", c.Processors[0].Name)
-		if cores := c.Processors[0].Cores; cores > 0 && device[asset.FieldClass] == "server" { // licences are counted by them
-			device.set(record.CustomFieldPrefix+"processors", strconv.Itoa(len(c.Processors)))
-			device.set(record.CustomFieldPrefix+"cores", strconv.Itoa(cores))
-		}
-	}
-	device.set(record.CustomFieldPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
-	largest := 0.0
-	for _, disk := range c.Disks {
-		if !strings.Contains(strings.ToLower(disk.Type), "removable") {
-			largest = max(largest, disk.Megabytes)
-		}
-	}
-	device.set(record.CustomFieldPrefix+"disk", gigabytes(largest, 1000))
-	for _, card := range c.Networks {
-		if !card.Virtual && isReachable(card.Address) && !strings.EqualFold(card.Status, "down") {
-			device.set(record.CustomFieldPrefix+"ip_address", card.Address)
-			device.setUnlessPlaceholder(record.CustomFieldPrefix+"mac_address", card.MAC)
-			break
-		}
-	}
-	programs := make([]string, 0, len(c.Software))
-	for _, entry := range c.Software {
-		if name := collapseSpaces(entry.Name); name != "" {
-			programs = append(programs, asset.Program{Name: name, Version: entry.Version, Publisher: entry.Publisher}.Text())
-		}
-	}
-	slices.Sort(programs)
-	report.addSecurityFields(device)
-	rows := []Row{device}
-	for _, screen := range c.Screens {
-		row := Row{}
-		if row.setUnlessPlaceholder(asset.FieldSerial, screen.Serial); row[asset.FieldSerial] == "" {
-			continue // without a serial number it cannot be distinguished from others of its model
-		}
-		model := cmp.Or(collapseSpaces(screen.Caption), collapseSpaces(screen.Name), "Screen")
-		row.set(asset.FieldName, model+" "+row[asset.FieldSerial])
-		row.set(asset.FieldClass, "screen")
-		row.set(asset.FieldModel, model)
-		row.setUnlessPlaceholder(asset.FieldManufacturer, screen.Manufacturer)
-		row.set(asset.FieldUser, device[asset.FieldUser])
-		rows = append(rows, row)
-	}
-	read := &Inventory{Rows: rows, Programs: slices.Compact(programs), defaultClass: "computer"}
-	read.defaultName = cmp.Or(
-		collapseSpaces(agentStart.ReplaceAllString(collapseSpaces(report.DeviceID), "")), collapseSpaces(report.DeviceID),
-	)
-	return read, nil
-}
-
-// addSecurityFields sets whether the system disk is encrypted and whether any antivirus is both enabled and up to date, if the agent
-// reported that.
-func (r *agentReport) addSecurityFields(device Row) {
-	for _, drive := range r.Content.Drives {
-		if (drive.System || drive.Mount == "/") && drive.Encrypted != "" {
-			device.set(record.CustomFieldPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
-		}
-	}
-	current := false
-	for _, guard := range r.Content.Guards {
-		current = current || guard.Enabled && guard.Current
-		device.set(record.CustomFieldPrefix+"virus_guard_current", strconv.FormatBool(current))
-	}
-}
-
-// collapseSpaces trims text and replaces each run of white space with one space.
-func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
-
-// set stores a value with its white space collapsed. A blank value leaves the row unchanged.
-func (r Row) set(field, value string) {
-	if value = collapseSpaces(value); value != "" {
+	if value = Clean(value); value != "" && (field == asset.FieldName || !vocabulary.IsPlaceholder(field, value)) {
 		r[field] = value
 	}
 }
 
-// setUnlessPlaceholder sets a field of the row, unless the value is a manufacturer's placeholder such as "To Be Filled By O.E.M.".
-func (r Row) setUnlessPlaceholder(field, value string) {
-	if !vocabulary.IsPlaceholder(field, value) {
-		r.set(field, value)
-	}
+// textBytesMax bounds each reported text.
+const textBytesMax = 255
+
+// Clean returns text as one bounded line of valid UTF-8, with single spaces.
+func Clean(text string) string {
+	text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+	return strings.TrimSpace(strings.ToValidUTF8(text[:min(len(text), textBytesMax)], ""))
 }
 
-// gigabytes converts megabytes to whole gigabytes, rounding: 16,301 MB of memory are "16". It returns "" for an implausible value.
-func gigabytes(megabytes, megabytesPerGigabyte float64) string {
-	if whole := math.Round(megabytes / megabytesPerGigabyte); whole >= 1 && whole < 1<<31 {
-		return strconv.Itoa(int(whole))
+var macSeparators = strings.NewReplacer(":", "", "-", "", ".", "", " ", "")
+
+// NormaliseMAC returns a MAC address in lower case with colons. It returns "" for other text, and for the addresses that Android, Windows
+// and VPN clients use on every device.
+func NormaliseMAC(text string) string {
+	digits := strings.ToLower(macSeparators.Replace(text))
+	switch digits {
+	case "000000000000", "ffffffffffff", "020000000000", "204153594eff", "505054503030", "33506f453030", "00059a3c7a00", "00090ffe0001":
+		return ""
+	}
+	if raw, err := hex.DecodeString(digits); err == nil && len(raw) == 6 {
+		return net.HardwareAddr(raw).String()
 	}
 	return ""
 }
 
-// chassis maps words in a chassis type to asset classes.
-var chassis = []struct{ word, class string }{
-	{"laptop", "laptop"}, {"notebook", "laptop"}, {"portable", "laptop"}, {"convertible", "laptop"}, {"detachable", "laptop"},
-	{"tablet", "tablet"},
-	{"server", "server"}, {"rack", "server"}, {"blade", "server"}, {"desktop", "desktop"}, {"tower", "desktop"}, {"all in one", "desktop"},
-	{"mini pc", "desktop"},
-}
-
-// classOf returns the asset class of a device from the agent's item type, chassis type and virtualisation system, or "" if they do not
-// reveal it.
-func classOf(itemType, chassisType, vmSystem string) string {
-	switch strings.ToLower(itemType) {
-	case "phone":
-		return "phone"
-	case "printer":
-		return "printer"
-	case "networkequipment":
-		return "network_device"
-	}
-	if vmSystem != "" && !strings.EqualFold(vmSystem, "physical") {
-		return "virtual_machine"
-	}
-	for _, entry := range chassis {
-		if strings.Contains(strings.ToLower(chassisType), entry.word) {
-			return entry.class
-		}
-	}
-	return ""
-}
-
-// Table writes rows as CSV whose headings are field names. Fields that no row has get no column.
-func Table(rows []Row) (table []byte, headings []string) {
-	for _, row := range rows {
-		for field := range row {
-			if !slices.Contains(headings, field) {
-				headings = append(headings, field)
-			}
-		}
-	}
-	slices.Sort(headings)
-	var written bytes.Buffer
-	out := csv.NewWriter(&written)
-	_ = out.Write(headings) // writing to memory cannot fail
-	for _, row := range rows {
-		cells := make([]string, len(headings))
-		for i, field := range headings {
-			cells[i] = row[field]
-		}
-		_ = out.Write(cells)
-	}
-	out.Flush()
-	return written.Bytes(), headings
+// IsReachable reports whether an address is one that other devices can use: not loopback, link-local or 0.0.0.0.
+func IsReachable(address string) bool {
+	parsed, err := netip.ParseAddr(address)
+	return err == nil && parsed.IsGlobalUnicast()
 }

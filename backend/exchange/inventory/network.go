@@ -2,41 +2,24 @@ package inventory
 
 import (
 	"cmp"
-	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
 
-	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 )
 
-// networkSections are what the agent reads from a switch, printer or other device over SNMP.
-type networkSections struct {
-	Device *struct {
-		Type         string   `json:"type"`
-		Name         string   `json:"name"`
-		Serial       string   `json:"serial"`
-		Tag          string   `json:"assettag"`
-		Model        string   `json:"model"`
-		Manufacturer string   `json:"manufacturer"`
-		Location     string   `json:"location"`
-		Firmware     string   `json:"firmware"`
-		MAC          string   `json:"mac"`
-		Addresses    []string `json:"ips"`
-	} `json:"network_device"`
-	Ports []struct {
-		Type int `json:"iftype"`
-	} `json:"network_ports"`
-	Components []struct {
-		Type   string `json:"type"`
-		Serial string `json:"serial"`
-		Model  string `json:"model"`
-	} `json:"network_components"`
-}
-
 // ethernetTypes are the IANA interface types of physical Ethernet ports, as opposed to VLANs, loopbacks and aggregates.
-var ethernetTypes = []int{6, 7, 62, 69, 117}
+var ethernetTypes = []int64{6, 7, 62, 69, 117}
+
+// Further IANA interface types.
+const (
+	typeLoopback     = 24
+	typeFibreChannel = 56
+	typeWireless     = 71
+)
 
 // networkClasses are the asset classes by the device type or item type of the inventory.
 var networkClasses = map[string]string{
@@ -44,51 +27,149 @@ var networkClasses = map[string]string{
 	"power": "ups", "computer": "computer",
 }
 
-// inventory converts an SNMP scan to an inventory with one row, for the scanned device. If that has no name, its default is the model
-// followed by the serial number or tag; the report's device ID names the scanning agent and is not used.
-func (n *networkSections) inventory(itemType string) *Inventory {
-	scanned, device := n.Device, Row{}
-	if scanned == nil {
-		return &Inventory{Rows: []Row{device}}
+// readNetworkDevice converts an agent's SNMP scan. The message's device ID names the scanning agent, so it is not used.
+func readNetworkDevice(content element, itemType string) *Inventory {
+	info := content.child("network_device", "info")
+	if info == nil {
+		info = content // the XML of a discovery has no sections
 	}
-	for _, component := range slices.Backward(n.Components) { // of a stack, the first chassis counts
-		if strings.EqualFold(component.Type, "chassis") {
-			device.setUnlessPlaceholder(asset.FieldSerial, component.Serial)
-			device.setUnlessPlaceholder(asset.FieldModel, component.Model)
+	device, properties := Row{}, Row{}
+	read := &Inventory{
+		Source: asset.SourceAgent, Rows: []Row{device}, Addresses: addresses(info), Properties: properties,
+		Supplies: supplies(content), Counters: pageCounters(content), Volumes: volumes(content), Components: components(content),
+	}
+	read.addModules(append(content.all("network_components"), content.all("components", "component")...))
+	name := info.text("name", "snmphostname", "netbiosname", "dnshostname")
+	if !vocabulary.IsPlaceholder(asset.FieldName, name) && !IsReachable(name) {
+		device.Set(asset.FieldName, name)
+	}
+	for field, key := range map[string]string{
+		asset.FieldSerial: "serial", asset.FieldTag: "assettag", asset.FieldModel: "model", asset.FieldManufacturer: "manufacturer",
+		asset.FieldLocation: "location", asset.FieldMACAddress: "mac", asset.FieldFirmware: "firmware",
+	} {
+		device.Set(field, info.text(key))
+	}
+	device.Set(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(info.text("type"))], networkClasses[strings.ToLower(itemType)]))
+	device.Set(asset.FieldIPAddress, cmp.Or(read.Addresses...))
+	properties.Set(asset.PropertyContact, info.text("contact"))
+	properties.Set(asset.PropertyDescription, info.text("description", "comments"))
+	ethernetPorts := 0
+	for _, entry := range append(content.all("network_ports"), content.all("ports", "port")...) {
+		if slices.Contains(ethernetTypes, entry.number("iftype")) {
+			ethernetPorts++
+		}
+		if entry.number("iftype") != typeLoopback {
+			read.Ports = append(read.Ports, readPort(entry))
 		}
 	}
-	device.setUnlessPlaceholder(asset.FieldName, scanned.Name)
-	device.setUnlessPlaceholder(asset.FieldSerial, scanned.Serial)
-	device.setUnlessPlaceholder(asset.FieldTag, scanned.Tag)
-	device.setUnlessPlaceholder(asset.FieldModel, scanned.Model)
-	device.setUnlessPlaceholder(asset.FieldManufacturer, scanned.Manufacturer)
-	device.setUnlessPlaceholder(asset.FieldLocation, scanned.Location)
-	device.setUnlessPlaceholder(record.CustomFieldPrefix+"mac_address", scanned.MAC)
-	device.set(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(scanned.Type)], networkClasses[strings.ToLower(itemType)]))
-	if at := slices.IndexFunc(scanned.Addresses, isReachable); at >= 0 {
-		device.set(record.CustomFieldPrefix+"ip_address", scanned.Addresses[at])
-	}
-	if class := device[asset.FieldClass]; class == "network_device" || class == "storage" {
-		device.setUnlessPlaceholder(record.CustomFieldPrefix+"firmware", scanned.Firmware)
-	}
-	ports := 0
-	for _, port := range n.Ports {
-		if slices.Contains(ethernetTypes, port.Type) {
-			ports++
-		}
-	}
-	if ports > 0 && device[asset.FieldClass] == "network_device" {
-		device.set(record.CustomFieldPrefix+"ports", strconv.Itoa(ports))
-	}
-	read := &Inventory{Rows: []Row{device}, defaultClass: "other"}
-	if label := cmp.Or(device[asset.FieldSerial], device[asset.FieldTag]); label != "" {
-		read.defaultName = collapseSpaces(device[asset.FieldModel] + " " + label)
+	if ethernetPorts > 0 && device[asset.FieldClass] == "network_device" {
+		device.Set(asset.FieldPortCount, strconv.Itoa(ethernetPorts))
 	}
 	return read
 }
 
-// isReachable reports whether an address is one that other devices can use: not loopback, link-local or 0.0.0.0.
-func isReachable(address string) bool {
-	parsed, err := netip.ParseAddr(strings.TrimSpace(address))
-	return err == nil && parsed.IsGlobalUnicast()
+// addModules adds the stack members and modules that have a serial number, and the access points of a wireless controller. The first
+// chassis supplies the device's serial number and model.
+func (i *Inventory) addModules(entries []element) {
+	accessPoints := Related{Section: "access_points", As: link.NeededBy}
+	namesakes := map[string]int{}
+	for _, entry := range entries {
+		namesakes[entry.text("name")]++
+	}
+	for _, entry := range entries {
+		name, serial := entry.text("name"), entry.text("serial")
+		if strings.EqualFold(entry.text("type"), "chassis") && i.Rows[0][asset.FieldSerial] == "" {
+			i.Rows[0].Set(asset.FieldSerial, serial)
+			i.Rows[0].Set(asset.FieldModel, entry.text("model"))
+		}
+		switch {
+		case vocabulary.IsPlaceholder(asset.FieldSerial, serial):
+		case entry.text("ip") != "" && entry.text("mac") != "":
+			row := Row{asset.FieldClass: "access_point", asset.FieldSerial: serial}
+			if namesakes[name] == 1 { // some controllers report the series as the name
+				row.Set(asset.FieldName, name)
+			}
+			row.Set(asset.FieldModel, entry.text("model"))
+			row.Set(asset.FieldFirmware, entry.text("firmware"))
+			row.Set(asset.FieldIPAddress, entry.text("ip"))
+			row.Set(asset.FieldMACAddress, entry.text("mac"))
+			accessPoints.Items = append(accessPoints.Items, &Inventory{Rows: []Row{row}})
+		default:
+			module := asset.Component{Name: entry.text("name", "description"), Detail: entry.text("model"), Serial: serial}
+			i.Components["module"] = append(i.Components["module"], module)
+		}
+	}
+	if len(entries) > 0 {
+		i.Related = append(i.Related, accessPoints)
+	}
+}
+
+// readPort converts an entry of the interface table.
+func readPort(entry element) asset.Port {
+	kind := entry.number("iftype")
+	port := asset.Port{
+		Name: entry.text("ifname", "ifdescr", "ifnumber"), Description: entry.text("ifalias"), MAC: NormaliseMAC(entry.text("mac")),
+		Addresses: addresses(entry), SpeedMbps: entry.number("ifspeed") / 1e6, Status: portStatus(entry.text("ifstatus")),
+		Virtual:    kind != 0 && kind != typeFibreChannel && kind != typeWireless && !slices.Contains(ethernetTypes, kind),
+		Neighbours: neighbours(entry),
+	}
+	if portStatus(entry.text("ifinternalstatus")) == asset.PortDown {
+		port.Status = asset.PortDisabled
+	}
+	for _, vlan := range append(entry.all("vlans"), entry.all("vlans", "vlan")...) {
+		port.VLANs = append(port.VLANs, vlan.texts("number")...)
+	}
+	return port
+}
+
+// neighbours returns the devices that announce themselves on a port or, without any, the only MAC address that the port has learned.
+// Several addresses mean that another switch is in between.
+func neighbours(port element) (found []asset.Neighbour) {
+	var learned []string
+	for _, entry := range append(port.all("connections"), port.all("connections", "connection")...) {
+		learned = append(learned, entry.texts("mac")...)
+		if entry.text("sysname", "sysmac", "ip") != "" {
+			found = append(found, asset.Neighbour{
+				Name: entry.text("sysname"), MAC: NormaliseMAC(entry.text("sysmac", "mac")), Address: entry.text("ip"),
+				Port: entry.text("ifdescr", "ifnumber"), Description: entry.text("model", "sysdescr"),
+			})
+		}
+	}
+	if len(found) == 0 && len(learned) == 1 && NormaliseMAC(learned[0]) != "" {
+		return []asset.Neighbour{{MAC: NormaliseMAC(learned[0]), Learned: true}}
+	}
+	return found
+}
+
+// portStatus converts ifOperStatus or its name.
+func portStatus(text string) string {
+	switch strings.ToLower(text) {
+	case "1", "up", "up(1)":
+		return asset.PortUp
+	case "2", "down", "down(2)", "5", "dormant", "6", "7":
+		return asset.PortDown
+	}
+	return ""
+}
+
+// addresses returns the usable IP addresses of a device or port.
+func addresses(entry element) []string {
+	return reachable(entry.texts("ip"), entry.texts("ips"), entry.child("ips").texts("ip"))
+}
+
+// reachable returns the distinct addresses in lists that other devices can use, IPv4 first.
+func reachable(lists ...[]string) []string {
+	var v4, v6 []string
+	seen := map[string]bool{}
+	for _, address := range slices.Concat(lists...) {
+		switch {
+		case seen[address] || !IsReachable(address):
+		case strings.Contains(address, ":"):
+			v6 = append(v6, address)
+		default:
+			v4 = append(v4, address)
+		}
+		seen[address] = true
+	}
+	return append(v4, v6...)
 }

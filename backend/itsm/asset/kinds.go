@@ -43,6 +43,10 @@ const (
 	FieldSeenIn           = "seen_in"     // the stock-takes that found it
 	FieldReportedAt       = "reported_at" // when the asset sent an inventory although it was retired
 	FieldPatchedOn        = "patched_on"
+	FieldInventoriedOn    = "inventoried_on"     // the day on which any source last saw the asset
+	FieldReports          = "inventory_reports"  // the Description of each source's Report
+	FieldReadings         = "inventory_readings" // the Readings of each source's Report
+	FieldKeys             = "inventory_keys"     // an index of the reported identifiers, and of the neighbours that are not in the CMDB yet
 )
 
 // States of an asset.
@@ -95,6 +99,10 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldReportedAt, Label: "Last seen", Rule: register, Type: record.TypeInstant},
 			{Name: FieldPatchedOn, Label: "Last patched", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
+			{Name: FieldInventoriedOn, Label: "Last inventory", Rule: register, Type: record.TypeInstant, Day: true, Routine: true},
+			{Name: FieldReports, Label: "Inventory reports", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldReadings, Label: "Inventory readings", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
+			{Name: FieldKeys, Label: "Inventory identifiers", Rule: record.RuleSet, Type: record.TypeText, Hidden: true, Filter: true},
 		},
 	}, trait.Numbered)
 	return []record.Kind{

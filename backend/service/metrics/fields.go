@@ -37,6 +37,9 @@ const maxTextBytes = 200
 // IsStored reports whether facts hold a field's values. They leave out long texts, logs and links, and the titles and numbers that differ
 // for every record. They also leave out the texts of connections and internal records, which can be credentials.
 func IsStored(kind *record.Kind, field *record.Definition) bool {
+	if field.Hidden {
+		return false
+	}
 	switch field.Name {
 	case kind.Title, FieldSite, record.FieldNumber, record.FieldFormerNumbers, trait.FieldSourceNumber:
 		return false

@@ -17,9 +17,10 @@ func Module() api.Module {
 		Exports: map[string]string{"export-values": policy.ListExport, "export-stocktake": policy.ListExport},
 		Kinds:   map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
 		Fields: map[string]api.FieldOptions{
-			asset.FieldSeenIn:     api.Computed,
-			asset.FieldLentBy:     api.Computed,
-			asset.FieldReportedAt: api.Computed,
+			asset.FieldSeenIn:        api.Computed,
+			asset.FieldLentBy:        api.Computed,
+			asset.FieldReportedAt:    api.Computed,
+			asset.FieldInventoriedOn: api.Computed,
 		},
 	}
 }
@@ -33,6 +34,7 @@ func register(router huma.API, server *api.Server) {
 	s.registerDataQuality(router)
 	s.registerDepreciation(router)
 	s.registerImpact(router)
+	s.registerInventory(router)
 	s.registerLabels(router)
 	s.registerReceipts(router)
 	s.registerStocktake(router)
@@ -44,5 +46,6 @@ var routeClasses = api.RouteClasses{
 	api.ForBrowser: {
 		"asset-labels", "book-supply", "export-stocktake", "export-values", "get-value", "hand-over", "impact", "list-stocktakes",
 		"list-supplies", "list-values", "merge-asset", "receipt-paper", "scan-asset", "see-stocktake", "untidy-assets",
+		"adopt-reported-value", "get-asset-inventory",
 	},
 }

@@ -152,8 +152,8 @@ func TestInventoryKeepsManuallyEnteredName(t *testing.T) {
 	p := apptest.New(t)
 	p.Create(t, "asset", map[string]any{"name": "Front desk", "class": "laptop", "serial": "SN-nb-1"})
 	for _, model := range []string{"Book", "Book 2"} {
-		report, _ := inventory.Read(laptopInventory("nb-1", model))
-		if err := p.ImportInventories(t.Context(), report)[0]; err != nil {
+		report, _ := inventory.Read(bytes.NewReader(laptopInventory("nb-1", model)))
+		if err := p.ImportInventories(t.Context(), report...)[0]; err != nil {
 			t.Fatal(err)
 		}
 		if got := assetNamed(t, p, "Front desk").Shown("model").AsText(); got != model {

@@ -7,11 +7,11 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/app/imports"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
 )
 
@@ -56,7 +56,8 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 			t.Errorf("an inventory of only %s would do %+v", partial, plan)
 		}
 	}
-	expectAssets(t, p, 10, map[string]map[string]string{
+	expectAssets(t, p, 11, map[string]map[string]string{
+		"'T": {"class": "Virtual machine"},
 		"sw-hall": {
 			"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7",
 		},
@@ -72,11 +73,11 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 		"MX5970":       {"class": "Printer", "serial": "SDFSDF9874"},
 	})
 
-	empty, err := imports.ReadInventory(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
+	empty, err := inventory.Read(strings.NewReader(`{"deviceid": "new-2026-01-01-10-00-00", "content": {"versionclient": "1"}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := p.ImportInventories(t.Context(), empty)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
+	if err := p.ImportInventories(t.Context(), empty...)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
 		t.Errorf("an empty inventory is answered with %v", err)
 	}
 }

@@ -19,7 +19,7 @@ func Module() area.Module {
 	return area.Module{
 		Desk:           assetservice.Module(),
 		API:            assetapi.Module(),
-		Config:         []config.Section{assetconfig.Section()},
+		Config:         []config.Section{assetconfig.Section(), assetconfig.PrecedenceSection()},
 		ExtendRulebook: assetservice.ExtendRulebook,
 		Sample:         sample,
 	}

@@ -1,0 +1,212 @@
+package reconcile
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/inventory"
+	"holdfast/backend/itsm/asset"
+)
+
+// loadCandidates loads, in one scan, the assets that share an identifier with the inventories or their neighbours, and those that await
+// one of the devices as a neighbour.
+func (b *batch) loadCandidates(all []*inventory.Inventory) error {
+	wanted := map[string]bool{}
+	collectKeys(all, wanted)
+	delete(wanted, "")
+	matches := func(value string) bool {
+		value = normalise(value)
+		isMAC := len(value) == len("00-00-00-00-00-00") || len(value) == len("0000.0000.0000") || len(value) == len("000000000000")
+		return wanted[value] || strings.Contains(value, ".") && wanted[asset.HostName(value)] ||
+			isMAC && wanted[inventory.NormaliseMAC(value)]
+	}
+	for _, id := range b.Find(matches, append([]string{asset.FieldKeys}, identifyingFields...)...) {
+		if _, err := b.load(id); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// collectKeys adds to wanted the keys that inventories may look up, and their bare values.
+func collectKeys(all []*inventory.Inventory, wanted map[string]bool) {
+	for _, reported := range all {
+		if reported == nil {
+			continue
+		}
+		row := deviceRow(reported)
+		name := cmp.Or(row[asset.FieldName], reported.DefaultName)
+		keys := append(keysOf(reported, row), key(keyName, name), otherNameKey(name))
+		for _, own := range keys {
+			wanted[awaitedPrefix+own] = true
+		}
+		for _, port := range reported.Ports {
+			for _, neighbour := range port.Neighbours {
+				keys = append(keys, neighbourKeys(neighbour)...)
+			}
+		}
+		for _, own := range keys {
+			_, value, _ := strings.Cut(own, ":")
+			wanted[own], wanted[value] = true, true
+		}
+		collectKeys(parts(reported), wanted)
+		for _, related := range reported.Related {
+			collectKeys(related.Items, wanted)
+		}
+	}
+}
+
+// identify returns the device that an inventory describes, which may be new or archived. It fails with fault.Invalid if the inventory
+// has no identifier, or only a name that several assets have.
+func (b *batch) identify(reported *inventory.Inventory, row inventory.Row) (*device, error) {
+	const op = "reconcile.identify"
+	keys, name := keysOf(reported, row), cmp.Or(row[asset.FieldName], reported.DefaultName)
+	if d := b.matchByIdentifier(reported.Source, keys, name); d != nil {
+		return d, nil
+	}
+	distinguishing := []string{keyTag, keySerial, keyUUID, keyExternal + reported.Source}
+	namesakes := b.matchByName(reported, row, distinguishing)
+	if len(namesakes) == 1 {
+		return namesakes[0], nil
+	}
+	if d := b.matchByAddress(reported.Source, keys, append(distinguishing, keyMAC), row[asset.FieldName]); d != nil {
+		return d, nil
+	}
+	identity := firstKey(keys, append(distinguishing, keyMAC)...)
+	switch {
+	case identity == "" && len(namesakes) > 1:
+		return nil, fault.New(fault.Invalid, op, i18n.T(
+			"reconcile.ambiguous",
+			"Several assets are named “{{.name}}”, and the inventory has no serial number. Merge or rename them.", "name", name,
+		))
+	case len(keys) == 0 || defaultName(reported, row) == "":
+		return nil, fault.New(fault.Invalid, op, i18n.T(
+			"reconcile.unidentified",
+			"The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device.",
+		))
+	}
+	return b.create(reported, row, cmp.Or(identity, firstKey(keys, keyName, keyAddress)))
+}
+
+// matchByIdentifier finds a device by the source's id, the serial number, the UUID, the asset tag or a MAC address, in that order.
+func (b *batch) matchByIdentifier(source string, keys []string, name string) *device {
+	for _, keyType := range []string{keyExternal + source, keySerial, keyUUID, keyTag, keyMAC} {
+		wanted := ofType(keys, keyType)
+		found := slices.DeleteFunc(b.holders(wanted...), func(d *device) bool {
+			switch keyType {
+			case keyUUID:
+				return contradicts(keys, d.keys, keySerial)
+			case keyTag: // the same tag and name with another serial number mean that the mainboard was replaced
+				return contradicts(keys, d.keys, keySerial) && !slices.Contains(d.keys, key(keyName, name))
+			case keyMAC:
+				return contradicts(keys, d.keys, keySerial, keyUUID, keyExternal+source)
+			}
+			return false
+		})
+		// An asset that shows the value comes before one for which it was only reported.
+		if at := slices.IndexFunc(found, func(d *device) bool { return key(keyType, d.text(keyType)) == wanted[0] }); at >= 0 {
+			return found[at]
+		}
+		if len(found) == 1 || len(found) > 1 && keyType != keyMAC {
+			return found[0]
+		}
+	}
+	return nil
+}
+
+// matchByName returns the devices with the reported name whose distinguishing keys do not contradict the inventory. MAC addresses are
+// compared only within a source, because each sees other adapters, and not for computers, which change docks and randomise them.
+func (b *batch) matchByName(reported *inventory.Inventory, row inventory.Row, distinguishing []string) []*device {
+	keys, name := keysOf(reported, row), cmp.Or(row[asset.FieldName], reported.DefaultName)
+	isComputer := reported.Source == asset.SourceAgent && reported.DefaultClass == "computer"
+	isOther := func(d *device) bool {
+		earlier := d.reports[reported.Source]
+		return contradicts(keys, d.keys, distinguishing...) || !isComputer && earlier != nil && contradicts(keys, earlier.Keys, keyMAC) ||
+			reported.Source == asset.SourceHost && !b.mayBeOfClass(d, row)
+	}
+	if found := slices.DeleteFunc(b.holders(key(keyName, name)), isOther); len(found) > 0 {
+		return found
+	}
+	return slices.DeleteFunc(b.holders(otherNameKey(name)), isOther)
+}
+
+// matchByAddress finds the only device with one of the IP addresses. Addresses are reassigned, so the device must not be retired or be
+// reported under another name. Computers roam between private networks, so only discovery may match an asset that has a real name.
+func (b *batch) matchByAddress(source string, keys, distinguishing []string, name string) *device {
+	found := slices.DeleteFunc(b.holders(ofType(keys, keyAddress)...), func(d *device) bool {
+		isUnnamed := slices.Contains(d.keys, key(keyAddress, d.text(asset.FieldName)))
+		hasOtherName := name != "" && !slices.Contains(d.keys, key(keyName, name)) &&
+			(len(b.Rules.Sources(d.reports, asset.FieldName)) > 0 || source != asset.SourceDiscovery && !isUnnamed)
+		return hasOtherName || contradicts(keys, d.keys, distinguishing...) || b.IsRetired(d.text(asset.FieldStatus))
+	})
+	if len(found) != 1 {
+		return nil
+	}
+	return found[0]
+}
+
+// mayBeOfClass reports whether a device's class is the row's, or a more general or more specific one.
+func (b *batch) mayBeOfClass(d *device, row inventory.Row) bool {
+	own, reported := d.value(asset.FieldClass), record.Text(row[asset.FieldClass])
+	return b.Rules.Agrees(asset.FieldClass, own, reported) || b.Rules.Agrees(asset.FieldClass, reported, own)
+}
+
+// firstKey returns a key of the first type that has any, or "".
+func firstKey(keys []string, keyTypes ...string) string {
+	for _, keyType := range keyTypes {
+		if found := ofType(keys, keyType); len(found) > 0 {
+			return found[0]
+		}
+	}
+	return ""
+}
+
+// create returns a new device whose id derives from a key, as in the table import, so that replicas that import it concurrently create
+// one asset. If an archived asset has that id and can be the same device, it returns that one instead.
+func (b *batch) create(reported *inventory.Inventory, row inventory.Row, identity string) (*device, error) {
+	space, keys := record.SiteSpace(cmp.Or(reported.Site, b.Site)), keysOf(reported, row)
+	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(space)+":row:asset:"+strings.Replace(identity, ":", "\x1f", 1)))
+	for {
+		taken, err := b.load(id)
+		if err != nil {
+			return nil, err
+		}
+		if taken == nil {
+			break
+		}
+		if taken.stored.Archived && !contradicts(keys, []string{key(keySerial, taken.text(asset.FieldSerial))}, keySerial) {
+			return taken, nil
+		}
+		id = uuid.NewSHA1(id, []byte(row[asset.FieldSerial]+row[asset.FieldName]))
+	}
+	d := b.add(&record.State{ID: id, Kind: asset.Asset, Space: space})
+	d.isNew = true
+	assumed := map[string]string{asset.FieldName: defaultName(reported, row), asset.FieldClass: "other"}
+	if class := cmp.Or(row[asset.FieldClass], reported.DefaultClass); b.isOffered(class) {
+		assumed[asset.FieldClass] = class
+	}
+	for field, text := range assumed {
+		if d.values[field] = record.Text(text); row[field] == text {
+			delete(assumed, field)
+		}
+	}
+	d.reports[reported.Source] = &asset.Report{Description: asset.Description{Defaults: assumed}}
+	return d, nil
+}
+
+// defaultName returns the name of a new asset: the reported one, the model with the serial number or tag, or an address.
+func defaultName(reported *inventory.Inventory, row inventory.Row) string {
+	labelled := cmp.Or(row[asset.FieldSerial], row[asset.FieldTag])
+	if labelled != "" {
+		labelled = row[asset.FieldModel] + " " + labelled
+	}
+	return inventory.Clean(cmp.Or(
+		row[asset.FieldName], reported.DefaultName, labelled, row[asset.FieldIPAddress], row[asset.FieldMACAddress], reported.ExternalID,
+	))
+}
