@@ -51,7 +51,8 @@ type Connector struct {
 	book         identity.AddressBook
 	bookRevision query.Version
 
-	receiving sync.Mutex // held while one incoming mail is stored
+	receiving     sync.Mutex // held while one incoming mail is stored
+	syncingPeople sync.Mutex // held by one directory at a time, so that two never create or link the same person
 }
 
 // New returns a Connector that is idle until Run is called.

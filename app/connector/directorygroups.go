@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/app/remote"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
@@ -21,7 +20,7 @@ const grantsPerEdit = 500
 // planGroups returns the roles and teams that people gain and lose through the directory's group mappings, and adds their summary to run.
 // Roles and teams that no longer exist are not given.
 func (j *job) planGroups(
-	directory *remote.Directory, records *desk.RecordCache, existing []*record.State, updates []people.Update, run *people.DirectoryRun,
+	listing people.Listing, records *desk.RecordCache, existing []*record.State, updates []people.Update, run *people.DirectoryRun,
 ) ([]people.GrantChange, error) {
 	mappings := people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings))
 	teams := records.Find(identity.Team, nil)
@@ -34,16 +33,12 @@ func (j *job) planGroups(
 			return !j.desk.Rulebook().Policy.Has(grant.Role()) && (team == nil || team.Kind != identity.Team)
 		})
 	}
-	members, missing, err := directory.GroupMembers(mappings.Groups())
-	if err != nil {
-		return nil, err
-	}
 	plan := people.GroupPlan{
-		Directory: j.connection.ID, Mappings: mappings, Members: members, Existing: existing, Updates: updates, Teams: teams,
+		Directory: j.connection.ID, Mappings: mappings, Members: listing.Members, Existing: existing, Updates: updates, Teams: teams,
 		Find: records.Get,
 	}
 	summary, changes := plan.Changes()
-	if summary.Missing = missing; len(mappings) > 0 || len(changes) > 0 {
+	if summary.Missing = listing.MissingGroups; len(mappings) > 0 || len(changes) > 0 {
 		run.Groups = &summary
 	}
 	return changes, records.Err()

@@ -3,10 +3,12 @@ package connector
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
 	"holdfast/app/remote"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
@@ -21,62 +23,76 @@ import (
 
 const (
 	directorySyncInterval = time.Hour
+	deviceRetryInterval   = 15 * time.Minute
 	leaversDivisor        = 10 // if more than one in this many people leave at once, the filter is probably wrong
 )
 
-// OpenDirectory connects to a directory with its service account.
-func (c *Connector) OpenDirectory(ctx context.Context, directory *record.State) (*remote.Directory, error) {
-	password, err := c.Secret(directory)
-	if err != nil {
-		return nil, err
-	}
-	return remote.OpenDirectory(ctx, directory, password)
-}
-
-// runDirectorySync syncs the people at once and then every directorySyncInterval, until a sync fails or ctx ends.
+// runDirectorySync syncs the directory at once and then every directorySyncInterval, until a sync fails or ctx ends.
 func (j *job) runDirectorySync(ctx context.Context) error {
 	for ctx.Err() == nil {
-		if err := j.syncPeople(ctx); err != nil {
+		retryAfter, err := j.syncDirectory(ctx)
+		if err != nil {
 			return err
 		}
-		sleep(ctx, directorySyncInterval)
+		sleep(ctx, cmp.Or(retryAfter, directorySyncInterval))
 	}
 	return ctx.Err()
 }
 
-// syncPeople compares the directory with the person records, applies the differences, and records the result on the connection. It applies
-// nothing in preview mode or if too many people would leave, and it keeps the last active administrator active. The last two cases are
-// recorded as the connection's error instead of being returned. The roles and teams of mapped groups follow the people.
-func (j *job) syncPeople(ctx context.Context) error {
-	directory, err := j.OpenDirectory(ctx, j.connection)
+// syncDirectory syncs the people and then the managed devices, and records the result on the connection. A failure with the devices is
+// recorded beside the people's result instead of being returned; retryAfter then says when to try again.
+func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err error) {
+	source, err := j.openSource(ctx)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	defer directory.Close()
-	entries, err := directory.People(j.Services.Now())
+	defer source.Close()
+	listing, err := source.Read(ctx, people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings)).Groups())
+	if err != nil {
+		return 0, err
+	}
+	run, trouble, err := j.syncPeople(ctx, listing)
+	if err != nil {
+		return 0, err
+	}
+	if devices, managesDevices := source.(deviceSource); managesDevices && connection.ImportsDevices(j.connection) {
+		run.Devices, err = j.syncDevices(ctx, devices, run.Applied)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return 0, ctx.Err()
+	case !trouble.IsZero():
+		return 0, j.reportIncompleteRun(ctx, run, trouble.String(), nil)
+	case err != nil:
+		return cmp.Or(remote.Backoff(err), deviceRetryInterval), j.reportIncompleteRun(ctx, run, fault.SentenceOf(err), errors.Unwrap(err))
+	}
+	return 0, j.reportSuccess(ctx, run)
+}
+
+// syncPeople compares a directory's accounts with the person records, and applies the differences. It applies nothing in a dry run or if
+// too many people would leave, and it keeps the last active administrator active; trouble reports the last two cases. The roles and teams
+// of mapped groups follow the people.
+func (j *job) syncPeople(ctx context.Context, listing people.Listing) (run people.DirectoryRun, trouble i18n.Text, err error) {
+	j.syncingPeople.Lock()
+	defer j.syncingPeople.Unlock()
 	records := j.desk.Records()
-	existing := records.Find(identity.Person, nil)
-	if err := cmp.Or(err, records.Err()); err != nil {
-		return err
+	existing := j.existingPeople(records)
+	for _, entry := range listing.Entries {
+		entry.Texts[identity.FieldSite] = cmp.Or(records.SiteNamed(entry.Texts[identity.FieldSite]), records.SiteNamed(entry.Office))
 	}
-	for _, entry := range entries {
-		entry.Texts[identity.FieldSite] = records.SiteNamed(entry.Texts[identity.FieldSite])
-	}
-	run, updates, activeCount := people.PlanSync(j.connection.ID, entries, existing)
-	changes, err := j.planGroups(directory, records, existing, updates, &run)
-	if err != nil {
-		return err
-	}
-	if !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
-		return j.reportSuccess(ctx, run)
+	run, updates, activeCount := people.PlanSync(j.connection.ID, listing.Entries, existing)
+	run.Excluded = listing.Excluded
+	changes, err := j.planGroups(listing, records, existing, updates, &run)
+	if err != nil || !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
+		return run, trouble, err
 	}
 	leaversMax := max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers)))
 	if run.Leavers.Count > leaversMax {
-		return j.reportRun(ctx, run, connection.TooManyLeavers)
+		return run, connection.TooManyLeavers, nil
 	}
 	updates, keptAdministrator, err := j.withoutLastAdministrator(updates)
 	if err != nil {
-		return err
+		return run, trouble, err
 	}
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation
@@ -84,27 +100,36 @@ func (j *job) syncPeople(ctx context.Context) error {
 			all = append(all, desk.Creation{ID: update.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: update.Fields})
 		}
 		if err := j.upsert(ctx, all...); err != nil {
-			return err
+			return run, trouble, err
 		}
 	}
 	run.Applied = true
-	trouble, err := j.applyGroups(ctx, changes, run.Groups != nil && run.Groups.Losing.Count > leaversMax)
-	if err != nil {
-		return err
-	}
+	trouble, err = j.applyGroups(ctx, changes, run.Groups != nil && run.Groups.Losing.Count > leaversMax)
 	if keptAdministrator {
 		trouble = connection.LastAdministratorLeft
 	}
-	return j.reportRun(ctx, run, trouble)
+	return run, trouble, err
 }
 
-// reportRun saves the summary of a sync on the connection, together with what kept it from being applied in full, if anything did.
-func (j *job) reportRun(ctx context.Context, run people.DirectoryRun, trouble i18n.Text) error {
-	if trouble.IsZero() {
-		return j.reportSuccess(ctx, run)
+// existingPeople returns all people. If the directory takes over from archived ones, their active people are returned without a link.
+func (j *job) existingPeople(records *desk.RecordCache) []*record.State {
+	existing := records.Find(identity.Person, nil)
+	if !j.connection.Shown(connection.FieldTakeOver).AsFlag() {
+		return existing
 	}
+	for i, person := range existing {
+		if former := records.Get(people.DirectoryOf(person)); former != nil && former.Archived && identity.IsActive(person) {
+			existing[i] = people.Unlinked(person)
+		}
+	}
+	return existing
+}
+
+// reportIncompleteRun saves the summary of a sync on the connection, together with what kept it from being applied in full, and the
+// server's response if there is one.
+func (j *job) reportIncompleteRun(ctx context.Context, run people.DirectoryRun, trouble string, response error) error {
 	return j.updateProgress(ctx, map[string]record.Value{
-		connection.FieldError: record.Text(trouble.String()), connection.FieldLastResponse: nil,
+		connection.FieldError: record.Text(trouble), connection.FieldLastResponse: j.sanitiseResponse(response),
 		connection.FieldPosition: connection.EncodePosition(run),
 	})
 }

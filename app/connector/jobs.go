@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"holdfast/app/remote"
+	"holdfast/app/remote/clouddirectory"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
@@ -33,6 +34,7 @@ type job struct {
 	succeeded    bool // it has succeeded since it was last started
 	cancel       context.CancelFunc
 	done         sync.WaitGroup
+	entraCache   clouddirectory.EntraCache
 }
 
 const retryMax = time.Minute
@@ -56,6 +58,9 @@ func (s *supervisor) reconcileJobs(ctx context.Context) error {
 			if j == nil || j.configuredAt != changed || j.connection.Changed != state.Changed {
 				j.stopAndWait()
 				j = &job{Connector: s.Connector, id: id, connection: state, configuredAt: changed}
+				if previous := s.jobs[id]; previous != nil {
+					j.entraCache = previous.entraCache // editing a setting does not read the whole tenant again
+				}
 				j.start(ctx, direction)
 			}
 			wanted[id] = j
@@ -86,12 +91,14 @@ func (j *job) stopAndWait() {
 // fails. direction is connection.Inbound or connection.Outbound, and selects for example whether a mailbox receives or sends.
 func (j *job) start(ctx context.Context, direction string) {
 	work := map[string]func(context.Context) error{
-		connection.KindMailbox + connection.Inbound:   newMailReader(j).run,
-		connection.KindMailbox + connection.Outbound:  newMailSender(j).run,
-		connection.KindDirectory + connection.Inbound: j.runDirectorySync,
-		connection.KindWebhook + connection.Outbound:  j.runWebhook,
-		connection.KindChannel + connection.Outbound:  j.runChannel,
+		connection.KindMailbox + connection.Inbound:  newMailReader(j).run,
+		connection.KindMailbox + connection.Outbound: newMailSender(j).run,
+		connection.KindWebhook + connection.Outbound: j.runWebhook,
+		connection.KindChannel + connection.Outbound: j.runChannel,
 	}[j.connection.Kind+direction]
+	if connection.IsDirectory(j.connection.Kind) {
+		work = j.runDirectorySync
+	}
 	ctx, j.cancel = context.WithCancel(ctx)
 	j.done.Go(func() {
 		for wait := time.Duration(0); sleep(ctx, wait); wait = min(4*wait+j.PollInterval, retryMax) {

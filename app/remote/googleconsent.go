@@ -33,7 +33,7 @@ type googleGrant struct {
 func googleClient(mailbox *record.State, id, secret string) (*oauth2.Config, error) {
 	accounts, tokens := "https://accounts.google.com", "https://oauth2.googleapis.com"
 	if other := strings.TrimRight(strings.TrimSpace(mailbox.Text(connection.FieldSignInURL)), "/"); other != "" {
-		if _, err := parseServiceURL(other); err != nil {
+		if _, err := ParseServiceURL(other); err != nil {
 			return nil, fault.New(fault.Invalid, op, invalidWebhookURL)
 		}
 		accounts, tokens = other, other

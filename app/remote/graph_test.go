@@ -212,7 +212,7 @@ func TestGraphAddressesNeedHTTPS(t *testing.T) {
 		"https://graph.example": true, "http://127.0.0.1:8080": true, "http://graph.example": false, "https://a@graph.example": false,
 		"https://graph.example?": false, "ftp://localhost": false, "https://": false, "https://a b": false,
 	} {
-		if _, err := parseServiceURL(address); (err == nil) != want {
+		if _, err := ParseServiceURL(address); (err == nil) != want {
 			t.Errorf("%s: %v", address, err)
 		}
 	}

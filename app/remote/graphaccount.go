@@ -40,19 +40,35 @@ func (a *Account) useGraph(mailbox *record.State, secret string) error {
 		return fault.New(fault.Invalid, op, graphRegistrationMissing)
 	}
 	for _, address := range []string{signIn, a.Graph} {
-		if _, err := parseServiceURL(address); err != nil {
+		if _, err := ParseServiceURL(address); err != nil {
 			return err
 		}
 	}
-	a.Token = (&clientcredentials.Config{
-		TokenURL: signIn + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
-		ClientID: client, ClientSecret: strings.TrimSpace(secret), Scopes: []string{a.Graph + "/.default"},
-	}).Token
+	a.Token = GraphTokenSource(signIn, a.Graph, tenant, client, secret)
 	return nil
 }
 
-// parseServiceURL parses the base URL of a service that is sent a secret or token. Plain HTTP is only allowed on loopback.
-func parseServiceURL(written string) (*url.URL, error) {
+// GraphTokenSource returns a function that fetches a token for the Graph service with an app registration's client credentials.
+func GraphTokenSource(signIn, service, tenant, client, secret string) func(context.Context) (*oauth2.Token, error) {
+	return (&clientcredentials.Config{
+		TokenURL: signIn + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
+		ClientID: client, ClientSecret: strings.TrimSpace(secret), Scopes: []string{service + "/.default"},
+	}).Token
+}
+
+// KeepAliveClient is Client for many requests in a row, which a TLS handshake for each would slow down. It also allows slower responses.
+func (t Trust) KeepAliveClient() *http.Client {
+	client := t.Client()
+	client.Timeout = transferTimeout
+	if transport, is := client.Transport.(*http.Transport); is {
+		transport.DisableKeepAlives, transport.IdleConnTimeout = false, graphIdleTimeout
+		transport.TLSHandshakeTimeout, transport.ResponseHeaderTimeout = stepTimeout, graphResponseTimeout
+	}
+	return client
+}
+
+// ParseServiceURL parses the base URL of a service that is sent a secret or token. Plain HTTP is only allowed on loopback.
+func ParseServiceURL(written string) (*url.URL, error) {
 	address, err := url.Parse(written)
 	if err == nil && address.Hostname() != "" && address.User == nil && !strings.ContainsAny(written, "?#") {
 		isLocal := address.Hostname() == "localhost" || net.ParseIP(address.Hostname()).IsLoopback()
@@ -68,15 +84,9 @@ func (a *Account) openGraph() (*graphMailbox, error) {
 	if a.graph != nil {
 		return a.graph, nil
 	}
-	base, err := parseServiceURL(a.Graph)
+	base, err := ParseServiceURL(a.Graph)
 	if err != nil {
 		return nil, err
-	}
-	client := a.Trust.Client()
-	client.Timeout = transferTimeout
-	if transport, is := client.Transport.(*http.Transport); is { // a TLS handshake for each message would slow down a burst
-		transport.DisableKeepAlives, transport.IdleConnTimeout = false, graphIdleTimeout
-		transport.TLSHandshakeTimeout, transport.ResponseHeaderTimeout = stepTimeout, graphResponseTimeout
 	}
 	fetchToken := func(ctx context.Context) (*oauth2.Token, error) {
 		token, err := a.Token(a.Trust.Context(ctx))
@@ -84,7 +94,7 @@ func (a *Account) openGraph() (*graphMailbox, error) {
 	}
 	// Without the first preference, the id of a message changes when somebody moves it.
 	a.graph = &graphMailbox{
-		Client: graph.NewClient(base, client, fetchToken, `IdType="ImmutableId"`, "odata.maxpagesize=500"),
+		Client: graph.NewClient(base, a.Trust.KeepAliveClient(), fetchToken, `IdType="ImmutableId"`, "odata.maxpagesize=500"),
 		path:   "/users/" + url.PathEscape(a.User),
 	}
 	return a.graph, nil

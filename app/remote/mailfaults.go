@@ -46,6 +46,9 @@ type throttledError struct {
 	backoff time.Duration
 }
 
+// WithBackoff marks an error as a server's request to wait; see Backoff.
+func WithBackoff(err error, backoff time.Duration) error { return throttledError{err, backoff} }
+
 // Backoff returns how long the server that caused an error asked the client to wait, or zero.
 func Backoff(err error) time.Duration {
 	found, _ := errors.AsType[throttledError](err)

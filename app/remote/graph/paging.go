@@ -39,36 +39,50 @@ func StartDelta[T any](ctx context.Context, c *Client, path string, visit func(T
 // ResumeDelta visits the items that have changed since a delta link was issued, possibly more than once, and returns the next link. The
 // error is ErrResync if the link has expired, is damaged or belongs to another service.
 func ResumeDelta[T any](ctx context.Context, c *Client, link string, visit func(T)) (next string, err error) {
+	if next, err = ContinueDelta(ctx, c, link, visit); err != nil {
+		return "", err
+	}
+	return next, nil
+}
+
+// ContinueDelta is ResumeDelta for a caller that keeps what it has visited even if the round fails. link may also be the initial query.
+// After an error, next is the page that failed, or empty if the caller must start again.
+func ContinueDelta[T any](ctx context.Context, c *Client, link string, visit func(T)) (next string, err error) {
 	if _, err := c.resolve(link); err != nil {
 		return "", fmt.Errorf("%w: %w", ErrResync, err)
 	}
-	next, err = StartDelta(ctx, c, link, visit)
-	if HasStatus(err, http.StatusGone, http.StatusBadRequest) || HasCode(err, "syncStateNotFound", "syncStateInvalid", "resyncRequired") {
+	next, err = followPages(ctx, c, link, visit)
+	switch {
+	case HasStatus(err, http.StatusGone, http.StatusBadRequest) || HasCode(err, "syncStateNotFound", "syncStateInvalid", "resyncRequired"):
 		return "", fmt.Errorf("%w: %w", ErrResync, err)
+	case err != nil:
+		return next, err
+	case next == "":
+		return "", errBrokenPaging
 	}
-	return next, err
+	return c.resolve(next)
 }
 
-// followPages visits the items of each page, and returns the delta link of the last one, if any. Any page may be empty.
-func followPages[T any](ctx context.Context, c *Client, link string, visit func(T)) (deltaLink string, err error) {
-	for {
+// followPages visits the items of each page, and returns the delta link of the last one, if any. Any page may be empty. If a request
+// fails, it returns that page's link with the error.
+func followPages[T any](ctx context.Context, c *Client, link string, visit func(T)) (next string, err error) {
+	for visited := map[string]bool{}; !visited[link]; {
+		visited[link] = true
 		var page struct {
 			Value []T    `json:"value"`
 			Next  string `json:"@odata.nextLink"`
 			Delta string `json:"@odata.deltaLink"`
 		}
 		if err := c.JSON(ctx, http.MethodGet, link, nil, &page); err != nil {
-			return "", err
+			return link, err
 		}
 		for _, item := range page.Value {
 			visit(item)
 		}
-		switch page.Next {
-		case "":
+		if page.Next == "" {
 			return page.Delta, nil
-		case link:
-			return "", errBrokenPaging
 		}
 		link = page.Next
 	}
+	return "", errBrokenPaging
 }

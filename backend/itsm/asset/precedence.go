@@ -17,7 +17,7 @@ type Precedence struct {
 
 // DefaultPrecedence returns the precedence of a site that has configured none.
 func DefaultPrecedence() Precedence {
-	return Precedence{Order: []string{SourceAgent, SourceIntune, SourceDiscovery, SourceHost}, StaleDays: 30}
+	return Precedence{Order: []string{SourceAgent, SourceIntune, SourceGoogle, SourceDiscovery, SourceHost}, StaleDays: 30}
 }
 
 // rank returns a source's position for a field, and whether it has one. Sources that the site left out follow in their default order.

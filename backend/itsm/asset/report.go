@@ -14,6 +14,7 @@ import (
 const (
 	SourceAgent     = "agent"
 	SourceIntune    = "intune"
+	SourceGoogle    = "google"
 	SourceDiscovery = "discovery"
 	SourceHost      = "host"   // the inventory of its hypervisor, database server or wireless controller
 	SourceImport    = "import" // a table or an export

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -22,11 +23,22 @@ type Entry struct {
 	ID          string            // never changes
 	Texts       map[string]string // values by field; an empty one keeps the existing value
 	OtherEmails []string
+	Office      string // names the site if the value in Texts does not
 	Superior    string // the id of the manager's entry
 	Disabled    bool   // disabled or expired
+	// ClearsEmpty makes an empty manager, department or phone number remove the value that a sync has written.
+	ClearsEmpty bool
 }
 
-// NameSample is a count of people with the names of the first few.
+// Listing is everything that one run reads from a directory.
+type Listing struct {
+	Entries       []Entry
+	Excluded      int                 // the number of accounts that the connection's settings leave out
+	Members       map[string][]string // the entry ids in each requested group, including those in nested groups
+	MissingGroups []string            // the requested names that identify no group, or several
+}
+
+// NameSample is a count of people or devices with the names of the first few.
 type NameSample struct {
 	Count int      `json:"count"`
 	Names []string `json:"names,omitempty" doc:"the first 20"`
@@ -34,8 +46,8 @@ type NameSample struct {
 
 const maxSampleNames = 20
 
-// add counts a person and keeps their name if it is among the first maxSampleNames.
-func (s *NameSample) add(name string) {
+// Add counts a person or device, and keeps the name if it is among the first maxSampleNames.
+func (s *NameSample) Add(name string) {
 	if s.Count++; s.Count <= maxSampleNames {
 		s.Names = append(s.Names, name)
 	}
@@ -51,6 +63,34 @@ type DirectoryRun struct {
 
 	Conflicts *NameSample `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
 	Groups    *GroupRun   `json:"groups,omitempty" doc:"present if groups are mapped to roles or teams, or were until this run"`
+	Excluded  int         `json:"excluded,omitempty" doc:"guests, and accounts outside the chosen group or organisational unit"`
+	Devices   *DeviceRun  `json:"devices,omitempty" doc:"present if managed devices were read"`
+}
+
+// DeviceRun summarises what a directory's managed devices change among the assets, or would change in a dry run.
+type DeviceRun struct {
+	Read     int         `json:"read"`
+	New      NameSample  `json:"new"`
+	Changed  NameSample  `json:"changed"`
+	Rejected NameSample  `json:"rejected"`
+	Reasons  []i18n.Text `json:"reasons,omitempty" doc:"one for each name in rejected"`
+	// EncodedReasons keeps the reasons translatable while the run is stored.
+	EncodedReasons []string `json:"encodedReasons,omitempty" hidden:"true"`
+}
+
+// Reject counts a device that cannot be imported.
+func (r *DeviceRun) Reject(name string, reason i18n.Text) {
+	if r.Rejected.Add(name); r.Rejected.Count <= maxSampleNames {
+		r.EncodedReasons = append(r.EncodedReasons, reason.Encode())
+	}
+}
+
+// DecodeReasons prepares a stored run for a reader.
+func (r *DeviceRun) DecodeReasons() {
+	for _, encoded := range r.EncodedReasons {
+		r.Reasons = append(r.Reasons, i18n.Decode(encoded, ""))
+	}
+	r.EncodedReasons = nil
 }
 
 // Update holds the field values to write to one person.
@@ -61,6 +101,28 @@ type Update struct {
 
 // DirectoryID returns the value that links a person to a directory entry.
 func DirectoryID(directory record.ID, entry string) string { return directory.String() + "/" + entry }
+
+// DirectoryOf returns the id of the directory to which a person is linked, or the zero id.
+func DirectoryOf(person *record.State) record.ID {
+	directory, _, _ := strings.Cut(person.Text(identity.FieldDirectoryID), "/")
+	if id, err := uuid.Parse(directory); err == nil {
+		return id
+	}
+	return record.ID{}
+}
+
+// newPersonID returns the id of the person whom a directory creates for an entry.
+func newPersonID(directory record.ID, entry string) record.ID {
+	return uuid.NewSHA1(directory, []byte(entry))
+}
+
+// Unlinked returns a copy of a person without their link to a directory, so that PlanSync may match them to an account of another one.
+func Unlinked(person *record.State) *record.State {
+	unlinked := *person
+	unlinked.Fields = maps.Clone(person.Fields)
+	delete(unlinked.Fields, identity.FieldDirectoryID)
+	return &unlinked
+}
 
 // PlanSync compares a directory's entries with the existing people and returns a summary and the updates that create, change or deactivate
 // people. People whose account is gone or disabled are deactivated, while ambiguous accounts are skipped and reported as conflicts. active
@@ -75,7 +137,7 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 		if person := matched.people[entry.ID]; person != nil {
 			ids[entry.ID] = person.ID
 		} else if !entry.Disabled && !matched.skipped[entry.ID] {
-			ids[entry.ID] = uuid.NewSHA1(directory, []byte(entry.ID))
+			ids[entry.ID] = newPersonID(directory, entry.ID)
 		}
 	}
 	for _, entry := range entries {
@@ -89,9 +151,9 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 		case entry.Disabled || len(update.Fields) == 0:
 			continue
 		case person == nil:
-			run.New.add(entry.Texts[identity.FieldTitle])
+			run.New.Add(entry.Texts[identity.FieldTitle])
 		default:
-			run.Changed.add(entry.Texts[identity.FieldTitle])
+			run.Changed.Add(entry.Texts[identity.FieldTitle])
 		}
 		updates = append(updates, update)
 	}
@@ -101,16 +163,15 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 			continue
 		}
 		if active++; !stays && !matched.contested[person.ID] {
-			run.Leavers.add(person.Text(identity.FieldTitle))
+			run.Leavers.Add(person.Text(identity.FieldTitle))
 			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{identity.FieldActive: record.Flag(false)}})
 		}
 	}
 	return run, updates, active
 }
 
-// update returns the fields in which the directory entry differs from a person, who may be nil. It never clears a field or removes one of
-// the person's other email addresses, and a person who was deactivated manually stays inactive. ids maps the directory's entry ids to
-// person records.
+// update returns the fields in which the directory entry differs from a person, who may be nil. It never removes one of the person's other
+// email addresses, and a person who was deactivated manually stays inactive. ids maps the directory's entry ids to person records.
 func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *record.State) Update {
 	person = cmp.Or(person, &record.State{})
 	u := Update{
@@ -128,6 +189,14 @@ func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *re
 	maps.DeleteFunc(u.Fields, func(field string, value record.Value) bool {
 		return len(value) == 0 || value.Equal(person.Shown(field))
 	})
+	for field, value := range map[string]string{
+		identity.FieldSuperior: e.Superior, identity.FieldDepartment: e.Texts[identity.FieldDepartment],
+		identity.FieldPhone: e.Texts[identity.FieldPhone],
+	} {
+		if e.ClearsEmpty && value == "" && len(person.Shown(field)) > 0 && person.Origin(field).Author == (record.ID{}) {
+			u.Fields[field] = nil
+		}
+	}
 	others := identity.OtherEmails(person)
 	for _, email := range e.OtherEmails {
 		if !slices.Contains(others, email) {

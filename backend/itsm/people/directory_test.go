@@ -89,3 +89,18 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestADirectoryLeavesThePeopleOfAnotherAlone(t *testing.T) {
+	other, entry := uuid.NewSHA1(uuid.Nil, []byte("other")), account("eva", "eva@k.example")
+	eva, left := existing("Eva", "eva", "eva@k.example", "eva"), existing("Eva", "eva", "eva@k.example", "eva")
+	left.Fields[identity.FieldActive] = record.Field{Values: []record.Held{{Value: record.Flag(false)}}}
+	moved := existing("Eva", "renamed", "renamed@k.example", "eva")
+	moved.ID = newPersonID(other, entry.ID)
+	for name, person := range map[string]*record.State{"active": eva, "a leaver": left, "created by this directory": moved} {
+		for _, entries := range [][]Entry{nil, {entry}, {disabled(entry)}} {
+			if _, updates, _ := PlanSync(other, entries, []*record.State{person}); len(updates) > 0 {
+				t.Errorf("%s: %v causes %v", name, entries, updates)
+			}
+		}
+	}
+}

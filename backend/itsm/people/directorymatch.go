@@ -16,6 +16,7 @@ type matching struct {
 	skipped   map[string]bool          // entry ids that are neither linked nor created
 	contested map[record.ID]bool       // people whom a skipped account may be; they do not become leavers
 	claims    map[string][]*Entry      // the enabled accounts that claim each address, login or person
+	logins    map[string]*record.State // all people by login, in lower case
 	conflicts NameSample
 }
 
@@ -40,21 +41,28 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
 	}
 	book, logins := identity.NewAddressBook(persons), map[string]*record.State{}
-	linked := map[string]*record.State{} // not the address book, which also files people under their single sign-on ids
+	linked := map[string]*record.State{}     // not the address book, which also files people under their single sign-on ids
+	foreign := map[record.ID]*record.State{} // the people of other directories
 	for _, person := range persons {
+		if owner := DirectoryOf(person); owner != directory && owner != (record.ID{}) {
+			foreign[person.ID] = person
+		}
 		if id := person.Text(identity.FieldDirectoryID); linked[id] == nil || !identity.IsActive(linked[id]) {
 			linked[id] = person
 		}
 		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
 	}
 	delete(logins, "")
+	m.logins = logins
 	disabled := map[string]bool{}
 	for i := range entries {
 		disabled[DirectoryID(directory, entries[i].ID)] = entries[i].Disabled
 	}
-	// Somebody who has left may have passed their address on to a new account.
+	// Somebody who has left may have passed their address on to a new account. The leaver of another directory is more likely to
+	// have a second account that is not disabled yet, which must not bring them back as a new person.
 	current := func(person *record.State) *record.State {
-		if person != nil && isLinked(person) && (!identity.IsActive(person) || disabled[person.Text(identity.FieldDirectoryID)]) {
+		if person != nil && isLinked(person) && foreign[person.ID] == nil &&
+			(!identity.IsActive(person) || disabled[person.Text(identity.FieldDirectoryID)]) {
 			return nil
 		}
 		return person
@@ -67,6 +75,8 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 		}
 		if person := linked[DirectoryID(directory, entry.ID)]; person != nil {
 			m.people[entry.ID], found[i] = person, candidates{person, person}
+		} else if moved := foreign[newPersonID(directory, entry.ID)]; moved != nil {
+			found[i] = candidates{moved, moved} // creating the person again would take them back from their present directory
 		}
 		if !entry.Disabled {
 			for _, key := range claimKeys(entry, found[i]) {
@@ -78,7 +88,7 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 	for i := range entries {
 		if conflict := m.link(&entries[i], found[i]); conflict != "" && !reported[conflict] {
 			reported[conflict] = true
-			m.conflicts.add(conflict)
+			m.conflicts.Add(conflict)
 		}
 	}
 	return m
@@ -174,13 +184,16 @@ func describeConflict(accounts []*Entry, people []*record.State) string {
 }
 
 // withoutShared returns an account without any address or login that another account also has, so that shared values never overwrite a
-// person's own.
+// person's own. It also leaves out a login that another person still has, such as a leaver, because the leader would park the whole edit.
 func (m *matching) withoutShared(entry Entry) Entry {
 	texts := maps.Clone(entry.Texts)
 	for field, key := range map[string]string{identity.FieldEmail: addressClaim(&entry), identity.FieldLogin: loginClaim(&entry)} {
 		if len(m.claims[key]) > 1 {
 			delete(texts, field)
 		}
+	}
+	if holder := m.logins[strings.ToLower(texts[identity.FieldLogin])]; holder != nil && holder != m.people[entry.ID] {
+		delete(texts, identity.FieldLogin)
 	}
 	entry.Texts = texts
 	return entry

@@ -99,10 +99,10 @@ func (p *GroupPlan) Changes() (run GroupRun, changes []GrantChange) {
 		}
 		own, gains, loses := p.changesOf(account.person, held, grants)
 		if changes = append(changes, own...); gains {
-			run.Gaining.add(account.name)
+			run.Gaining.Add(account.name)
 		}
 		if loses && account.active {
-			run.Losing.add(account.name)
+			run.Losing.Add(account.name)
 		}
 	}
 	return run, changes

@@ -225,6 +225,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/assets/{id}/adopt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Replace an attribute with the reported value, so that it follows the inventories again */
+        post: operations["adopt-reported-value"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/assets/{id}/inventory": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an asset's ports, supplies and components, and the source and age of each attribute */
+        get: operations["get-asset-inventory"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/assets/{id}/merge": {
         parameters: {
             query?: never;
@@ -5362,6 +5396,9 @@ export interface components {
             /** @description the type of the field */
             type?: string;
         };
+        AdoptValueInputBody: {
+            field: string;
+        };
         AffectedIncident: {
             /** @description the requester's name */
             caller: string;
@@ -5573,6 +5610,100 @@ export interface components {
         };
         ArticlesToReview: {
             articles: components["schemas"]["ArticleToReview"][];
+        };
+        AssetAttribute: {
+            /** Format: date-time */
+            at: string;
+            /** @description who made a manual entry */
+            by?: components["schemas"]["Ref"];
+            /** @description the other values that sources report, by precedence */
+            differing?: components["schemas"]["AssetReportedValue"][];
+            field: string;
+            label: string;
+            /** @description agent, intune, google, discovery, host, import or manual */
+            source: string;
+            /** @description the field's type */
+            type: string;
+            /** @description as text; an instant is in RFC 3339 format */
+            value: string;
+        };
+        AssetComponent: {
+            detail?: string;
+            name: string;
+            serial?: string;
+            type: string;
+        };
+        AssetInventory: {
+            attributes: components["schemas"]["AssetAttribute"][];
+            components?: components["schemas"]["AssetComponent"][];
+            /** @description page counters */
+            counters?: {
+                [key: string]: number;
+            };
+            ports?: components["schemas"]["AssetPort"][];
+            /** @description reported facts for which assets have no field */
+            properties?: {
+                [key: string]: string;
+            };
+            /** @description the source of ports, supplies, counters, volumes and components */
+            sections: {
+                [key: string]: components["schemas"]["AssetObservation"];
+            };
+            /** @description the last report of each source */
+            sources: components["schemas"]["AssetObservation"][];
+            supplies?: components["schemas"]["AssetSupplyLevel"][];
+            volumes?: components["schemas"]["AssetVolume"][];
+        };
+        AssetNeighbour: {
+            address?: string;
+            asset?: components["schemas"]["Ref"];
+            mac?: string;
+            name?: string;
+            port?: string;
+        };
+        AssetObservation: {
+            /** Format: date-time */
+            at: string;
+            /** @description agent, intune, google, discovery, host, import or manual */
+            source: string;
+        };
+        AssetPort: {
+            addresses?: string[];
+            description?: string;
+            mac?: string;
+            name: string;
+            neighbours?: components["schemas"]["AssetNeighbour"][];
+            /** Format: int64 */
+            speedMbps?: number;
+            /** @description up, down or disabled */
+            status?: string;
+            virtual?: boolean;
+            vlans?: string[];
+        };
+        AssetReportedValue: {
+            /** @description its source wins among the inventories */
+            adoptable: boolean;
+            /** Format: date-time */
+            at: string;
+            /** @description agent, intune, google, discovery, host, import or manual */
+            source: string;
+            value: string;
+        };
+        AssetSupplyLevel: {
+            colour?: string;
+            level?: string;
+            name?: string;
+            /** Format: int64 */
+            percent?: number;
+            type?: string;
+        };
+        AssetVolume: {
+            fileSystem?: string;
+            /** Format: int64 */
+            freeMB: number;
+            name: string;
+            /** Format: int64 */
+            totalMB: number;
         };
         AttachInputBody: {
             /** @description type and subtype; defaults to application/octet-stream */
@@ -6910,6 +7041,15 @@ export interface components {
             /** @description why nobody can be added or get a sign-in code */
             unavailable?: string;
         };
+        DeviceRun: {
+            changed: components["schemas"]["NameSample"];
+            new: components["schemas"]["NameSample"];
+            /** Format: int64 */
+            read: number;
+            /** @description one for each name in rejected */
+            reasons?: string[];
+            rejected: components["schemas"]["NameSample"];
+        };
         DeviceSelf: {
             id: string;
             name: string;
@@ -6948,6 +7088,13 @@ export interface components {
             changed: components["schemas"]["NameSample"];
             /** @description accounts that share an address or a login with another account or person */
             conflicts?: components["schemas"]["NameSample"];
+            /** @description present if managed devices were read */
+            devices?: components["schemas"]["DeviceRun"];
+            /**
+             * Format: int64
+             * @description guests, and accounts outside the chosen group or organisational unit
+             */
+            excluded?: number;
             /** @description present if groups are mapped to roles or teams, or were until this run */
             groups?: components["schemas"]["GroupRun"];
             leavers: components["schemas"]["NameSample"];
@@ -7631,7 +7778,7 @@ export interface components {
             address?: string;
         };
         GroupMapping: {
-            /** @description its DN, or its name (cn) if that is unique */
+            /** @description its DN in LDAP, its id or email address in a cloud directory, or its name if that is unique */
             group: string;
             /** @description role keys */
             roles: string[] | null;
@@ -11627,6 +11774,7 @@ export type AccessReview = components['schemas']['AccessReview'];
 export type AccountingMonth = components['schemas']['AccountingMonth'];
 export type AccountingMonths = components['schemas']['AccountingMonths'];
 export type ActivityEntry = components['schemas']['ActivityEntry'];
+export type AdoptValueInputBody = components['schemas']['AdoptValueInputBody'];
 export type AffectedIncident = components['schemas']['AffectedIncident'];
 export type Agenda = components['schemas']['Agenda'];
 export type AgendaItem = components['schemas']['AgendaItem'];
@@ -11642,6 +11790,15 @@ export type ArticleFeedback = components['schemas']['ArticleFeedback'];
 export type ArticleToReview = components['schemas']['ArticleToReview'];
 export type ArticleView = components['schemas']['ArticleView'];
 export type ArticlesToReview = components['schemas']['ArticlesToReview'];
+export type AssetAttribute = components['schemas']['AssetAttribute'];
+export type AssetComponent = components['schemas']['AssetComponent'];
+export type AssetInventory = components['schemas']['AssetInventory'];
+export type AssetNeighbour = components['schemas']['AssetNeighbour'];
+export type AssetObservation = components['schemas']['AssetObservation'];
+export type AssetPort = components['schemas']['AssetPort'];
+export type AssetReportedValue = components['schemas']['AssetReportedValue'];
+export type AssetSupplyLevel = components['schemas']['AssetSupplyLevel'];
+export type AssetVolume = components['schemas']['AssetVolume'];
 export type AttachInputBody = components['schemas']['AttachInputBody'];
 export type Attachment = components['schemas']['Attachment'];
 export type Attachments = components['schemas']['Attachments'];
@@ -11763,6 +11920,7 @@ export type DepreciationYear = components['schemas']['DepreciationYear'];
 export type Device = components['schemas']['Device'];
 export type DeviceAtJob = components['schemas']['DeviceAtJob'];
 export type DevicePeople = components['schemas']['DevicePeople'];
+export type DeviceRun = components['schemas']['DeviceRun'];
 export type DeviceSelf = components['schemas']['DeviceSelf'];
 export type DeviceSitesRequest = components['schemas']['DeviceSitesRequest'];
 export type Devices = components['schemas']['Devices'];
@@ -12636,6 +12794,72 @@ export interface operations {
                 };
                 content: {
                     "text/csv": unknown;
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "adopt-reported-value": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdoptValueInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "get-asset-inventory": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssetInventory"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -1,6 +1,6 @@
-// Package graphtest is a local stand-in for Microsoft's sign-in service and for the mail API of Microsoft Graph v1.0. It follows the
-// API reference and the concept pages in the repository microsoftgraph/microsoft-graph-docs-contrib, and refuses what they rule out.
-// It has not been compared with a real tenant.
+// Package graphtest is a local stand-in for Microsoft's sign-in service and for mail, users, groups and managed devices in Microsoft Graph
+// v1.0. It follows the API reference and the concept pages in the repository microsoftgraph/microsoft-graph-docs-contrib, and refuses what
+// they rule out. It has not been compared with a real tenant.
 package graphtest
 
 import (
@@ -30,6 +30,9 @@ const (
 const (
 	MailReadWrite = "Mail.ReadWrite"
 	MailSend      = "Mail.Send"
+	UserRead      = "User.Read.All"
+	GroupRead     = "GroupMember.Read.All"
+	DeviceRead    = "DeviceManagementManagedDevices.Read.All"
 )
 
 const (
@@ -70,6 +73,7 @@ type Server struct {
 	generations map[string]int
 	uploads     map[string]*upload
 	sent        []Sent
+	directory   directory
 }
 
 // New returns a server without mailboxes, which the caller serves at url.
@@ -100,6 +104,7 @@ func New(url string) *Server {
 	s.handle("POST /messages/{message}/attachments/createUploadSession", MailReadWrite, (*Mailbox).createUploadSession)
 	s.handle("POST /messages/{message}/send", MailSend, (*Mailbox).sendDraft)
 	s.handle("POST /sendMail", MailSend, (*Mailbox).sendMail)
+	s.registerDirectory()
 	return s
 }
 

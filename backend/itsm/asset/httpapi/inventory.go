@@ -33,7 +33,7 @@ type AssetInventory struct {
 
 // AssetObservation says which source supplied something, and when it last did.
 type AssetObservation struct {
-	Source string    `json:"source" doc:"agent, intune, discovery, host, import or manual"`
+	Source string    `json:"source" doc:"agent, intune, google, discovery, host, import or manual"`
 	At     time.Time `json:"at"`
 }
 

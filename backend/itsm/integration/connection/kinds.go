@@ -132,6 +132,8 @@ func Kinds() []record.Kind {
 			{Name: FieldApplyUpdates, Label: "Import people (off: dry run only)", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldMaxLeavers, Label: "Maximum deactivations per run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),
+		connectionKind(KindEntra, "Entra ID directory", server, entraFields()),
+		connectionKind(KindGoogleDirectory, "Google Workspace directory", server, googleDirectoryFields()),
 		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldKinds, Label: "Record types", Rule: record.RuleSet, Type: record.TypeText},
@@ -188,7 +190,9 @@ func SecretAudience(state *record.State) string {
 		KindMailbox: {FieldSignIn, FieldIMAP, FieldSMTP, FieldCertificate}, KindDirectory: {FieldURL, FieldCertificate},
 		KindBrowserAccess: {FieldIssuer, FieldCertificate},
 		KindPortal:        {FieldIssuer, FieldCertificate}, KindChannel: {FieldChannelType, FieldURL, FieldBodyTemplate, FieldCertificate},
-		kindRelay: {FieldRelay, FieldCertificate},
+		kindRelay:           {FieldRelay, FieldCertificate},
+		KindEntra:           {FieldSignInURL, FieldGraphURL, FieldCertificate},
+		KindGoogleDirectory: {FieldSignInURL, FieldAdminAPIURL, FieldCertificate},
 	}
 	// The other methods keep their audience, so that secrets saved by earlier releases stay valid.
 	if method := state.Text(FieldSignIn); method == Graph || method == GoogleConsent {
@@ -203,7 +207,7 @@ func SecretAudience(state *record.State) string {
 // Jobs returns the jobs that the leader runs for a connection: Inbound, Outbound, both or neither.
 func Jobs(state *record.State) (jobs []string) {
 	reading, sending := MailServers(state)
-	if reading != "" || state.Kind == KindDirectory {
+	if reading != "" || IsDirectory(state.Kind) {
 		jobs = append(jobs, Inbound)
 	}
 	// A modem is driven by its own device, not by the leader.
@@ -217,7 +221,7 @@ func Jobs(state *record.State) (jobs []string) {
 // ServedKinds returns the kinds of connection that run on server nodes: mailboxes, portals, directories, webhooks, notification
 // channels and browser access.
 func ServedKinds() []string {
-	return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook, KindChannel, KindBrowserAccess}
+	return []string{KindMailbox, KindPortal, KindDirectory, KindEntra, KindGoogleDirectory, KindWebhook, KindChannel, KindBrowserAccess}
 }
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.

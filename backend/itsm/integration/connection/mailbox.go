@@ -33,16 +33,18 @@ func MailServers(mailbox *record.State) (reading, sending string) {
 	return mailbox.Text(FieldIMAP), mailbox.Text(FieldSMTP)
 }
 
-// MicrosoftURLs returns the base URLs of the sign-in service and of Graph for a mailbox that uses Graph, without a trailing slash.
-func MicrosoftURLs(mailbox *record.State) (signIn, graph string) {
-	address := func(field, standard string) string {
-		written := cmp.Or(strings.TrimRight(strings.TrimSpace(mailbox.Text(field)), "/"), standard)
-		if !strings.Contains(written, "://") {
-			return "https://" + written
-		}
-		return written
+// MicrosoftURLs returns the base URLs of the sign-in service and of Graph for a connection that uses Graph.
+func MicrosoftURLs(conn *record.State) (signIn, graph string) {
+	return ServiceURL(conn, FieldSignInURL, defaultSignInURL), ServiceURL(conn, FieldGraphURL, defaultGraphURL)
+}
+
+// ServiceURL returns the base URL in a connection's field, with a scheme and without a trailing slash, or standard if the field is empty.
+func ServiceURL(conn *record.State, field, standard string) string {
+	written := cmp.Or(strings.TrimRight(strings.TrimSpace(conn.Text(field)), "/"), standard)
+	if written != "" && !strings.Contains(written, "://") {
+		return "https://" + written
 	}
-	return address(FieldSignInURL, defaultSignInURL), address(FieldGraphURL, defaultGraphURL)
+	return written
 }
 
 // HasRelay reports whether a mailbox sends through a relay instead of its own provider.

@@ -13,6 +13,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/remote"
+	"holdfast/app/remote/clouddirectory"
 	"holdfast/app/remote/refusal"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -125,8 +126,11 @@ func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (Connec
 			job.Stale = isStale
 			view.Jobs = append(view.Jobs, job)
 		}
-		if state.Kind == connection.KindDirectory {
+		if connection.IsDirectory(state.Kind) {
 			view.Run = connection.DecodePosition[*people.DirectoryRun](r.Cache.Get(connection.ProgressID(state.ID, connection.Inbound)))
+		}
+		if view.Run != nil && view.Run.Devices != nil {
+			view.Run.Devices.DecodeReasons()
 		}
 		board.Connections = append(board.Connections, view)
 	}
@@ -139,9 +143,10 @@ func connectionJob(r *api.ReadContext, conn *record.State, direction string) Con
 	progress := r.Cache.Get(connection.ProgressID(conn.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldError) != "" {
-		job.Trouble = connection.StoredMessage(progress.Text(connection.FieldError), remote.Messages()...)
+		known := slices.Concat(remote.Messages(), clouddirectory.Messages())
+		job.Trouble = connection.StoredMessage(progress.Text(connection.FieldError), known...)
 		job.NeedsSecret = job.Trouble.ID() == connection.SecretMissing.ID() || job.Trouble.ID() == connection.RelaySecretMissing.ID()
-		job.Throttled = remote.IsThrottling(job.Trouble)
+		job.Throttled = remote.IsThrottling(job.Trouble) || clouddirectory.IsThrottling(job.Trouble)
 		job.Answer, job.Since = progress.Text(connection.FieldLastResponse), progress.Origin(connection.FieldError).At.Time()
 		return job
 	}
@@ -192,6 +197,10 @@ func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (genera
 		return generated, err
 	case conn.Kind == connection.KindChannel:
 		return generated, storeChannelSecret(ctx, r, conn, in.Body.Secret)
+	case conn.Kind == connection.KindGoogleDirectory:
+		if _, err := clouddirectory.ParseGoogleKey(in.Body.Secret); err != nil {
+			return generated, err
+		}
 	case conn.Kind == connection.KindWebhook:
 		generated.Secret = remote.NewWebhookSecret()
 	case !slices.Contains(connection.ServedKinds(), conn.Kind) || in.Body.Secret == "":

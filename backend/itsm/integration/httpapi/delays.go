@@ -51,7 +51,7 @@ func listDelays(_ context.Context, r *api.ReadContext, _ time.Time) (all []api.D
 		label := i18n.T("integration.delayPortal", "Tickets and approvals from the self-service portal")
 		all = append(all, api.Delay{Key: "portal", Label: label})
 	}
-	if len(active(connection.KindDirectory)) > 0 {
+	if slices.ContainsFunc(connection.DirectoryKinds(), func(kind string) bool { return len(active(kind)) > 0 }) {
 		all = append(all, api.Delay{Key: "directory", Label: i18n.T("integration.delayDirectory", "Updates from the directory")})
 	}
 	return all, r.Cache.Err()

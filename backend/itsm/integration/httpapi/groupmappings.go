@@ -24,7 +24,7 @@ type GroupMappings struct {
 
 // GroupMapping gives roles and teams to the members of one group and of the groups nested in it.
 type GroupMapping struct {
-	Group string   `json:"group" maxLength:"512" doc:"its DN, or its name (cn) if that is unique"`
+	Group string   `json:"group" maxLength:"512" doc:"its DN in LDAP, its id or email address in a cloud directory, or its name if that is unique"`
 	Roles []string `json:"roles" doc:"role keys"`
 	Teams []string `json:"teams" doc:"team ids"`
 }
@@ -48,7 +48,7 @@ func (s routes) registerGroupMappings(router huma.API) {
 
 // listGroupMappings returns a directory's group mappings, sorted by group.
 func listGroupMappings(ctx context.Context, r *api.ReadContext, in *api.ByID) (GroupMappings, error) {
-	directory, err := r.Find(ctx, connection.KindDirectory, in.ID)
+	directory, err := findDirectory(ctx, r, in.ID)
 	if err != nil {
 		return GroupMappings{}, err
 	}
@@ -74,7 +74,7 @@ func groupMappingsView(mappings people.GroupMappings) GroupMappings {
 
 // setGroupMappings replaces a directory's group mappings, which makes the leader sync it at once. Lines for the same group are combined.
 func setGroupMappings(ctx context.Context, r *api.ReadContext, in *groupMappingsInput) (GroupMappings, error) {
-	directory, err := r.Find(ctx, connection.KindDirectory, in.ID)
+	directory, err := findDirectory(ctx, r, in.ID)
 	if err != nil {
 		return GroupMappings{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/app/api"
+	"holdfast/backend/itsm/integration/connection"
 )
 
 // Module returns what the integration area adds to the API.
@@ -13,6 +14,9 @@ func Module() api.Module {
 	return api.Module{
 		Routes: register, Classes: routeClasses, Delays: listDelays, Capabilities: listCapabilities, DescribeEntry: describeGroupMappings,
 		Brand: brandLetterhead,
+		Kinds: map[string]api.Presenter{
+			connection.KindEntra: {Validate: validateCloudDirectory}, connection.KindGoogleDirectory: {Validate: validateCloudDirectory},
+		},
 	}
 }
 

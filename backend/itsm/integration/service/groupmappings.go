@@ -14,9 +14,10 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// directoryPermission returns the permission that a mutation of a directory needs beyond the usual one: mapping groups grants roles.
+// directoryPermission returns the permission that a mutation of a directory needs beyond the usual one: mapping groups grants roles, and
+// taking over people decides which accounts hold theirs.
 func directoryPermission(m *record.Mutation) string {
-	if m.Field == connection.FieldGroupMappings {
+	if m.Field == connection.FieldGroupMappings || m.Field == connection.FieldTakeOver {
 		return policy.RoleGrant
 	}
 	return ""
@@ -25,16 +26,19 @@ func directoryPermission(m *record.Mutation) string {
 // sourceFields are the fields of a directory that decide whose groups are read.
 var sourceFields = []string{
 	connection.FieldURL, connection.FieldCertificate, connection.FieldUser, connection.FieldBase, connection.FieldFilter,
-	connection.FieldGroupBase,
+	connection.FieldGroupBase, connection.FieldTenant, connection.FieldClient, connection.FieldSignInURL, connection.FieldGraphURL,
+	connection.FieldAdministrator, connection.FieldAdminAPIURL, connection.FieldScopeGroup, connection.FieldOrgUnit, connection.FieldGuests,
 }
 
 // guardMappedDirectory refuses to point a directory with group mappings at other entries, or to change which of its accounts a person is,
-// unless the author may grant roles. Either would give the mapped roles and teams to people of the author's choice.
+// unless the author may grant roles. Either would give the mapped roles and teams to people of the author's choice. A directory
+// that takes over people is guarded in the same way.
 func guardMappedDirectory(c *desk.GuardContext) (*record.Reason, error) {
 	records := c.Desk.RecordsFrom(c.Reader)
 	isMapped := func(id record.ID) bool {
 		directory := records.Get(id)
-		return directory != nil && len(directory.Shown(connection.FieldGroupMappings)) > 0
+		return directory != nil &&
+			(len(directory.Shown(connection.FieldGroupMappings)) > 0 || directory.Shown(connection.FieldTakeOver).AsFlag())
 	}
 	linksToMapped := func(link string) bool {
 		directory, _, _ := strings.Cut(link, "/")

@@ -11,7 +11,9 @@ import (
 // Module returns what the integration area adds to the desk.
 func Module() desk.Module {
 	rules := signInRules()
-	rules[connection.KindDirectory] = desk.KindRules{Permission: directoryPermission}
+	for _, kind := range connection.DirectoryKinds() {
+		rules[kind] = desk.KindRules{Permission: directoryPermission}
+	}
 	return desk.Module{
 		Kinds: append(connection.Kinds(), channel.Definition()),
 		Rules: rules,

@@ -15,7 +15,7 @@ export function linksOf(t: Catalogue, step: Step, facts: SiteFacts): (RouteTarge
       return [
         { label: links.person, to: '/people/person/new' },
         { label: links.import, to: '/import' },
-        { label: links.directory, to: '/connections/directories/new' },
+        { label: links.directory, to: '/connections' },
       ];
     case 'invite':
       return [{ label: links.invite, to: '/sync', search: { tab: 'invites' } }];

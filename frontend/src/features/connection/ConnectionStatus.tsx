@@ -6,7 +6,6 @@ import type { ConnectionView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
-import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
@@ -91,61 +90,6 @@ export function ConnectionStatus({ record, edits }: SectionProps) {
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
       {record.kind === 'browser_access' && <p className="muted">{t.browserAccess.setupHint}</p>}
       {record.kind === 'channel' && mayRetry && <p className="muted">{t.channels.runNowHint}</p>}
-    </Section>
-  );
-}
-
-/**
- * Shows the new people, changed people, leavers and conflicts that the last directory sync or dry run found. While the connection only does
- * dry runs, a button switches it to applying its results.
- */
-export function DirectorySyncResult({ record, edits }: SectionProps) {
-  const t = useText();
-  const messages = t.connections;
-  const run = useConnection(record.id)?.run;
-  const applies = fieldNamed(record, 'applies');
-  if (run === undefined || applies === undefined) return null;
-  return (
-    <Section title={run.applied ? messages.applied : messages.dry} hint={messages.read({ count: run.read })}>
-      <ul className={shared.lines}>
-        {(['new', 'changed', 'leavers', 'gaining', 'losing'] as const).map((what) => {
-          const sample = what === 'gaining' || what === 'losing' ? run.groups?.[what] : run[what];
-          if (sample === undefined) return null;
-          const { count, names = [] } = sample;
-          return (
-            <li key={what}>
-              <b className={shared.name}>
-                {messages.run[what]}: {count}
-              </b>
-              <span className={shared.wide}>
-                {names.join(', ')}
-                {count > names.length && ' …'}
-              </span>
-            </li>
-          );
-        })}
-      </ul>
-      {run.groups?.missing !== undefined && (
-        <p role="alert">{t.groupMappings.missing({ groups: run.groups.missing.join('; ') })}</p>
-      )}
-      {run.conflicts !== undefined && (
-        <div role="alert">
-          <b>{messages.conflicts({ count: run.conflicts.count })}</b>
-          <ul>
-            {(run.conflicts.names ?? []).map((conflict) => (
-              <li key={conflict}>{conflict}</li>
-            ))}
-          </ul>
-          <p className="muted">{messages.conflictsHint}</p>
-        </div>
-      )}
-      {applies.value !== true && applies.readOnly !== true && (
-        <Button
-          onClick={() => void edits.save('edit', [{ op: 'set', field: 'applies', value: true, seen: applies.seen }])}
-        >
-          {messages.apply}
-        </Button>
-      )}
     </Section>
   );
 }

@@ -25,6 +25,9 @@ export function ConnectionNav() {
 
 const connectionKinds = ['mailbox', 'portal', 'browser_access', 'directory', 'webhook', 'channel'] as const;
 
+/** Returns the kinds that are listed in a kind's section. */
+const kindsUnder = (kind: string) => (kind === 'directory' ? [kind, 'entra_directory', 'google_directory'] : [kind]);
+
 /** Lists the mailboxes, portal, browser access, directories, webhooks and notification channels with their status. */
 export function ConnectionsScreen() {
   const t = useText();
@@ -37,7 +40,7 @@ export function ConnectionsScreen() {
             <ConnectionsOfKind
               key={kind}
               name={kind}
-              all={connections.filter(({ connection }) => connection.kind === kind)}
+              all={connections.filter(({ connection }) => kindsUnder(kind).includes(connection.kind))}
             />
           ))
         }
@@ -65,7 +68,9 @@ function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[numbe
         ))}
         {((name !== 'portal' && name !== 'browser_access') || all.length === 0) && (
           <li>
-            <NewButton kind={name} />
+            {kindsUnder(name).map((one) => (
+              <NewButton key={one} kind={one} />
+            ))}
           </li>
         )}
       </ul>

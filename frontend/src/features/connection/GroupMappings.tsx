@@ -49,6 +49,7 @@ export function GroupMappings({ record }: SectionProps) {
           // Lines have no identity besides their position.
           key={at}
           line={line}
+          groupLabel={record.kind === 'directory' ? t.groupMappings.group : t.cloudDirectories.group}
           disabled={!canEdit || saving.isPending}
           onChange={(next) => {
             setTyped(lines.flatMap((old, i) => (i === at ? (next ?? []) : old)));
@@ -90,13 +91,14 @@ export function GroupMappings({ record }: SectionProps) {
 
 interface MappingLineProps {
   line: GroupMapping;
+  groupLabel: string;
   disabled: boolean;
   /** Receives the edited line, or null to remove it. */
   onChange: (line: GroupMapping | null) => void;
 }
 
 /** Edits one group with its roles and teams. */
-function MappingLine({ line, disabled, onChange }: MappingLineProps) {
+function MappingLine({ line, groupLabel, disabled, onChange }: MappingLineProps) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');
   const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
@@ -105,7 +107,7 @@ function MappingLine({ line, disabled, onChange }: MappingLineProps) {
       <TextInput
         size="xs"
         flex={1}
-        label={t.groupMappings.group}
+        label={groupLabel}
         disabled={disabled}
         value={line.group}
         onChange={(event) => {

@@ -15,6 +15,13 @@ import { useConnection } from './ConnectionStatus';
 import { GoogleConsent } from './mailbox/GoogleConsent';
 import { providerForms, providers } from './mailbox/providers';
 
+const secretOfKind: Record<string, 'client' | 'key'> = {
+  portal: 'client',
+  browser_access: 'client',
+  entra_directory: 'client',
+  google_directory: 'key',
+};
+
 /** Returns whether a connection has a secret, and whether the user may set it. */
 function useSecret({ record }: SectionProps) {
   return {
@@ -36,7 +43,7 @@ export function SecretInput(props: SectionProps) {
   const usesOidc = ['portal', 'browser_access'].includes(record.kind);
   if (!may || (usesOidc && textOf('oidc_issuer') === '')) return null;
   const provider = providers.find((one) => one === textOf('sign_in')) ?? 'password';
-  const secret = usesOidc ? 'client' : providerForms[provider].secret;
+  const secret = secretOfKind[record.kind] ?? providerForms[provider].secret;
   return (
     <Section title={messages.secret}>
       <Stack gap="sm">

@@ -25,6 +25,8 @@ const {
   GroupMappings,
   MailboxTestSection,
   NewChannelScreen,
+  NewEntraDirectoryScreen,
+  NewGoogleDirectoryScreen,
   NewMailboxScreen,
   SecretInput,
   TestMessage,
@@ -91,16 +93,38 @@ const browserAccess: KindConfig = {
   list,
 };
 
+const anyDirectory = {
+  icon: IconAddressBook,
+  topSections: [ConnectionStatus, DirectorySyncResult, SecretInput, GroupMappings],
+  sectionFields: ['group_mappings'],
+  list,
+};
+
 const directories: KindConfig = {
   kind: 'directory',
-  icon: IconAddressBook,
   texts: (t) => t.kinds.directory,
   ...standardRoutes('/connections/directories'),
   formFields: ['title', 'url', 'account', 'search_base', 'search_filter'],
   alwaysShownFields: ['group_base', 'applies', 'leavers_allowed', 'paused'],
-  topSections: [ConnectionStatus, DirectorySyncResult, SecretInput, GroupMappings],
-  sectionFields: ['group_mappings'],
-  list,
+  ...anyDirectory,
+};
+
+const cloudDirectoryFields = ['scope_group', 'include_guests', 'applies', 'leavers_allowed', 'paused'];
+
+const entraDirectories: KindConfig = {
+  kind: 'entra_directory',
+  texts: (t) => t.kinds.entra_directory,
+  ...standardRoutes('/connections/entra'),
+  alwaysShownFields: ['intune_devices', 'personal_devices', ...cloudDirectoryFields],
+  ...anyDirectory,
+};
+
+const googleDirectories: KindConfig = {
+  kind: 'google_directory',
+  texts: (t) => t.kinds.google_directory,
+  ...standardRoutes('/connections/google'),
+  alwaysShownFields: ['chromeos_devices', 'mobile_devices', 'org_unit', ...cloudDirectoryFields],
+  ...anyDirectory,
 };
 
 const webhooks: KindConfig = {
@@ -164,10 +188,21 @@ const mails: KindConfig = {
 };
 
 const label = (t: Catalogue) => t.navigation.integrations;
-const connectionKinds = [mailboxes, portals, browserAccess, directories, webhooks, channels];
+const connectionKinds = [
+  mailboxes,
+  portals,
+  browserAccess,
+  directories,
+  entraDirectories,
+  googleDirectories,
+  webhooks,
+  channels,
+];
 
 const ownScreens: Record<string, { form: ComponentType }> = {
   mailbox: { form: NewMailboxScreen },
+  entra_directory: { form: NewEntraDirectoryScreen },
+  google_directory: { form: NewGoogleDirectoryScreen },
   channel: { form: NewChannelScreen },
 };
 

@@ -635,6 +635,32 @@ export interface Messages {
     done: (values: { count: number }) => string;
     withdrawn: string;
   };
+  cloudDirectories: {
+    accounts: (values: { count: number }) => string;
+    excluded: (values: { count: number }) => string;
+    devices: (values: { count: number }) => string;
+    newDevices: string;
+    changedDevices: string;
+    rejectedDevices: (values: { count: number }) => string;
+    group: string;
+    missingGroups: (values: { groups: string }) => string;
+    conflictsHint: string;
+    otherAddress: string;
+    fieldHelp: {
+      admin_email: string;
+      scope_group: string;
+      org_unit: string;
+      include_guests: string;
+      mobile_devices: string;
+      for_site: string;
+    };
+    guide: {
+      grantPermissions: string;
+      createKey: string;
+      delegateScopes: string;
+      next: string;
+    };
+  };
   clusterHealth: {
     needsAttention: string;
     health: string;
@@ -2392,6 +2418,18 @@ export interface Messages {
       emptyTitle: string;
     };
     directory: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+    };
+    entra_directory: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+    };
+    google_directory: {
       singular: string;
       plural: string;
       create: string;

@@ -16,6 +16,16 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
       graph_url: help.nationalCloud,
     },
     directory: { account: t.fieldHelp.secretOnPage },
+    entra_directory: {
+      ...t.cloudDirectories.fieldHelp,
+      sign_in_url: help.nationalCloud,
+      graph_url: help.nationalCloud,
+    },
+    google_directory: {
+      ...t.cloudDirectories.fieldHelp,
+      sign_in_url: t.cloudDirectories.otherAddress,
+      admin_api_url: t.cloudDirectories.otherAddress,
+    },
     alert_source: { token_until: t.fieldHelp.alertTokenUntil },
     script_token: { token_until: t.fieldHelp.scriptTokenUntil },
     portal: { house_colour: help.colour, url: help.address, client_id: t.fieldHelp.secretOnPage },

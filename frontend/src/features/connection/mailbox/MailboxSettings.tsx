@@ -10,7 +10,7 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
 import { useConnection } from '../ConnectionStatus';
-import classes from './mailbox.module.css';
+import classes from '../setup.module.css';
 import { TestRecipient, type TestRunner } from './MailboxTest';
 import { ProviderGuide } from './ProviderGuide';
 import {

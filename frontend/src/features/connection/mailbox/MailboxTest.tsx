@@ -13,7 +13,7 @@ import { rawText } from '@/state/mutations';
 import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { RelativeTime } from '@/ui/RelativeTime';
-import classes from './mailbox.module.css';
+import classes from '../setup.module.css';
 
 const stepBadges = {
   pending: { tone: 'idle', icon: IconClock },

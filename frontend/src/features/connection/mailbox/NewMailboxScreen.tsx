@@ -12,7 +12,7 @@ import { Page, Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { useConnection } from '../ConnectionStatus';
 import { GoogleConsent } from './GoogleConsent';
-import classes from './mailbox.module.css';
+import classes from '../setup.module.css';
 import { MailboxSettings, type TypedSecrets } from './MailboxSettings';
 import { MailboxTest, type TestRunner, useTestRunner } from './MailboxTest';
 import { emptyDraft, isMailboxDraft, type MailboxDraft, providerForms, providers, settingsOf } from './providers';

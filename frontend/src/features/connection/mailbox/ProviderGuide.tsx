@@ -1,8 +1,7 @@
-import { Button, CopyButton } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
-import { Fragment } from 'react';
 import { useText } from '@/state/language';
-import classes from './mailbox.module.css';
+import { CopyableLines } from '../CopyableLines';
+import classes from '../setup.module.css';
 import type { Provider } from './providers';
 
 const exchangeCommands = `New-ServicePrincipal -AppId CLIENT_ID -ObjectId OBJECT_ID
@@ -21,32 +20,6 @@ const manualPages: Record<Provider, string> = {
   password: 'admin-mail',
 };
 
-/** Shows each line of a script as a block of its own, which wraps only between words, and a button that copies them all. */
-function Commands({ script }: { script: string }) {
-  const t = useText();
-  return (
-    <div className={classes.commands}>
-      {script.split('\n').map((command) => (
-        <code key={command}>
-          {command.split(' ').map((word, i) => (
-            <Fragment key={`${word} ${String(i)}`}>
-              {i > 0 && ' '}
-              <span>{word}</span>
-            </Fragment>
-          ))}
-        </code>
-      ))}
-      <CopyButton value={script}>
-        {({ copied, copy }) => (
-          <Button size="compact-xs" variant="default" onClick={copy}>
-            {copied ? t.common.copied : t.common.copy}
-          </Button>
-        )}
-      </CopyButton>
-    </div>
-  );
-}
-
 /** Lists what an administrator must prepare at the provider. */
 export function ProviderGuide({ provider }: { provider: Provider }) {
   const { guide } = useText().mailboxSetup;
@@ -64,10 +37,10 @@ export function ProviderGuide({ provider }: { provider: Provider }) {
         {steps[provider].map((step) => (
           <li key={step}>
             {step}
-            {step === guide.principal && <Commands script={exchangeCommands} />}
+            {step === guide.principal && <CopyableLines text={exchangeCommands} />}
             {step === guide.graphPermissions && (
               <>
-                <Commands script={graphCommands} />
+                <CopyableLines text={graphCommands} />
                 <p>{guide.tenantAccess}</p>
               </>
             )}
