@@ -55,7 +55,7 @@ func addGatewayFlags(locale i18n.Locale, c *cobra.Command, g *gatewayFlags) {
 	)
 	c.Flags().StringVar(
 		&g.inventories, "inventories", "",
-		locale.Text(i18n.T("command.inventoriesFlag", "folder from which GLPI agent inventories are imported automatically")),
+		locale.Text(i18n.T("command.inventoriesFlag", "folder from which agent inventories are imported automatically")),
 	)
 }
 

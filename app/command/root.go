@@ -220,6 +220,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		e.mergeCommand(),
 		e.importCommand(),
 		e.exportCommand(),
+		inventoryCommand(e),
 		e.bundleCommand(),
 		e.slaCommand(),
 		e.statusCommand(),

@@ -11,6 +11,9 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
+// PropertyAgent is the name and version of the agent.
+const PropertyAgent = "agent"
+
 // agentStart matches the time of the first start, which the agent appends to the host name to form its device ID.
 var agentStart = regexp.MustCompile(`-\d{4}(-\d{2}){5}$`)
 
@@ -36,7 +39,7 @@ func readComputer(root, content element) *Inventory {
 	properties.Set("domain", hardware.text("workgroup"))
 	properties.Set("kernel", system.text("kernel_version"))
 	properties.Set("bios", bios.text("bversion"))
-	properties.Set("agent", content.text("versionclient"))
+	properties.Set(PropertyAgent, content.text("versionclient"))
 	properties.Set("tag", root.text("tag"))
 	properties.Set(asset.PropertyIMEI, strings.Join(content.child("modems").texts("imei"), ", "))
 	read := &Inventory{

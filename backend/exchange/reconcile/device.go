@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"holdfast/backend/engine/record"
@@ -47,11 +48,13 @@ func (d *device) storedReport(source string) *asset.Report {
 	return cmp.Or(d.storedReports[source], &asset.Report{})
 }
 
-// detailsChanged reports whether the batch changes what the asset's page shows apart from fields and times.
+// detailsChanged reports whether the batch changes what the asset's page shows apart from fields, times and the agent's own version.
 func (d *device) detailsChanged() bool {
 	details := func(r *asset.Report) asset.Report {
 		shown := *r
 		shown.Keys, shown.Values, shown.Defaults, shown.Relations, shown.Observed = nil, nil, nil, nil, nil
+		shown.Properties = maps.Clone(r.Properties)
+		delete(shown.Properties, inventory.PropertyAgent)
 		return shown
 	}
 	for source, report := range d.reports {

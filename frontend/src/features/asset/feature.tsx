@@ -13,6 +13,7 @@ const {
   DataQualityLink,
   DataQualityScreen,
   InstalledSoftware,
+  Inventory,
   PrintLabelsButton,
 } = lazyComponents(() => import('./components'));
 
@@ -26,7 +27,7 @@ const assets: KindConfig = {
   filters: ['status', 'class', 'location', 'user'],
   listActions: AssetListLinks,
   bulkActions: PrintLabelsButton,
-  sections: [Assignment, AssetTickets, AssetChanges, BookValue, InstalledSoftware],
+  sections: [Assignment, AssetTickets, AssetChanges, Inventory, BookValue, InstalledSoftware],
   sectionFields: ['software'],
   imported: true,
 };

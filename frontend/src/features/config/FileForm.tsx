@@ -26,6 +26,7 @@ import { SignInForm } from './SignInForm';
 import { SlaOptionsForm } from './SlaOptionsForm';
 import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
+import { PrecedenceForm } from './PrecedenceForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
 import { RestrictionsForm } from './RestrictionsForm';
@@ -100,6 +101,10 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^restrictions\/defaults\.yaml$/,
     show: ({ form, change }) => <RestrictionsForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^inventory\/precedence\.yaml$/,
+    show: ({ form, change }) => <PrecedenceForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^fields\/[^/]+\.yaml$/,

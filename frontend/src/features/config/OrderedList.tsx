@@ -80,7 +80,8 @@ interface ReorderButtonsProps {
   /** The minimum number of items that must remain. */
   minItems: number;
   move: (from: number, to: number) => void;
-  remove: (at: number) => void;
+  /** Left out if the items are fixed. */
+  remove?: (at: number) => void;
 }
 
 /** The buttons that move an item up or down or remove it. */
@@ -104,14 +105,16 @@ export function ReorderButtons({ itemName, at, count, minItems, move, remove }: 
           move(at, at + 1);
         }}
       />
-      <IconButton
-        label={t.sla.remove({ name: itemName })}
-        disabled={count <= minItems}
-        Icon={IconX}
-        run={() => {
-          remove(at);
-        }}
-      />
+      {remove !== undefined && (
+        <IconButton
+          label={t.sla.remove({ name: itemName })}
+          disabled={count <= minItems}
+          Icon={IconX}
+          run={() => {
+            remove(at);
+          }}
+        />
+      )}
     </span>
   );
 }

@@ -46,6 +46,7 @@ export const topics: readonly Topic[] = [
   { id: 'replies', slug: 'canned-responses', group: 'automation', path: 'replies/' },
   { id: 'forms', slug: 'request-forms', group: 'services', path: 'forms/' },
   { id: 'classes', slug: 'asset-classes', group: 'services', path: 'classes/' },
+  { id: 'precedence', slug: 'source-precedence', group: 'services', path: 'inventory/precedence.yaml' },
   { id: 'choices', slug: 'choice-lists', group: 'services', path: 'choices.yaml' },
   { id: 'restrictions', slug: 'restrictions', group: 'access', path: 'restrictions/defaults.yaml' },
   { id: 'exports', slug: 'exports', group: 'access', path: 'access/exports.yaml' },
