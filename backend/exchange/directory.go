@@ -133,22 +133,6 @@ func (d *Directory) IndexKind(kind *record.Kind) error {
 	})
 }
 
-// TitleOf returns the title of the record of a kind that has the value in its title or in a unique field, or "" if there is none. It first
-// adds the kind's records to the directory's index, unless they are in it already.
-func (d *Directory) TitleOf(kind *record.Kind, field, value string) (string, error) {
-	if err := d.IndexKind(kind); err != nil {
-		return "", err
-	}
-	found := d.byName[uniqueKey(kind.Name, field, value)]
-	if field == kind.Title {
-		found = d.Match(kind.Name, value)
-	}
-	if len(found) == 0 {
-		return "", nil
-	}
-	return found[0].Title, nil
-}
-
 // titleAndNumbers returns a record's title, its number, its number in the source system and its former numbers. title is the name of the
 // field that holds the title.
 func titleAndNumbers(state *record.State, title string) []string {
@@ -225,15 +209,6 @@ func (d *Directory) matchGarbledName(name string) []DirectoryEntry {
 
 // IsSameName reports whether two names are equal after normalisation.
 func IsSameName(a, b string) bool { return normaliseName(a) == normaliseName(b) }
-
-// NameMatcher returns a function that reports whether a name equals one of the given names after normalisation.
-func NameMatcher(names []string) func(name string) bool {
-	wanted := map[string]bool{}
-	for _, name := range names {
-		wanted[normaliseName(name)] = name != ""
-	}
-	return func(name string) bool { return wanted[normaliseName(name)] }
-}
 
 // normaliseName removes the differences that arise when people retype a name: letter case, spacing, the form of an apostrophe, a
 // trailing full stop, Unicode composition and full-width letters.

@@ -122,6 +122,9 @@ func (b *batch) apply(reported inventory.Inventory, line int) (*device, error) {
 	b.mergeReport(d, &reported, row)
 	b.updateAttributes(d, reported.Source, row)
 	b.index(d)
+	if d.stored.Space.IsRestricted() {
+		return d, nil // its parts and guests would reveal its name and user to everybody
+	}
 	reported.Site = d.stored.Space.Site()
 	for _, part := range parts(&reported) {
 		part.Rows[0][asset.FieldParent] = d.stored.ID.String()

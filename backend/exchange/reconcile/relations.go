@@ -52,7 +52,11 @@ func (b *batch) resolveNeighbours(d *device, source string) bool {
 		if neighbour.Asset != (record.ID{}) {
 			continue
 		}
-		if other := b.findNeighbour(*neighbour, all); other != nil && other != d && (isNew || other.isReported) {
+		other := b.findNeighbour(*neighbour, all)
+		if other == nil || other == d || other.stored.Space.IsRestricted() && other.stored.Space != d.stored.Space {
+			continue // the port would reveal the name and address of a restricted asset's placeholder
+		}
+		if isNew || other.isReported {
 			neighbour.Asset, changed = other.stored.ID, true
 			b.touch(d, other.line)
 		}

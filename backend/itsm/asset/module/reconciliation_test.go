@@ -180,6 +180,22 @@ func TestGuestsBecomeRelatedAssets(t *testing.T) {
 	expectAssets(t, p, 5, map[string]map[string]string{"MariaDB (host-1)": {"class": "Database", "own_version": "10.5"}})
 }
 
+func TestRestrictedAssetIsNotRevealedByGuestsOrNeighbours(t *testing.T) {
+	p := apptest.New(t)
+	team := p.CreateTeam(t, "HR", p)
+	p.Create(t, "asset", apptest.Fields{"name": "payroll", "class": "server", "restricted_to": team})
+	p.Settle(t)
+	p.Import(t, `{"deviceid": "a", "content": {"hardware": {"name": "payroll", "memory": 4096}, "databases_services": [{"name": "SQL"}]}}`)
+	core := reported("discovery", inventory.Row{"name": "core"})
+	core.Ports = []asset.Port{{Name: "1", Neighbours: []asset.Neighbour{{Name: "payroll"}}}}
+	applyInventories(t, p, core)
+	expectLinks(t, p, "core", "")
+	expectLinks(t, p, "payroll", "")
+	if memory := assetNamed(t, p, "payroll").Integer(asset.FieldMemory); memory != 4 {
+		t.Errorf("it has %d GB of memory", memory)
+	}
+}
+
 func TestReportsFromAnOfflineLaptopCauseNoConflict(t *testing.T) {
 	node := apptest.New(t, apptest.Joinable())
 	laptop := node.AddDesktop(t, "Ben")

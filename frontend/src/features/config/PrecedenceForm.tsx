@@ -9,7 +9,7 @@ import { ReorderButtons } from './OrderedList';
 import { RemoveButton } from './PresetFields';
 import classes from './sla.module.css';
 
-const defaultOrder = ['agent', 'intune', 'discovery', 'host'];
+const defaultOrder = ['agent', 'intune', 'google', 'discovery', 'host'];
 /** The standard fields that inventories report. They also report the attributes of classes. */
 const reportedFields = new Set(['name', 'class', 'user', 'location', 'asset_tag', 'serial', 'manufacturer', 'model']);
 

@@ -2393,6 +2393,7 @@ export interface Messages {
     sources: {
       agent: string;
       intune: string;
+      google: string;
       discovery: string;
       host: string;
       import: string;
