@@ -154,6 +154,15 @@ var precedenceKeys = explanations{
 	"attributes":       i18n.T("fileformat.precedenceAttributes", "Attributes with an order of their own."),
 	"attributes.field": i18n.T("fileformat.precedenceAttributesField", "The asset field, such as location or own_ip_address."),
 	"attributes.order": i18n.T("fileformat.precedenceAttributesOrder", "The sources that come first for this field."),
+}.with("order", assetSourceKeys).with("attributes.order", assetSourceKeys)
+
+var assetSourceKeys = explanations{
+	"=agent":     i18n.T("fileformat.precedenceSourceAgent", "An inventory agent, or holdfast inventory."),
+	"=discovery": i18n.T("fileformat.precedenceSourceDiscovery", "Network discovery."),
+	"=google":    i18n.T("fileformat.precedenceSourceGoogle", "The devices in Google Workspace."),
+	"=host":      i18n.T("fileformat.precedenceSourceHost", "The inventory of a hypervisor, database host or wireless controller."),
+	"=import":    i18n.T("fileformat.precedenceSourceImport", "Imported tables."),
+	"=intune":    i18n.T("fileformat.precedenceSourceIntune", "The devices in Microsoft Intune."),
 }
 
 var restrictionsKeys = explanations{
