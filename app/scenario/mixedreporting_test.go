@@ -19,7 +19,11 @@ type newKindRequest struct {
 
 func newKindRequests() []newKindRequest {
 	rate := map[string]any{"title": "Standard", "hourly_rate": 8000, "valid_from": "2026-01-01T00:00:00Z"}
+	entra := map[string]any{"title": "Entra", "tenant": "x.example", "client_id": "7d9e4c21-3b8a-4f06-b5d2-91c0a6e8f344", "paused": true}
+	google := map[string]any{"title": "Google", "admin_email": "admin@x.example", "paused": true}
 	return []newKindRequest{
+		{http.MethodPost, "/records/entra_directory", "newer_format", map[string]any{"fields": entra}},
+		{http.MethodPost, "/records/google_directory", "newer_format", map[string]any{"fields": google}},
 		{http.MethodPost, "/records/labour_rate", "newer_format", map[string]any{"fields": rate}},
 		{http.MethodPost, "/soa/changes", "newer_format", map[string]any{"changes": []any{}}},
 		{http.MethodPost, "/soa/changes", "newer_format", map[string]any{"requirement": "A.5.1", "changes": []any{}}},

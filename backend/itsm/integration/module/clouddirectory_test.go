@@ -153,6 +153,7 @@ func TestGoogleDirectoryTakesOverOnlyFromAnArchivedDirectory(t *testing.T) {
 		})
 	}
 	workspace.Put(googletest.ChromeDevices, "c", googletest.Object{"serialNumber": "5CD17", "annotatedUser": "user2@x.example"})
+	p.AssertRefused(t, "/records/google_directory", apptest.CreateBody("title", "G", "admin_email", "admin"), "Administrator email")
 	id := p.Create(t, "google_directory", apptest.Fields{
 		"title": "Google", "admin_email": googletest.Administrator, "sign_in_url": workspace.URL, "admin_api_url": workspace.URL,
 		"applies": true, "chromeos_devices": true, "take_over_people": true,
@@ -166,13 +167,4 @@ func TestGoogleDirectoryTakesOverOnlyFromAnArchivedDirectory(t *testing.T) {
 	p.CommitEdit(t, entra, apptest.Fields{"op": "archive"})
 	runNow(t, p, id)
 	waitForSyncedPeople(t, p, "Bo with computer 5CD17; Di; User 1 Sales under User 3; User 3 left")
-}
-
-func TestACloudDirectoryNeedsValidSettingsAndUpgradedNodes(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	p.AssertRefused(t, "/records/google_directory", apptest.CreateBody("title", "G", "admin_email", "admin"), "Administrator email")
-	p.AddOutdatedNode(t)
-	p.AssertRefused(t, "/records/google_directory", apptest.CreateBody("title", "G", "admin_email", googletest.Administrator), "upgraded")
-	entra := apptest.CreateBody("title", "E", "tenant", graphtest.Tenant, "client_id", graphtest.ClientID)
-	p.AssertRefused(t, "/records/entra_directory", entra, "upgraded")
 }

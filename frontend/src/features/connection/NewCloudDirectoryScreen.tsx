@@ -10,8 +10,8 @@ const providers = {
   entra_directory: {
     title: 'Microsoft Entra ID',
     required: ['title', 'tenant', 'client_id'],
-    optional: ['scope_group', 'intune_devices', 'include_guests'],
-    more: ['personal_devices', 'for_site', 'sign_in_url', 'graph_url'],
+    optional: ['intune_devices', 'personal_devices', 'scope_group', 'for_site'],
+    more: ['sign_in_url', 'graph_url', 'include_guests'],
     permissions: 'User.Read.All\nGroupMember.Read.All\nDeviceManagementManagedDevices.Read.All',
     manualPage: 'admin-directory-microsoft',
   },
@@ -19,7 +19,7 @@ const providers = {
     title: 'Google Workspace',
     required: ['title', 'admin_email'],
     optional: ['org_unit', 'chromeos_devices', 'mobile_devices'],
-    more: ['scope_group', 'include_guests', 'for_site', 'sign_in_url', 'admin_api_url'],
+    more: ['scope_group', 'for_site', 'sign_in_url', 'admin_api_url', 'include_guests'],
     permissions: ['user', 'group', 'device.chromeos', 'device.mobile']
       .map((scope) => `https://www.googleapis.com/auth/admin.directory.${scope}.readonly`)
       .join(',\n'),

@@ -650,8 +650,6 @@ export interface Messages {
       admin_email: string;
       scope_group: string;
       org_unit: string;
-      include_guests: string;
-      mobile_devices: string;
       for_site: string;
     };
     guide: {
