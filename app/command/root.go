@@ -215,6 +215,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		risksCommand(e),
 		e.showCommand(),
 		e.impactCommand(),
+		discoveryCommand(e),
 		e.newCommand(),
 		e.changeCommand(),
 		e.mergeCommand(),

@@ -17,6 +17,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/discovery"
+	discoveryservice "holdfast/backend/itsm/discovery/service"
 	"holdfast/backend/itsm/integration/channel"
 	"holdfast/backend/itsm/integration/connection"
 	integrationservice "holdfast/backend/itsm/integration/service"
@@ -30,13 +32,16 @@ const (
 )
 
 // recipientsOf returns the public keys (age recipients) for which a connection's secret is encrypted, and the concatenated ids of their
-// devices: all nodes and, for a notification channel, its emergency senders, unless revoked. There are none without a node.
+// devices: all nodes, a channel's emergency senders and a discovery range's laptops, unless revoked. There are none without a node.
 func (c *Connector) recipientsOf(conn *record.State) (recipients []age.Recipient, ids string) {
 	records := c.desk.CommittedRecords()
 	devices := records.Find(identity.Device, map[string][]string{identity.FieldRole: {identity.RoleNode}})
 	devices = slices.DeleteFunc(devices, func(device *record.State) bool { return device.Text(identity.FieldRole) != identity.RoleNode })
 	if conn.Kind == channel.Kind && len(devices) > 0 {
 		devices = append(devices, integrationservice.SendersOf(records, channel.ConfigOf(conn))...)
+	}
+	if conn.Kind == discovery.KindRange && len(devices) > 0 {
+		devices = append(devices, discoveryservice.LaptopsOf(records, conn)...)
 	}
 	for _, device := range devices {
 		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // an invalid key fails the check below
@@ -49,8 +54,7 @@ func (c *Connector) recipientsOf(conn *record.State) (recipients []age.Recipient
 	return recipients, ids
 }
 
-// EncryptSecret encrypts a connection's secret so that only the nodes, and a channel's emergency senders, can read it. Any device
-// can do this offline.
+// EncryptSecret encrypts a connection's secret so that only the devices of recipientsOf can read it. Any device can do this offline.
 func (c *Connector) EncryptSecret(conn *record.State, secret string) (record.Value, error) {
 	recipients, ids := c.recipientsOf(conn)
 	var file bytes.Buffer
@@ -71,6 +75,9 @@ func (c *Connector) EncryptSecret(conn *record.State, secret string) (record.Val
 func (c *Connector) Secret(conn *record.State) (string, error) {
 	const op = "connector.Secret"
 	stored, err := c.Store.Committed(connection.SecretID(conn.ID))
+	if conn.Kind == discovery.KindRange { // an administrator can enter a range and scan it while offline
+		stored, err = discoveryservice.Authorised(c.Store, c.Services.Device, connection.SecretID(conn.ID))
+	}
 	if err != nil || stored == nil {
 		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, connection.SecretMissing))
 	}
@@ -92,7 +99,7 @@ func (c *Connector) Secret(conn *record.State) (string, error) {
 // emergency senders gain and lose access. It skips secrets that this node cannot decrypt.
 func (c *Connector) reencryptSecrets(ctx context.Context) error {
 	records := c.desk.CommittedRecords()
-	var holders []*record.State
+	holders := records.Find(discovery.KindRange, nil)
 	for _, conn := range integrationservice.Connections(records) {
 		holders = append(holders, connection.SecretHolders(conn)...)
 	}

@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/check"
 )
@@ -75,6 +76,7 @@ type Walker interface {
 // clusterKinds are the kinds that belong to one cluster and are neither exported nor imported.
 var clusterKinds = []string{
 	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
+	discovery.KindRange, discovery.KindScan, discovery.KindFinding,
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
 	connection.KindBrowserAccess, connection.KindSignInMethod,
 }

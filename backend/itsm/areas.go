@@ -10,6 +10,7 @@ import (
 	changemodule "holdfast/backend/itsm/change/module"
 	continuitymodule "holdfast/backend/itsm/continuity/module"
 	contractmodule "holdfast/backend/itsm/contract/module"
+	discoverymodule "holdfast/backend/itsm/discovery/module"
 	financemodule "holdfast/backend/itsm/finance/module"
 	governancemodule "holdfast/backend/itsm/governance/module"
 	integrationmodule "holdfast/backend/itsm/integration/module"
@@ -38,6 +39,7 @@ var areas = sync.OnceValue(func() []area.Module {
 		contractmodule.Module(),
 		continuitymodule.Module(),
 		monitoringmodule.Module(),
+		discoverymodule.Module(),
 		integrationmodule.Module(),
 		reportingmodule.Module(),
 		governancemodule.Module(),

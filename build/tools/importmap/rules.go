@@ -18,6 +18,7 @@ var areaAdapters = []string{
 	"./backend/itsm", "./backend/itsm/area", "./backend/itsm/sample", "./backend/itsm/loan", "./backend/itsm/*test",
 	"./backend/itsm/*/service", "./backend/itsm/*/httpapi", "./backend/itsm/*/module", "./backend/itsm/*/*config",
 	"./backend/itsm/integration/integrationtest", "./backend/itsm/monitoring/probe",
+	"./backend/itsm/discovery/discoverytest", "./backend/itsm/discovery/scanner",
 }
 
 // purePackages only compute, except for those in areaAdapters. They return the same result on every replica, and can be tested without a
@@ -170,6 +171,8 @@ var libraryRules = []rule{
 		[]string{"github.com/wailsapp/..."}, "./app/desktop/..."),
 	restrictLibraries("only the node takes part in the Raft cluster; the transport implements Raft's stream layer",
 		[]string{"github.com/hashicorp/raft/..."}, "./sync/node/...", "./sync/transport/..."),
+	restrictLibraries("one package sends SNMP requests, within a range's addresses and rate limit",
+		[]string{"github.com/gosnmp/..."}, "./backend/itsm/discovery/scanner"),
 	restrictLibraries("bbolt holds the Raft log and nothing else", []string{"go.etcd.io/bbolt/..."}, "./sync/node/..."),
 	restrictLibraries("one package reads workbooks, within limits and without temporary files",
 		[]string{"github.com/xuri/..."}, "./backend/format/tabular/..."),

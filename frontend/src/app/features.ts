@@ -5,6 +5,7 @@ import { checklist } from '@/features/checklist/feature';
 import { config } from '@/features/config/feature';
 import { continuity } from '@/features/continuity/feature';
 import { contract } from '@/features/contract/feature';
+import { discovery } from '@/features/discovery/feature';
 import { exchange } from '@/features/exchange/feature';
 import { impact } from '@/features/impact/feature';
 import { jobs } from '@/features/jobs/feature';
@@ -51,6 +52,7 @@ export const features: readonly Feature[] = [
   asset,
   stock,
   contract,
+  discovery,
   impact,
   monitoring,
   continuity,

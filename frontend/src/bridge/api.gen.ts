@@ -1695,6 +1695,142 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/discovery/findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Compare the discovered devices with the CMDB */
+        get: operations["list-discovery-findings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/findings/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Accept, ignore or restore findings */
+        post: operations["review-discovery-findings"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/map": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the network devices in the CMDB and what is connected to them */
+        get: operations["network-map"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/ranges": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the discovery ranges with their recent scans */
+        get: operations["list-discovery-ranges"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/ranges/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Create a discovery range with this id, or replace its settings */
+        put: operations["save-discovery-range"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/ranges/{id}/archive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Archive a discovery range */
+        post: operations["archive-discovery-range"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/ranges/{id}/scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Start a scan of a discovery range */
+        post: operations["start-discovery-scan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/discovery/scans/{id}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Cancel a scan */
+        post: operations["cancel-discovery-scan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/dispatch": {
         parameters: {
             query?: never;
@@ -7105,6 +7241,147 @@ export interface components {
         DiscardEditsInputBody: {
             edits: string[] | null;
         };
+        DiscoveryChoice: {
+            label: string;
+            person?: string;
+            value: string;
+        };
+        DiscoveryFinding: {
+            address: string;
+            asset?: components["schemas"]["Ref"];
+            /**
+             * Format: date-time
+             * @description when the values were read, or since when the device is missing
+             */
+            at: string;
+            description?: string;
+            differences: components["schemas"]["ImportDifference"][];
+            /** @description changes when a scan finds other values */
+            id: string;
+            levels: components["schemas"]["DiscoveryLevel"][];
+            manufacturer?: string;
+            model?: string;
+            name: string;
+            problem?: string;
+            /** @description the name of the range */
+            range: string;
+            serial?: string;
+            /**
+             * @description readings: only ports, levels or counters differ
+             * @enum {string}
+             */
+            state: "new" | "changed" | "readings" | "missing" | "unchanged" | "ignored";
+            /** @enum {string} */
+            type: "switch" | "router" | "firewall" | "access_point" | "wireless_controller" | "printer" | "ups" | "pdu" | "storage" | "phone" | "computer" | "unknown";
+            typeLabel: string;
+        };
+        DiscoveryFindings: {
+            findings: components["schemas"]["DiscoveryFinding"][];
+        };
+        DiscoveryLevel: {
+            name: string;
+            /** Format: int64 */
+            percent: number;
+        };
+        DiscoveryRange: {
+            /** @description the SNMP versions and user names */
+            credentials?: string;
+            id: string;
+            /** @description this device is one of the range's laptops */
+            onThisLaptop: boolean;
+            /** @description newest first */
+            scans: components["schemas"]["DiscoveryScan"][];
+            settings: components["schemas"]["DiscoverySettings"];
+            /**
+             * Format: int64
+             * @description the number of addresses
+             */
+            size: number;
+            warning?: string;
+        };
+        DiscoveryRanges: {
+            /** @description suggested for a new range */
+            defaults: components["schemas"]["DiscoverySettings"];
+            /** @description the desktops of people who may edit assets */
+            laptops: components["schemas"]["DiscoveryChoice"][];
+            mayManage: boolean;
+            mayScan: boolean;
+            nodes: components["schemas"]["DiscoveryChoice"][];
+            ranges: components["schemas"]["DiscoveryRange"][];
+            sites: components["schemas"]["DiscoveryChoice"][];
+        };
+        DiscoveryReview: {
+            /**
+             * @description accepting a missing device retires its asset; restore undoes ignore
+             * @enum {string}
+             */
+            decision: "accept" | "ignore" | "restore";
+            findings: string[] | null;
+        };
+        DiscoveryReviewResult: {
+            /** Format: int64 */
+            done: number;
+            failures: string[];
+        };
+        DiscoveryScan: {
+            /** Format: int64 */
+            done: number;
+            /**
+             * Format: int64
+             * @description the number of addresses that answered
+             */
+            found: number;
+            id: string;
+            /** @description the name of the scanning computer */
+            scanner: string;
+            /** Format: date-time */
+            started?: string;
+            /** @enum {string} */
+            status: "queued" | "running" | "completed" | "cancelled" | "failed";
+            /**
+             * Format: int64
+             * @description the number of addresses
+             */
+            total: number;
+            /** Format: date-time */
+            updated: string;
+            warnings: string[];
+            /** Format: int64 */
+            withSnmp: number;
+        };
+        DiscoverySettings: {
+            /** @description IP addresses, CIDR networks and spans, separated by commas */
+            addresses: string;
+            /** @description by default that of the scanning computer */
+            dnsServer?: string;
+            /** @description nothing is scanned without it */
+            enabled?: boolean;
+            exclusions?: string;
+            /**
+             * Format: int64
+             * @description without it, the range is scanned only on request
+             */
+            intervalHours?: number;
+            /** @description the ids of the desktops that may scan, and so receive the credentials */
+            laptops?: string[];
+            name: string;
+            /** @description the id of the node that scans */
+            node?: string;
+            ping?: boolean;
+            /**
+             * Format: int64
+             * @description the UDP port of the SNMP agents
+             */
+            port: number;
+            /**
+             * Format: int64
+             * @description requests per second
+             */
+            rate: number;
+            reverseDns?: boolean;
+            /** @description the code of the site for findings and new assets; by default your own */
+            site?: string;
+        };
         DiskStatus: {
             /**
              * Format: int64
@@ -8868,6 +9145,21 @@ export interface components {
             id: string;
             name: string;
         };
+        NetworkDevice: {
+            address?: string;
+            model?: string;
+            record: components["schemas"]["RecordSummary"];
+        };
+        NetworkLink: {
+            from: string;
+            to: string;
+        };
+        NetworkMap: {
+            devices: components["schemas"]["NetworkDevice"][];
+            links: components["schemas"]["NetworkLink"][];
+            /** @description there are more devices than the map shows */
+            truncated: boolean;
+        };
         NodeAddressRequest: {
             /** @description host:port */
             address: string;
@@ -10500,10 +10792,28 @@ export interface components {
         SLANotices: {
             notices: components["schemas"]["SLANotice"][];
         };
+        SNMPCredential: {
+            authPassword?: string;
+            /** @enum {string} */
+            authProtocol?: "MD5" | "SHA" | "SHA-224" | "SHA-256" | "SHA-384" | "SHA-512";
+            community?: string;
+            context?: string;
+            privPassword?: string;
+            /** @enum {string} */
+            privProtocol?: "DES" | "AES" | "AES-192" | "AES-256" | "AES-192-C" | "AES-256-C";
+            user?: string;
+            /** @enum {string} */
+            version: "v2c" | "v3";
+        };
         SaveChannelRequest: {
             /** @description the password, token, webhook URL or PIN, which may be empty; omit it to keep the stored one */
             secret?: string;
             settings: components["schemas"]["ChannelSettings"];
+        };
+        SaveDiscoveryRange: {
+            /** @description tried in this order; omit the list to keep the stored ones */
+            credentials?: components["schemas"]["SNMPCredential"][];
+            settings: components["schemas"]["DiscoverySettings"];
         };
         ScanInputBody: {
             /** @description the id of a device that was seen without a scan */
@@ -10942,6 +11252,10 @@ export interface components {
             /** Format: int64 */
             pending: number;
             space: string;
+        };
+        StartDiscoveryScan: {
+            /** @description scan from this device instead of the range's node */
+            here?: boolean;
         };
         StartEventInputBody: {
             /**
@@ -11929,6 +12243,16 @@ export type DifferenceView = components['schemas']['DifferenceView'];
 export type DirectStep = components['schemas']['DirectStep'];
 export type DirectoryRun = components['schemas']['DirectoryRun'];
 export type DiscardEditsInputBody = components['schemas']['DiscardEditsInputBody'];
+export type DiscoveryChoice = components['schemas']['DiscoveryChoice'];
+export type DiscoveryFinding = components['schemas']['DiscoveryFinding'];
+export type DiscoveryFindings = components['schemas']['DiscoveryFindings'];
+export type DiscoveryLevel = components['schemas']['DiscoveryLevel'];
+export type DiscoveryRange = components['schemas']['DiscoveryRange'];
+export type DiscoveryRanges = components['schemas']['DiscoveryRanges'];
+export type DiscoveryReview = components['schemas']['DiscoveryReview'];
+export type DiscoveryReviewResult = components['schemas']['DiscoveryReviewResult'];
+export type DiscoveryScan = components['schemas']['DiscoveryScan'];
+export type DiscoverySettings = components['schemas']['DiscoverySettings'];
 export type DiskStatus = components['schemas']['DiskStatus'];
 export type DismissTeamRemovalInputBody = components['schemas']['DismissTeamRemovalInputBody'];
 export type DispatchBoard = components['schemas']['DispatchBoard'];
@@ -12097,6 +12421,9 @@ export type MoveTaskInputBody = components['schemas']['MoveTaskInputBody'];
 export type MutationRequest = components['schemas']['MutationRequest'];
 export type NameSample = components['schemas']['NameSample'];
 export type NamedID = components['schemas']['NamedID'];
+export type NetworkDevice = components['schemas']['NetworkDevice'];
+export type NetworkLink = components['schemas']['NetworkLink'];
+export type NetworkMap = components['schemas']['NetworkMap'];
 export type NodeAddressRequest = components['schemas']['NodeAddressRequest'];
 export type None = components['schemas']['None'];
 export type Notification = components['schemas']['Notification'];
@@ -12240,7 +12567,9 @@ export type SLAClock = components['schemas']['SLAClock'];
 export type SLAImpact = components['schemas']['SLAImpact'];
 export type SLANotice = components['schemas']['SLANotice'];
 export type SLANotices = components['schemas']['SLANotices'];
+export type SNMPCredential = components['schemas']['SNMPCredential'];
 export type SaveChannelRequest = components['schemas']['SaveChannelRequest'];
+export type SaveDiscoveryRange = components['schemas']['SaveDiscoveryRange'];
 export type ScanInputBody = components['schemas']['ScanInputBody'];
 export type ScanResult = components['schemas']['ScanResult'];
 export type Schedule = components['schemas']['Schedule'];
@@ -12279,6 +12608,7 @@ export type SoASummary = components['schemas']['SoASummary'];
 export type SoaEditInputBody = components['schemas']['SoaEditInputBody'];
 export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
+export type StartDiscoveryScan = components['schemas']['StartDiscoveryScan'];
 export type StartEventInputBody = components['schemas']['StartEventInputBody'];
 export type StarterUpdates = components['schemas']['StarterUpdates'];
 export type StateDetail = components['schemas']['StateDetail'];
@@ -15935,6 +16265,261 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Diagnostics"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-discovery-findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryFindings"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "review-discovery-findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DiscoveryReview"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryReviewResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "network-map": {
+        parameters: {
+            query?: {
+                /** @description the code of a site; by default all */
+                site?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NetworkMap"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-discovery-ranges": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryRanges"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "save-discovery-range": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SaveDiscoveryRange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryRange"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "archive-discovery-range": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordSummary"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "start-discovery-scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartDiscoveryScan"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryScan"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "cancel-discovery-scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DiscoveryScan"];
                 };
             };
             /** @description An error, with a code and a message for users */

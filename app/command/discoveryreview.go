@@ -1,0 +1,152 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/spf13/cobra"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	discoveryapi "holdfast/backend/itsm/discovery/httpapi"
+)
+
+var (
+	findingStates = map[string]i18n.Text{
+		discoveryapi.StateNew:       i18n.T("netscan.stateNew", "New"),
+		discoveryapi.StateChanged:   i18n.T("netscan.stateChanged", "Changed"),
+		discoveryapi.StateReadings:  i18n.T("netscan.stateReadings", "New readings"),
+		discoveryapi.StateMissing:   i18n.T("netscan.stateMissing", "No longer seen"),
+		discoveryapi.StateUnchanged: i18n.T("netscan.stateUnchanged", "Unchanged"),
+		discoveryapi.StateIgnored:   i18n.T("netscan.stateIgnored", "Ignored"),
+	}
+	findingStateUsage = i18n.T("netscan.stateFlag", "the findings in these states: new, changed, readings, missing, unchanged, ignored")
+)
+
+// findingsCommand builds "holdfast discovery findings".
+func findingsCommand(e *environment) *cobra.Command {
+	var states []string
+	c := &cobra.Command{
+		Use: "findings", Args: noArgs, Short: e.text(i18n.T("netscan.findingsShort", "List the findings that await review")),
+		RunE: func(c *cobra.Command, _ []string) error {
+			return e.withClient(c.Context(), func(conn *client) error {
+				list, err := selectFindings(c.Context(), conn, states, nil)
+				if err != nil {
+					return err
+				}
+				return e.print(list, func(w printer) { writeDiscoveryFindings(w, list.Findings) })
+			})
+		},
+	}
+	open := []string{discoveryapi.StateNew, discoveryapi.StateChanged, discoveryapi.StateReadings, discoveryapi.StateMissing}
+	c.Flags().StringSliceVar(&states, "state", open, e.text(findingStateUsage))
+	return c
+}
+
+// reviewFindingsCommand builds the subcommand for one decision about findings.
+func reviewFindingsCommand(e *environment, decision string, short i18n.Text) *cobra.Command {
+	var states []string
+	c := &cobra.Command{
+		Use: decision + " [ADDRESS|NAME]...", Short: e.text(short),
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args)+len(states) == 0 {
+				return fault.New(fault.Invalid, opDiscovery, i18n.T(
+					"netscan.selectionRequired", "Name the devices, or select findings with a flag such as --state new,changed.",
+				))
+			}
+			return e.withWritingClient(c.Context(), func(conn *client) error {
+				list, err := selectFindings(c.Context(), conn, states, args)
+				review := discoveryapi.DiscoveryReview{Decision: decision}
+				for _, finding := range list.Findings {
+					review.Findings = append(review.Findings, finding.ID)
+				}
+				result := discoveryapi.DiscoveryReviewResult{Failures: []i18n.Text{}}
+				if err == nil && len(review.Findings) > 0 {
+					err = conn.call(c.Context(), http.MethodPost, "/discovery/findings/review", review, &result)
+				}
+				if err != nil {
+					return err
+				}
+				err = e.print(result, func(w printer) {
+					w.println(i18n.N("netscan.reviewed", result.Done, "{{.count}} finding processed.", "{{.count}} findings processed."))
+				})
+				if len(result.Failures) > 0 {
+					return fault.New(fault.Invalid, opDiscovery, i18n.Join("\n", result.Failures...))
+				}
+				return err
+			})
+		},
+	}
+	c.Flags().StringSliceVar(&states, "state", nil, e.text(findingStateUsage))
+	return c
+}
+
+// selectFindings returns the findings that have one of the states and one of the names. An empty list does not restrict them.
+func selectFindings(ctx context.Context, conn *client, states, names []string) (list discoveryapi.DiscoveryFindings, err error) {
+	for _, state := range states {
+		if findingStates[state].IsZero() {
+			return list, fault.New(fault.Invalid, opDiscovery, i18n.T(
+				"netscan.unknownState", "There is no state “{{.state}}”. Use new, changed, readings, missing, unchanged or ignored.",
+				"state", state,
+			))
+		}
+	}
+	if err := conn.call(ctx, http.MethodGet, "/discovery/findings", nil, &list); err != nil {
+		return list, err
+	}
+	matches := map[string]int{}
+	list.Findings = slices.DeleteFunc(list.Findings, func(f discoveryapi.DiscoveryFinding) bool {
+		if len(states) > 0 && !slices.Contains(states, f.State) {
+			return true
+		}
+		isNamed := len(names) == 0
+		for _, word := range slices.Compact([]string{f.ID, f.Address, f.Name}) {
+			matches[word]++
+			isNamed = isNamed || slices.Contains(names, word)
+		}
+		return !isNamed
+	})
+	for _, name := range names {
+		if matches[name] > 1 {
+			return list, ambiguousDiscoveryName(name)
+		}
+		if matches[name] == 0 {
+			return list, fault.New(fault.NotFound, opDiscovery, i18n.T(
+				"netscan.unknownFinding", "There is no finding “{{.name}}”. List them with holdfast discovery findings.", "name", name,
+			))
+		}
+	}
+	return list, nil
+}
+
+// writeDiscoveryFindings prints one line for each finding, with its differences, levels and problem.
+func writeDiscoveryFindings(w printer, findings []discoveryapi.DiscoveryFinding) {
+	if len(findings) == 0 {
+		w.println(i18n.T("netscan.noFindings", "There are no findings to review."))
+		return
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, w.headings(
+		i18n.Term("Status"), i18n.Term("IP address"), i18n.Term("Name"), i18n.T("netscan.typeHeading", "Type"),
+		i18n.T("netscan.detailsHeading", "Details"),
+	))
+	for _, f := range findings {
+		details := []string{f.Model, w.text(f.Problem)}
+		for _, d := range f.Differences {
+			if f.Asset != nil && !d.Kept {
+				details = append(details, w.locale.Term(d.Label)+": "+cmp.Or(d.Here, "–")+" → "+cmp.Or(d.There, "–"))
+			}
+		}
+		for _, level := range f.Levels {
+			details = append(details, fmt.Sprintf("%s %d%%", w.text(level.Name), level.Percent))
+		}
+		text := strings.Join(slices.DeleteFunc(details, func(detail string) bool { return detail == "" }), "; ")
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", w.text(findingStates[f.State]), f.Address, f.Name, w.text(f.TypeLabel), text)
+	}
+	table.Flush()
+}

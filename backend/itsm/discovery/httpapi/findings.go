@@ -1,0 +1,92 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+)
+
+// DiscoveryFindings lists the discovered devices by address.
+type DiscoveryFindings struct {
+	Findings []DiscoveryFinding `json:"findings"`
+}
+
+// DiscoveryFinding is a discovered device, compared with the CMDB.
+type DiscoveryFinding struct {
+	ID           string                 `json:"id" doc:"changes when a scan finds other values"`
+	State        string                 `json:"state" enum:"new,changed,readings,missing,unchanged,ignored" doc:"readings: only ports, levels or counters differ"`
+	Range        string                 `json:"range" doc:"the name of the range"`
+	Address      string                 `json:"address"`
+	Name         string                 `json:"name"`
+	Type         string                 `json:"type" enum:"switch,router,firewall,access_point,wireless_controller,printer,ups,pdu,storage,phone,computer,unknown"`
+	TypeLabel    i18n.Text              `json:"typeLabel"`
+	Manufacturer string                 `json:"manufacturer,omitempty"`
+	Model        string                 `json:"model,omitempty"`
+	Serial       string                 `json:"serial,omitempty"`
+	Description  string                 `json:"description,omitempty"`
+	At           time.Time              `json:"at" doc:"when the values were read, or since when the device is missing"`
+	Asset        *api.Ref               `json:"asset,omitempty"`
+	Problem      i18n.Text              `json:"problem,omitzero"`
+	Differences  []api.ImportDifference `json:"differences"`
+	Levels       []DiscoveryLevel       `json:"levels"`
+}
+
+// DiscoveryLevel is what remains of a consumable or of a battery's charge.
+type DiscoveryLevel struct {
+	Name    i18n.Text `json:"name"`
+	Percent int       `json:"percent"`
+}
+
+func listFindings(ctx context.Context, r *api.ReadContext, _ *api.None) (DiscoveryFindings, error) {
+	all, err := proposals(ctx, r)
+	list := DiscoveryFindings{Findings: []DiscoveryFinding{}}
+	for _, p := range all {
+		list.Findings = append(list.Findings, findingView(r, p))
+	}
+	return list, err
+}
+
+func findingView(r *api.ReadContext, p *proposal) DiscoveryFinding {
+	d := &p.Device
+	view := DiscoveryFinding{
+		ID: p.id(), State: p.state(), Range: p.scanRange.Name, Address: d.Address.String(), Name: d.Title(), Type: d.Type,
+		TypeLabel: d.TypeLabel(), Manufacturer: d.Manufacturer, Model: d.Model, Serial: d.Serial, Description: d.Description, At: p.At,
+		Differences: []api.ImportDifference{}, Levels: []DiscoveryLevel{},
+	}
+	if p.change() != StateNew {
+		view.Asset = r.Ref(p.effect.Asset)
+	}
+	if p.Missing {
+		return view
+	}
+	view.At, view.Problem, view.Differences = p.seenAt, d.Problem.Message(), append(view.Differences, p.effect.Differences...)
+	for i := range view.Differences {
+		// A relation that the neighbour stores names this device, but the reviewer needs its other end.
+		switch link := &view.Differences[i]; {
+		case link.Field != record.FieldLinks || link.Record.ID == p.effect.Asset.String():
+		case link.There == "":
+			link.Here = link.Record.Title
+		default:
+			link.There = link.Record.Title
+		}
+	}
+	if p.effect.Err != nil {
+		view.Problem = fault.MessageOf(p.effect.Err)
+	} else if p.effect.Archived {
+		view.Problem = i18n.T("netscan.assetArchived", "The asset is archived. Restore it if discovery should update it.")
+	}
+	for _, supply := range d.Supplies {
+		name := i18n.Verbatim(supply.Name)
+		if supply.Type == "battery" {
+			name = i18n.T("netscan.battery", "Battery")
+		}
+		if supply.Percent != nil {
+			view.Levels = append(view.Levels, DiscoveryLevel{name, *supply.Percent})
+		}
+	}
+	return view
+}

@@ -1,0 +1,101 @@
+import { Alert, Group, SegmentedControl, Stack, TextInput } from '@mantine/core';
+import { IconRadar2 } from '@tabler/icons-react';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { DiscoveryFinding, DiscoveryReview } from '@/bridge/api.gen';
+import { post } from '@/bridge/http';
+import { liveQuery } from '@/bridge/liveQuery';
+import { firstParam } from '@/lib/search';
+import type { ScreenProps } from '@/records/feature';
+import { useText } from '@/state/language';
+import { toast, toastError } from '@/state/toasts';
+import { AreaPage } from '@/ui/area';
+import { Empty, Loaded } from '@/ui/states';
+import { DiscoveryNav } from './DiscoveryNav';
+import { FindingTable } from './FindingTable';
+
+const states = ['new', 'changed', 'readings', 'missing', 'unchanged', 'ignored'] as const;
+
+function matches({ name, address, typeLabel, manufacturer, model, serial, range }: DiscoveryFinding, filter: string) {
+  const text = [name, address, typeLabel, manufacturer, model, serial, range].join(' ').toLowerCase();
+  return filter
+    .toLowerCase()
+    .split(' ')
+    .every((word) => text.includes(word));
+}
+
+/** Shows what the scans have found, by how it differs from the CMDB, for accepting or ignoring. */
+export function FindingsScreen({ search, setSearch }: ScreenProps) {
+  const t = useText();
+  const messages = t.discovery.review;
+  const query = useQuery(liveQuery('/discovery/findings', {}));
+  const [filter, setFilter] = useState('');
+  const reviewing = useMutation({
+    mutationFn: (body: DiscoveryReview) => post('/discovery/findings/review', { body }),
+    onSuccess: ({ done }, { decision }) => {
+      if (done > 0) toast({ tone: 'good', message: messages.done[decision]({ count: done }) });
+    },
+    onError: toastError,
+    onSettled: () => query.refetch(),
+  });
+  const failures = reviewing.data?.failures ?? [];
+  const found = (query.data?.findings ?? []).filter((finding) => matches(finding, filter));
+  const inState = (wanted: string) => found.filter((finding) => finding.state === wanted);
+  const state =
+    states.find((one) => one === firstParam(search['state'])) ?? states.find((one) => inState(one).length > 0) ?? 'new';
+  return (
+    <AreaPage title={t.discovery.title} nav={<DiscoveryNav />}>
+      <Loaded query={query}>
+        {({ findings }) =>
+          findings.length === 0 ? (
+            <Empty icon={IconRadar2} title={messages.emptyTitle} hint={messages.emptyHint} />
+          ) : (
+            <Stack gap="sm">
+              <Group gap="sm">
+                <SegmentedControl
+                  aria-label={messages.title}
+                  value={state}
+                  data={states.map((value) => ({
+                    value,
+                    label: messages.states[value]({ count: inState(value).length }),
+                  }))}
+                  onChange={(chosen) => {
+                    setSearch({ state: chosen });
+                  }}
+                />
+                <TextInput
+                  type="search"
+                  flex={1}
+                  miw={140}
+                  aria-label={messages.filter}
+                  placeholder={messages.filter}
+                  value={filter}
+                  onChange={(event) => {
+                    setFilter(event.currentTarget.value);
+                  }}
+                />
+              </Group>
+              {failures.length > 0 && (
+                <Alert color="red">
+                  {[...new Set(failures)].map((failure) => (
+                    <div key={failure}>{failure}</div>
+                  ))}
+                </Alert>
+              )}
+              <FindingTable
+                key={state}
+                state={state}
+                findings={inState(state)}
+                busy={reviewing.isPending}
+                onReview={(review) => {
+                  setSearch({ state }); // another list must not appear under the pointer when this one becomes empty
+                  reviewing.mutate(review);
+                }}
+              />
+            </Stack>
+          )
+        }
+      </Loaded>
+    </AreaPage>
+  );
+}
