@@ -54,6 +54,8 @@ func checkReportingUnderAnOldLeader(t *testing.T, current, old *device) {
 			t.Errorf("%s is refused with %q", request.path, said)
 		}
 	}
+	scanRange := map[string]any{"settings": map[string]any{"name": "Office", "addresses": "192.0.2.1", "rate": 1, "port": 161}}
+	current.expectRefusal(t, "newer_format", http.MethodPut, "/discovery/ranges/0198c0de-0000-7000-8000-000000000001", scanRange)
 	publishExtendedDashboard(t, current, old)
 }
 

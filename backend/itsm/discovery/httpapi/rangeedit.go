@@ -39,7 +39,8 @@ func saveRange(ctx context.Context, r *api.ReadContext, in *saveRangeInput) (Dis
 		_, err = r.Find(ctx, discovery.KindRange, in.ID)
 	}
 	s, invalid := requestedRange(r, id, &in.Body)
-	if err := cmp.Or(api.CheckPermission(r.Services, policy.ConfigPublish), err, invalid); err != nil {
+	outdated := api.RequireUpgradedNodes(ctx, r, api.EnteredValues{})
+	if err := cmp.Or(api.CheckPermission(r.Services, policy.ConfigPublish), outdated, err, invalid); err != nil {
 		return DiscoveryRange{}, err
 	}
 	records, err := rangeRecords(r, s, in.Body.Credentials)

@@ -247,11 +247,3 @@ func TestCancelStopsARunningScan(t *testing.T) {
 		t.Errorf("the scan is %+v", scan)
 	}
 }
-
-func TestRangeNeedsUpgradedNodes(t *testing.T) {
-	p := apptest.New(t, apptest.Joinable())
-	p.AddOutdatedNode(t)
-	_, port := discoverytest.Listen(t)
-	request := officeRange(p, discovery.Scope{Addresses: "127.0.0.1", Port: port})
-	apptest.AssertContains(t, p.Request(t, http.MethodPut, rangePath, request).Body.String(), "nodes are upgraded")
-}
