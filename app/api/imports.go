@@ -50,7 +50,7 @@ type ImportValueMapping struct {
 
 // ImportQuestion is an ambiguity in the file that the user can resolve.
 type ImportQuestion struct {
-	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited"`
+	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited,cost,keys,item"`
 	Answer  string         `json:"answer,omitempty" doc:"the assumed answer; if absent, the question must be answered before the import"`
 	Choices []ImportAnswer `json:"choices"`
 }
@@ -106,7 +106,7 @@ type ImportPlan struct {
 
 // ImportWarning reports cells of one column that are skipped although their rows are imported.
 type ImportWarning struct {
-	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag,duplicate_name"`
+	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag,duplicate_name,unused_column,secret,unresolved,circular"`
 	Column string `json:"column"`
 	Count  int    `json:"count" doc:"the number of rows"`
 	Line   int    `json:"line" doc:"the line of the first cell"`

@@ -132,10 +132,34 @@ func describeWarning(warning api.ImportWarning) i18n.Text {
 			"The value of “{{.column}}” already belongs to another device and is not imported (rows: {{.rows}}). Check the asset tag in the BIOS.",
 			"column", warning.Column, "rows", warning.Count,
 		)
+	case "unused_column":
+		return i18n.T(
+			"command.warningUnusedColumn",
+			"The column “{{.column}}” is not imported (rows: {{.rows}}). To keep it, map it to a custom field or to the additional details.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "secret":
+		return i18n.T(
+			"command.warningSecret",
+			"The column “{{.column}}” holds passwords or keys and is not imported, because every agent could read it (rows: {{.rows}}). Product keys are imported if you choose a team for them and the licence is new or already restricted to that team.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "unresolved":
+		return i18n.T(
+			"command.warningUnresolved",
+			"The column “{{.column}}” has values that match no record or several, and are not imported (rows: {{.rows}}). Import the missing records and then this file again, or enter the values manually.",
+			"column", warning.Column, "rows", warning.Count,
+		)
+	case "circular":
+		return i18n.T(
+			"command.warningCircular",
+			"The column “{{.column}}” would make records their own manager or parent (rows: {{.rows}}). These values are not imported.",
+			"column", warning.Column, "rows", warning.Count,
+		)
 	case "duplicate_name":
 		return i18n.T(
 			"command.warningDuplicateName",
-			"The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that differ in no imported column are skipped. Give different records different names.",
+			"The column “{{.column}}” repeats names (rows: {{.rows}}). Rows that describe the same record are skipped. Give different records different names.",
 			"column", warning.Column, "rows", warning.Count,
 		)
 	}

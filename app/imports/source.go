@@ -27,6 +27,7 @@ type source struct {
 	exchange.Source
 	file             *sealedfile.File
 	content          io.ReadSeeker // the table to read
+	name             string        // of the file
 	mapping          string
 	columns          []string
 	view             *api.ImportTable
@@ -52,7 +53,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, op, i18n.T("imports.emptyFile", "The file is empty. Choose another one."))
 	}
-	s := &source{file: file, content: file, mapping: mapping, survey: j.survey, onScanned: im.progress(j)}
+	s := &source{file: file, content: file, name: j.request.Name, mapping: mapping, survey: j.survey, onScanned: im.progress(j)}
 	if s.survey != nil {
 		s.columns = j.view.Columns
 	}
@@ -186,7 +187,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		Initial: im.config.Initial,
 		Zone:    im.config.Zone(),
 		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
-		Outdated: outdated,
+		Outdated: outdated, FileName: s.name,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
 	if table != nil {

@@ -50,4 +50,5 @@ var virtualFieldLabels = map[string]string{
 	"changed_at":     "Updated at",
 	"caller_address": "Requester email",
 	"ticket_kind":    "Ticket type",
+	"other_details":  "Additional details",
 }

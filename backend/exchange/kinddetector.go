@@ -11,6 +11,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
+	"holdfast/backend/itsm/asset/assetmodel"
+	"holdfast/backend/itsm/asset/supply"
 )
 
 // kindDetector works out which kind of record a table lists when its mapping does not say, or may be for another kind.
@@ -168,6 +170,15 @@ func (d kindDetector) kindByNames(rows []tabular.Row) string {
 	return best
 }
 
+// yieldsToAssets reports whether the table fits a kind by the product data that the kind shares with assets. A list of names and
+// manufacturers is nearly always one of assets.
+func (d kindDetector) yieldsToAssets(kind *record.Kind) bool {
+	shared := []string{supply.FieldCategory, supply.FieldManufacturer, supply.FieldPurchasedAt}
+	return kind.Name == assetmodel.Model || kind.Name == supply.Supply && slices.ContainsFunc(d.Headings, func(heading string) bool {
+		return slices.Contains(shared, fieldForHeading(kind, heading, ""))
+	})
+}
+
 // kindByFields returns the only kind that has a field for each column, or "". Two columns are too little evidence for the kinds that
 // configure the organisation: a name and an address fit only a site, and a title and a colour only a portal, but seldom mean one.
 func (d kindDetector) kindByFields() string {
@@ -177,7 +188,7 @@ func (d kindDetector) kindByFields() string {
 		takesAll := !slices.ContainsFunc(d.Headings, func(heading string) bool {
 			return fieldForHeading(kind, heading, "") == "" && !vocabulary.IsCommonListHeading(heading)
 		})
-		if takesAll && IsImportable(kind) && d.allColumnsFit(kind) {
+		if takesAll && IsImportable(kind) && !d.yieldsToAssets(kind) && d.allColumnsFit(kind) {
 			if only != "" {
 				return ""
 			}

@@ -39,6 +39,11 @@ func EntryLabel(kinds record.Catalogue, entry string) i18n.Text {
 // recordExists is the reason for skipping a record that needs no update.
 func recordExists() i18n.Text { return i18n.T("exchange.recordExists", "The record already exists.") }
 
+// duplicateRecord is the reason for skipping a row that repeats an earlier one.
+func duplicateRecord() i18n.Text {
+	return i18n.T("exchange.duplicateRecord", "The record appears earlier in the file.")
+}
+
 // titleLabel returns the label of the field that holds a kind's title.
 func titleLabel(kind *record.Kind) i18n.Text {
 	field, _ := kind.Field(kind.Title)

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
+	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 )
@@ -34,6 +35,7 @@ type TableOptions struct {
 	SavedMapping bool           // the mapping was saved for an earlier table with the same headings
 	Outdated     bool           // that mapping was saved by a release that did not ask for the kind
 	Now          time.Time
+	FileName     string
 	FromAgent    bool // the rows come from an inventory agent
 	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
 	Corrected map[string]string
@@ -68,6 +70,9 @@ type Table struct {
 	firstSpellings  map[nameKey]string   // the first spelling of each new name
 	dated           map[nameKey]byDate   // cache of existing dated records by name
 
+	models map[string]modelValues // cache of asset models by normalised name
+	snipe  *snipeImport           // nil unless the table is one of Snipe-IT's files
+
 	checkout checkout
 	warnings []Warning // for the current row
 
@@ -83,6 +88,7 @@ type Survey struct {
 	people      peopleIndex
 	dateOrders  []dates.Order // the date order of each column
 	zone        *time.Location
+	hasParents  bool // some assets are checked out to others
 }
 
 // ReadTable opens a table whose rows become records, detecting the kind and suggesting the column mapping where they are missing. It scans
@@ -101,6 +107,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		completed: map[record.ID]bool{}, dated: map[nameKey]byDate{},
 		identifierLines: map[nameKey]int{},
 		firstSpellings:  map[nameKey]string{},
+		models:          map[string]modelValues{},
 		choiceCache:     map[choiceWord]choiceResult{},
 	}
 	t.Mapping, t.kinds, t.Headings = mapping, kinds, options.Columns
@@ -113,7 +120,10 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if options.Outdated {
 		t.upgradeMapping()
 	}
-	if t.Mapping.Kind == "" || options.SavedMapping {
+	if err := t.kindDetector().detectSnipeIT(); err != nil {
+		return t, err
+	}
+	if t.snipe == nil && (t.Mapping.Kind == "" || options.SavedMapping) {
 		if err := t.kindDetector().detect(from); err != nil || t.HasOpenQuestions() {
 			return t, err
 		}
@@ -159,6 +169,10 @@ func (t *Table) open(from io.ReadSeeker) error {
 // an error for an unknown or non-importable kind or field, or if no column can identify a record.
 func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
+	english := t.Headings
+	if t.snipe != nil {
+		t.Tool, english = snipeit.Tool, t.snipe.file.Headings
+	}
 	kind, known := kinds.Kind(t.Mapping.Kind)
 	if !known {
 		return invalidFileError(i18n.T("exchange.unknownKind", "There is no record type “{{.kind}}”.", "kind", t.Mapping.Kind), nil)
@@ -176,6 +190,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
 	if t.Mapping.Fields == nil {
 		suggested := SuggestTable(t.Headings, kind)
+		if t.snipe != nil {
+			suggested = t.snipe.adjustSuggestion(suggested)
+		}
 		suggested.applyCorrections(t.options.Corrected)
 		t.Mapping.Fields = suggested.Fields
 		if t.Mapping.Key == "" {
@@ -207,9 +224,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 		}
 	}
 	t.targetsByKind = map[string][]string{kind.Name: t.targets}
-	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(t.Headings)
-	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
-	if !t.canIdentifyRecords() {
+	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(english)
+	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(english, b) - t.columnPrecedence(english, a) })
+	if !t.canIdentifyRecords() && !t.snipe.listsCheckouts() {
 		return fault.New(
 			fault.Invalid, OpMapTitle,
 			i18n.T(
@@ -227,6 +244,12 @@ const OpMapTitle = "exchange.MapTitle"
 // Next returns the next item, or io.EOF. Records that a row refers to are returned before the row's own record.
 func (t *Table) Next() (Item, error) {
 	for len(t.queue) == 0 {
+		if t.snipe != nil && t.snipe.file.Content != snipeit.Assets {
+			if err := t.snipe.queueNext(); err != nil {
+				return Item{}, err
+			}
+			continue
+		}
 		row, err := t.nextRow()
 		if errors.Is(err, io.EOF) {
 			return Item{}, io.EOF
@@ -258,11 +281,11 @@ func (t *Table) cellOf(cells []string, target string) string {
 }
 
 // columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
-func (t *Table) columnPrecedence(column int) int {
-	if vocabulary.IsPreferred(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
+func (t *Table) columnPrecedence(headings []string, column int) int {
+	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
-	if vocabulary.IsFallback(t.Headings[column]) {
+	if vocabulary.IsFallback(headings[column]) {
 		return -1
 	}
 	return 0
@@ -280,10 +303,7 @@ func (t *Table) headingOf(field string) string {
 // missing fields filled. It skips annotation rows, repeats of an earlier row and existing records that are not to be updated. It rejects a
 // row with a number that the spreadsheet rounded, an ambiguous match, an invalid value, or no title for an unmatched record.
 func (t *Table) queueRow(row tabular.Row) error {
-	if t.isAnnotationRow(row.Cells) {
-		t.queue = append(t.queue, Item{
-			Line: row.Line, Skip: i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row."),
-		})
+	if t.skipUnlessData(row) {
 		return nil
 	}
 	if number := t.sourceNumber(row.Cells); isRounded(number) {
@@ -330,7 +350,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	item.Kind = t.kind.Name
 	var skip i18n.Text
 	if t.recordMatcher().markSeen(&item, row.Cells) {
-		skip = i18n.T("exchange.duplicateRecord", "The record appears earlier in the file.")
+		skip = duplicateRecord()
 	} else if existing != nil {
 		skip = t.skipReason(existing)
 	}
@@ -409,7 +429,8 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 		b.update = t.newUpdate(existing, &b.rowTimes)
 	}
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
-	for _, step := range []func() (i18n.Text, error){b.addFields, b.addState, b.addComments} {
+	steps := []func() (i18n.Text, error){b.addFields, b.addSnipeITReferences, b.addState, b.addComments, b.addDetails, b.addModelDefaults}
+	for _, step := range steps {
 		if problem, err := step(); !problem.IsZero() || err != nil {
 			return problem, err
 		}

@@ -36,13 +36,18 @@ func (t *Table) nextRow() (tabular.Row, error) {
 			continue
 		}
 		field, _ := t.kind.Field(t.targets[i])
-		if field.Type == record.TypeMarkdown || slices.Contains(commentFields, t.targets[i]) {
+		isLong := field.Type == record.TypeMarkdown || slices.Contains(commentFields, t.targets[i])
+		if isLong && !t.snipe.listsCheckouts() {
 			continue
 		}
 		row.Cells[i] = markup.PlainLine(cell)
 		if htmlEntity.MatchString(row.Cells[i]) {
 			row.Cells[i] = htmlEntity.ReplaceAllStringFunc(row.Cells[i], html.UnescapeString)
 		}
+	}
+	if t.snipe != nil && len(row.Cells) > 0 {
+		t.snipe.file.Clean(row.Cells)
+		t.snipe.separateHolder(row.Cells)
 	}
 	t.separateCheckout(row.Cells)
 	return row, err

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
+	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -25,6 +26,7 @@ type Layout struct {
 	Samples   [][]string // some values of each column
 	Words     []FoundWord
 	Questions []Question
+	secret    []bool // whether each column holds passwords or keys, which previews and warnings do not show
 }
 
 // Question is an ambiguity in the file that the user can resolve. Answer is empty if it has neither been answered nor has a default.
@@ -132,6 +134,11 @@ func (t *Table) scanRows() error {
 	if t.isUpdateList() {
 		t.addQuestion("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{Key: "keep"}, QuestionChoice{Key: "replace"})
 	}
+	if t.snipe != nil {
+		if err := t.snipe.addQuestions(); err != nil {
+			return err
+		}
+	}
 	t.layout = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
 	return nil
 }
@@ -165,10 +172,18 @@ func (s *surveyor) inspectRow(cells []string) {
 // addSample keeps the first distinct values of a column.
 func (l *Layout) addSample(column int, cell string) {
 	if len(l.Samples[column]) < samplesOfColumn {
-		if sample := truncateSample(cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
+		if sample := l.sampleOf(column, cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
 			l.Samples[column] = append(l.Samples[column], sample)
 		}
 	}
+}
+
+// sampleOf returns a cell as previews and warnings show it: shortened, or masked if it is a secret.
+func (l *Layout) sampleOf(column int, cell string) string {
+	if column < len(l.secret) && l.secret[column] && cell != "" {
+		return "••••••"
+	}
+	return truncateSample(cell)
 }
 
 // truncateSample collapses white space and cuts the text to sampleRunesMax characters, marking a cut with an ellipsis.
@@ -186,7 +201,7 @@ func (s *surveyor) inspectCell(column int, cell string) {
 	target := t.targets[column]
 	field, _ := t.kind.Field(target)
 	switch {
-	case t.isTimeField(target):
+	case t.isTimeField(target), t.snipe != nil && t.snipe.file.Content == snipeit.Activity && column == t.snipe.file.Column("date"):
 		if !isBlank(cell) {
 			s.evidence[column].Add(cell)
 		}

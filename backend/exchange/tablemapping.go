@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/ticket"
 )
@@ -39,6 +40,9 @@ type Answers struct {
 	// for active people whom the list marks inactive: stay or leave
 	Inactive string `yaml:"inactive,omitempty" json:"inactive,omitempty"`
 	Edited   string `yaml:"edited,omitempty" json:"edited,omitempty"` // manually entered values: keep or replace
+	Cost     string `yaml:"cost,omitempty" json:"cost,omitempty"`     // of a licence: total or seat
+	Keys     string `yaml:"keys,omitempty" json:"keys,omitempty"`     // product keys: omit, or the team that may read them
+	Item     string `yaml:"item,omitempty" json:"item,omitempty"`     // the record whose checkouts the table lists
 }
 
 // SetAnswer stores the answer to the named question, and reports whether there is such a question.
@@ -47,6 +51,7 @@ func (a *Answers) SetAnswer(about, answer string) bool {
 		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas,
 		"inactive": &a.Inactive,
 		"edited":   &a.Edited,
+		"cost":     &a.Cost, "keys": &a.Keys, "item": &a.Item,
 	}
 	place, known := places[about]
 	if known {
@@ -166,7 +171,9 @@ func suggestKeyColumn(header []string, kind *record.Kind) string {
 var commentFields = []string{trait.FieldReplies, trait.FieldNotes}
 
 // virtualFields are the column targets that are not fields of a kind.
-var virtualFields = []string{vocabulary.CreatedAt, vocabulary.ChangedAt, vocabulary.CallerAddress, vocabulary.TicketKind}
+var virtualFields = []string{
+	vocabulary.CreatedAt, vocabulary.ChangedAt, vocabulary.CallerAddress, vocabulary.TicketKind, trait.FieldOtherDetails,
+}
 
 // isKnownByName reports whether records of a kind are identified by name. Records of the other kinds have a workflow and a number.
 func isKnownByName(kind *record.Kind) bool {
@@ -191,6 +198,8 @@ func canImportField(kind *record.Kind, name string) bool {
 		return has
 	case vocabulary.TicketKind:
 		return ticket.IsTicket(kind.Name)
+	case trait.FieldOtherDetails:
+		return ok || kind.Name == asset.Asset
 	case trait.FieldReplies, trait.FieldNotes:
 		return kind.Has(trait.HasComments)
 	}
@@ -208,7 +217,7 @@ func TableFields(kind *record.Kind) []string {
 		}
 	}
 	for _, name := range virtualFields {
-		if canImportField(kind, name) {
+		if canImportField(kind, name) && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

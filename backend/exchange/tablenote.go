@@ -5,9 +5,26 @@ import (
 	"strings"
 	"unicode"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/format/tabular"
 )
+
+// skipUnlessData queues a row as skipped if it is an annotation or a deleted record, and reports whether it did.
+func (t *Table) skipUnlessData(row tabular.Row) bool {
+	item := Item{Line: row.Line}
+	switch {
+	case t.isAnnotationRow(row.Cells):
+		item.Skip = i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")
+	case t.snipe != nil && t.snipe.file.IsDeleted(row.Cells):
+		item.Skip = i18n.T("exchange.deletedInSnipeIT", "The record is deleted in Snipe-IT.")
+	default:
+		return false
+	}
+	t.queue = append(t.queue, item)
+	return true
+}
 
 // isAnnotationRow reports whether a row describes the table instead of a record: it has no content, as a line of dashes, or, in a table of
 // three or more columns, it holds totals or only a first cell that does not supply a title, such as "Time zone: Europe/Berlin".
@@ -16,7 +33,10 @@ func (t *Table) isAnnotationRow(cells []string) bool {
 	if first < 0 || !strings.ContainsFunc(strings.Join(cells, ""), isContentRune) {
 		return true
 	}
-	if len(cells) < 3 {
+	if t.snipe != nil && t.snipe.file.IsAnnotation(cells) {
+		return true
+	}
+	if len(cells) < 3 || t.snipe.listsCheckouts() {
 		return false
 	}
 	others := slices.DeleteFunc(slices.Clone(cells[first+1:]), func(cell string) bool { return strings.TrimSpace(cell) == "" })

@@ -38,6 +38,24 @@ func (b *rowBuilder) add(m record.Mutation) {
 	b.item.Mutations = append(b.item.Mutations, m)
 }
 
+// indexOf returns the index of the first mutation of a field, or -1.
+func (b *rowBuilder) indexOf(field string) int {
+	return slices.IndexFunc(b.item.Mutations, func(m record.Mutation) bool { return m.Field == field })
+}
+
+// setDefault sets a field that has no value in the row and never had one in existing, which may be nil. It reports whether it did.
+func (b *rowBuilder) setDefault(name string, value record.Value, existing *record.State) bool {
+	if len(value) == 0 || b.indexOf(name) >= 0 || existing != nil && len(existing.Fields[name].Values) > 0 {
+		return false
+	}
+	m := record.Mutation{Op: record.OpSet, Field: name, Value: value}
+	if field, _ := b.table.kind.Field(name); field.Rule == record.RuleText {
+		m.Op = record.OpText
+	}
+	b.add(m)
+	return true
+}
+
 // addFields adds the mutations for each mapped cell with a value, except the state, comments and creation or completion times, which other
 // steps add. A category path also supplies the subcategory if no column does. It stops at the first cell with a problem.
 func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
@@ -47,7 +65,7 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		cell := strings.TrimSpace(b.cells[i])
 		field, ok := b.table.kind.Field(target)
 		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
-			b.omits(field, i, cell) {
+			b.table.snipe.combines(target) || b.omits(field, i, cell) {
 			continue
 		}
 		if field.Type == record.TypeLink {

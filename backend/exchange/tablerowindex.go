@@ -6,11 +6,15 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/snipeit"
 )
 
 // hasSelfReferences reports whether rows may refer to other rows of the table, as a duplicate problem refers to the original.
 func (t *Table) hasSelfReferences() bool {
-	return slices.ContainsFunc(t.targets, func(target string) bool {
+	if t.snipe != nil && t.snipe.file.Content != snipeit.Assets {
+		return false // see snipeImport.entries
+	}
+	return t.hasParents || slices.ContainsFunc(t.targets, func(target string) bool {
 		field, _ := t.kind.Field(target)
 		return field.Type == record.TypeRef && field.Target == t.kind.Name || field.Type == record.TypeLink
 	})
@@ -30,7 +34,7 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 		if err != nil {
 			return err
 		}
-		if !row.Problem.IsZero() || t.isAnnotationRow(row.Cells) {
+		if !row.Problem.IsZero() || t.isAnnotationRow(row.Cells) || t.snipe != nil && t.snipe.file.IsDeleted(row.Cells) {
 			continue
 		}
 		if err := t.dropSharedTag(row.Cells); err != nil {

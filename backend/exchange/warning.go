@@ -15,6 +15,10 @@ const (
 	WarnSharedTag   = "shared_tag"  // an inventory reports the tag of another device
 
 	WarnDuplicateName = "duplicate_name" // an earlier row has the same name
+	WarnUnusedColumn  = "unused_column"  // a column of a Snipe-IT file goes into no field
+	WarnSecret        = "secret"         // the cell holds a password or key, which every agent could read
+	WarnUnresolved    = "unresolved"     // the cell matches no record, or several
+	WarnCircular      = "circular"       // the record would be its own manager or parent
 )
 
 // Warning reports cells of one column that are not imported although their rows are.
@@ -52,12 +56,16 @@ func (t *Table) warn(cause string, column int, cell string) {
 		heading = "#" + strconv.Itoa(column+1)
 	}
 	if !slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == cause && w.Column == heading }) {
-		t.warnings = append(t.warnings, Warning{Cause: cause, Column: heading, Count: 1, Sample: truncateSample(cell)})
+		t.warnings = append(t.warnings, Warning{Cause: cause, Column: heading, Count: 1, Sample: t.sampleOf(column, cell)})
 	}
 }
 
 // warnOfUnusedText notes the long texts of a row that go into no field.
 func (t *Table) warnOfUnusedText(cells []string) {
+	if t.snipe != nil {
+		t.snipe.warnOfUnusedCells(cells)
+		return
+	}
 	for i, target := range t.targets {
 		if target == "" && i != t.keyColumn && isLongText(cells[i]) {
 			t.warn(WarnUnusedText, i, cells[i])

@@ -142,7 +142,7 @@ func Kinds() []record.Kind {
 			{Name: FieldAbsences, Label: "Absences", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldEmergencyPhone, Label: "Emergency phone", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact details confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
-		}, slices.Concat(contactFields(), subscriptionFields())...)},
+		}, slices.Concat(contactFields(), subscriptionFields(), employmentFields())...)},
 		{Name: Team, Label: "Team", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: "description", Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
@@ -169,9 +169,7 @@ func Kinds() []record.Kind {
 			{Name: "address", Label: "Address", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldZone, Label: "Time zone", Rule: record.RuleRegister, Type: record.TypeText},
 		}},
-		{Name: Location, Label: "Location", Title: FieldTitle, Fields: []record.Definition{
-			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
-		}},
+		{Name: Location, Label: "Location", Title: FieldTitle, Fields: locationFields()},
 		{Name: Device, Label: "Device", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldPerson, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},

@@ -71,14 +71,14 @@ type parts struct {
 }
 
 var (
-	yearFirst = regexp.MustCompile(`^(\d{4})([-/.])(\d{1,2})[-/.](\d{1,2})(?:$|[T ,])`)
+	yearFirst = regexp.MustCompile(`^(\d{4})([-/.])(\d{1,2})[-/.](\d{1,2})\.?(?:$|[T ,])`)
 	yearLast  = regexp.MustCompile(`^(\d{1,2})([-/.]) ?(\d{1,2})[-/.] ?(\d{4}|\d{2})(?:$|[T ,])`)
 	dayName   = regexp.MustCompile(`^(\d{1,2})(?:\.|st|nd|rd|th|er)?[-/ ]+(\pL{3,})\.?[-/, ]+(\d{4}|\d{2})(?:$|[T ,])`)
 	nameDay   = regexp.MustCompile(`^(\pL{3,})\.? (\d{1,2})(?:st|nd|rd|th)?,? (\d{4})(?:$|[T ,])`)
 	dayClock  = regexp.MustCompile(
 		`^(\d{1,2})[:hH](\d{2})(?::(\d{2})(?:[.,]\d+)?)? ?([aApP]\.?[mM]\.?)?(?: ?(Z|UTC|GMT|[+-]\d{2}:?\d{2}))?(?: Uhr)?$`,
 	)
-	weekday = regexp.MustCompile(`^\pL{2,}\.?, `)
+	weekday = regexp.MustCompile(`^(?:\pL{2,}\.?,|Mon|Tue|Wed|Thu|Fri|Sat|Sun) `)
 )
 
 // serialDate matches a date as spreadsheets store it and export it from cells without a date format: days since the end of 1899, with

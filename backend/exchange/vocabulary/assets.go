@@ -47,11 +47,11 @@ func IsFallback(heading string) bool { return Normalise(heading) == "default loc
 // assetStates maps words to asset states.
 var assetStates = indexSynonyms(map[string]string{
 	"ordered":  `ordered, on order, bestellt, commandé`,
-	"in_stock": `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, verfügbar, en stock, disponible`,
-	"in_use":   `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, aktiv, en service, en production, utilisé`,
-	"in_repair": `in repair, out for repair, out for diagnostics, repair, broken, defective, maintenance,
+	"in_stock": `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, bereit zum herausgeben, einsatzbereit, ausstehend, ausstehende, verfügbar, en stock, disponible`,
+	"in_use":   `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, herausgegeben, aktiv, en service, en production, utilisé`,
+	"in_repair": `in repair, out for repair, out for diagnostics, pending diagnostics, repair, broken, defective, maintenance,
 		in reparatur, reparatur, defekt, en réparation, en panne`,
-	"retired":  `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, decommissioned, out of service, ausgemustert, außer betrieb, verloren, retiré, hors service`,
+	"retired":  `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, decommissioned, out of service, ausgemustert, archiviert, nicht herausgebbar, außer betrieb, verloren, retiré, hors service`,
 	"disposed": `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, vendu`,
 })
 
@@ -63,7 +63,7 @@ var classes = indexSynonyms(map[string]string{
 	"tablet":          `tablet, tablets, ipad, tablette`,
 	"screen":          `screen, screens, monitor, monitors, display, displays, monitore, bildschirme, écran, écrans, moniteur`,
 	"printer":         `printer, printers, scanner, multifunction, mfp, drucker, imprimante, imprimantes`,
-	"phone":           `phone, phones, smartphone, smartphones, mobile phone, mobile phones, cell phone, handy, handys, mobiltelefon, telefone, téléphone, téléphones`,
+	"phone":           `phone, phones, smartphone, smartphones, mobile phone, mobile phones, cell phone, voip phones, handy, handys, mobiltelefon, telefone, téléphone, téléphones`,
 	"server":          `server, servers, rack server, rack mount chassis, blade, serveur, serveurs`,
 	"virtual_machine": `virtual machine, virtual machines, vm, vms, machine virtuelle, vmware, kvm, virtualbox, hyper-v`,
 	"network_device":  `network, networking, network device, network devices, network equipment, switch, switches, router, routers, firewall, firewalls, netzwerk, netzwerkgeräte, réseau, matériel réseau`,

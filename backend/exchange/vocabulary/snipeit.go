@@ -44,18 +44,18 @@ func SnipeITFields(headings []string) map[string]string {
 
 // statusWithType matches a status label followed by its type: "Ready to Deploy (deployed)" in reports, and without the parentheses in
 // exported lists.
-var statusWithType = regexp.MustCompile(`^(.+) (deployed|deployable|undeployable|pending|archived)$`)
+var statusWithType = regexp.MustCompile(`^(.+) (deployed|deployable|undeployable|pending|archived|herausgegeben)$`)
 
 // snipeITStates returns the asset states that a normalised Snipe-IT status (a label followed by its type) may stand for, the likeliest
 // first, or nil for any other text. Labels are free text, so the type decides unless the label is more specific, as "Out for Repair"
 // is.
 func snipeITStates(plain string) []string {
 	match := statusWithType.FindStringSubmatch(plain)
-	if match == nil || strings.HasSuffix(" "+match[1], " not") {
+	if match == nil || strings.HasSuffix(" "+match[1], " not") || strings.HasSuffix(" "+match[1], " nicht") {
 		return nil
 	}
 	label, statusType := assetStates[match[1]], assetStates[match[2]]
-	if strings.HasPrefix(match[2], "deploy") {
+	if strings.HasPrefix(match[2], "deploy") || match[2] == "herausgegeben" {
 		return listOrNil(statusType)
 	}
 	return append(listOrNil(label), statusType)

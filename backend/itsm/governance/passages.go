@@ -75,7 +75,7 @@ var freeTextFields = []string{
 func (p *Passage) IsFreeText(kind string) bool {
 	name := p.Field.Name
 	if kind == identity.Person {
-		return p.Field.Type == record.TypeText && name != identity.FieldSite
+		return p.Field.Type == record.TypeText && name != identity.FieldSite || p.Field.Type == record.TypeMarkdown
 	}
 	// Metrics and stock-takes depend on tags, serial numbers and the like.
 	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique

@@ -30,7 +30,7 @@ var purePackages = []string{
 	"./backend/engine/priority", "./backend/engine/record/...", "./backend/engine/reference", "./backend/engine/savedview",
 	"./backend/engine/sitemove", "./backend/engine/trait", "./backend/engine/visibility", "./backend/engine/workflow",
 	"./backend/format/icalendar", "./backend/format/mail", "./backend/format/sms", "./backend/format/tabular",
-	"./backend/exchange/dates", "./backend/exchange/markup", "./backend/exchange/vocabulary",
+	"./backend/exchange/dates", "./backend/exchange/markup", "./backend/exchange/snipeit", "./backend/exchange/vocabulary",
 	"./backend/service/...", "./backend/itsm/...", "./sync/session",
 }
 

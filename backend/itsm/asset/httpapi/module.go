@@ -7,6 +7,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetmodel"
 )
 
 // Module returns what the asset area adds to the API.
@@ -15,7 +16,10 @@ func Module() api.Module {
 		Routes:  register,
 		Classes: routeClasses,
 		Exports: map[string]string{"export-values": policy.ListExport, "export-stocktake": policy.ListExport},
-		Kinds:   map[string]api.Presenter{asset.Asset: {IconField: asset.FieldClass, UserField: asset.FieldUser}},
+		Kinds: map[string]api.Presenter{
+			asset.Asset:      {IconField: asset.FieldClass, UserField: asset.FieldUser},
+			assetmodel.Model: {Validate: api.RequireUpgradedNodes},
+		},
 		Fields: map[string]api.FieldOptions{
 			asset.FieldSeenIn:        api.Computed,
 			asset.FieldLentBy:        api.Computed,

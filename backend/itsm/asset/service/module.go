@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetmodel"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/itsm/asset/supply"
 )
@@ -14,7 +15,7 @@ import (
 // Module returns what the asset area adds to the desk.
 func Module() desk.Module {
 	return desk.Module{
-		Kinds:     slices.Concat(asset.Kinds(), stocktake.Kinds(), supply.Kinds()),
+		Kinds:     slices.Concat(asset.Kinds(), stocktake.Kinds(), supply.Kinds(), assetmodel.Kinds()),
 		Workflows: slices.Concat(asset.Workflows(), stocktake.Workflows()),
 		Rules: map[string]desk.KindRules{asset.Asset: {
 			Cleared: asset.FieldsToClear, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},

@@ -22,6 +22,13 @@ const (
 	FieldDevices   = "devices"
 	FieldDirection = "direction"
 	FieldReturnBy  = "lent_until"
+
+	FieldCategory     = "item_category"
+	FieldManufacturer = "manufacturer"
+	FieldModelNumber  = "model_number"
+	FieldOrderNumber  = "order_number"
+	FieldPurchasedAt  = "purchased_at"
+	FieldUsers        = "users" // the people who have pieces that are no longer in stock
 )
 
 // Directions of a receipt.
@@ -42,8 +49,16 @@ func Kinds() []record.Kind {
 				{Name: FieldQuantity, Label: "Quantity in stock", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldMinimum, Label: "Minimum stock", Rule: register, Type: record.TypeInteger},
 				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
-				{Name: "order_number", Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: FieldCategory, Label: "Category", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
+				{Name: FieldManufacturer, Label: "Manufacturer", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: FieldModelNumber, Label: "Model number", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: "item_number", Label: "Item number", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: FieldPurchasedAt, Label: "Purchase date", Rule: register, Type: record.TypeInstant, Day: true},
+				{Name: FieldUsers, Label: "Checked out to", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true},
+				{Name: FieldDevices, Label: "Assigned assets", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
+				trait.OtherDetails(),
 			}, trait.EffectiveDated(trait.FieldPriceFrom)...),
 		}, trait.HasComments),
 		trait.Extend(record.Kind{

@@ -177,6 +177,9 @@ func licenceUses(v *api.Services, program, metric string, pool []*record.State) 
 	if err != nil {
 		return nil, err
 	}
+	if installed, err = withAssignedDevices(v, installed, pool); err != nil {
+		return nil, err
+	}
 	switch metric {
 	case licence.PerCore:
 		rule := licence.CoreRuleOf(pool)
@@ -191,6 +194,32 @@ func licenceUses(v *api.Services, program, metric string, pool []*record.State) 
 		uses[i] = installed[i].LicenceUse
 	}
 	return uses, nil
+}
+
+// withAssignedDevices adds the assets that hold a seat of a licence in the pool but report no installation. Such a seat belongs to the
+// asset, whoever uses it.
+func withAssignedDevices(v *api.Services, installed []installation, pool []*record.State) ([]installation, error) {
+	listed := map[string]bool{}
+	for _, install := range installed {
+		listed[install.Device.ID] = true
+	}
+	for _, member := range pool {
+		for _, id := range member.Refs(licence.FieldDevices) {
+			device, err := v.Store.View(id)
+			if err != nil {
+				return nil, err
+			}
+			if device == nil || listed[id.String()] || device.IsPlaceholder() || device.Archived || v.InPhase(device, workflow.Closed) {
+				continue
+			}
+			listed[id.String()] = true
+			installed = append(installed, installation{
+				LicenceUse: LicenceUse{Device: v.Ref(id), Seats: 1},
+				processors: int(device.Shown(fieldProcessors).AsInteger()), cores: int(device.Shown(fieldCores).AsInteger()),
+			})
+		}
+	}
+	return installed, nil
 }
 
 // usesByPerson returns one seat for each person who is a named user of a licence in the pool or has the program installed, however many

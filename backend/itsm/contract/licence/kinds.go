@@ -17,7 +17,8 @@ const (
 	FieldVersionRule  = "version_rule"
 	FieldMetric       = "metric"
 	FieldSeats        = "seats"
-	FieldUsers        = "users" // named users, regardless of installations
+	FieldUsers        = "users"   // named users, regardless of installations
+	FieldDevices      = "devices" // assets that hold a seat, regardless of installations
 	FieldValidFrom    = "valid_from"
 	FieldValidUntil   = "valid_until" // the last valid day
 	FieldSupplier     = "supplier"
@@ -60,6 +61,7 @@ func Kinds() []record.Kind {
 				{Key: string(ThisOnly), Label: "This version only"},
 			}},
 			{Name: FieldUsers, Label: "Named users", Rule: record.RuleSet, Type: record.TypeRef, Target: "person"},
+			{Name: FieldDevices, Label: "Assigned assets", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
 			{Name: FieldValidFrom, Label: "Valid from", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeRef, Target: "supplier", Facet: true},
@@ -72,6 +74,8 @@ func Kinds() []record.Kind {
 				ShownWhen: forCores,
 			},
 			{Name: FieldPerServer, Label: "Minimum cores per server", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
+			{Name: "publisher", Label: "Publisher", Rule: register, Type: record.TypeText, Searchable: true},
+			trait.OtherDetails(),
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.Confidential)}
 }

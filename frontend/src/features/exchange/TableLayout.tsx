@@ -153,6 +153,7 @@ function Questions({
         required={(question.answer ?? '') === ''}
         value={value}
         allowDeselect={false}
+        searchable={question.about === 'item'}
         maw={520}
         data={question.choices.map((choice) => ({
           value: choice.key,

@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
 import { Loans } from '@/entities/handover/Loans';
 import { RecordLink } from '@/records/links';
+import { ListButton } from '@/records/page/ListButton';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './stock.module.css';
@@ -22,9 +23,12 @@ export function StockScreen() {
       title={t.stock.title}
       narrow
       actions={
+<>
+<ListButton kind="asset_model" />
         <Button component={Link} to="/stocktakes/new">
           {t.stock.startStocktake}
         </Button>
+</>
       }
     >
       <Supplies />

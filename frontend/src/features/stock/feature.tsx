@@ -1,4 +1,4 @@
-import { IconBarcode, IconBuildingWarehouse, IconPackage, IconSignature } from '@tabler/icons-react';
+import { IconBarcode, IconBuildingWarehouse, IconDevices, IconPackage, IconSignature } from '@tabler/icons-react';
 import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
@@ -27,6 +27,16 @@ const supplies: KindConfig = {
   imported: true,
 };
 
+const models: KindConfig = {
+  kind: 'asset_model',
+  icon: IconDevices,
+  texts: (t) => t.kinds.asset_model,
+  ...standardRoutes('/asset-models'),
+  columns: ['title', 'class', 'manufacturer', 'model_number', 'life_months'],
+  formFields: ['title', 'class', 'manufacturer', 'model_number', 'life_months'],
+  imported: true,
+};
+
 /** Receipts are created when devices are checked out or in, so there is no form for them. */
 const receipts: KindConfig = {
   kind: 'receipt',
@@ -38,11 +48,11 @@ const receipts: KindConfig = {
 };
 
 export const stock: Feature = {
-  kinds: [stocktakes, supplies, receipts],
+  kinds: [stocktakes, supplies, models, receipts],
   navEntries: [
     {
       to: '/stock',
-      subLists: ['/stocktakes', '/supplies', '/receipts'],
+      subLists: ['/stocktakes', '/supplies', '/asset-models', '/receipts'],
       label: (t) => t.navigation.stock,
       synonyms: (t) => t.synonyms.screens.stock,
       icon: IconBuildingWarehouse,
@@ -56,6 +66,7 @@ export const stock: Feature = {
     { path: '/stocktakes/new', show: NewStocktakeScreen },
     { path: '/stocktakes/$id', show: ({ params }) => <StocktakeScreen id={params['id'] ?? ''} /> },
     ...recordScreens(supplies),
+    ...recordScreens(models),
     ...recordScreens(receipts),
     ...recordScreens(stocktakes).filter(({ path }) => path === stocktakes.list.to),
   ],

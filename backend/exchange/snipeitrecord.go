@@ -1,0 +1,150 @@
+package exchange
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/assetmodel"
+	"holdfast/backend/itsm/asset/supply"
+	"holdfast/backend/itsm/contract/licence"
+)
+
+// queueEntry queues the item that creates or updates an entry's record, after those that it refers to.
+func (s *snipeImport) queueEntry(e *snipeEntry) (err error) {
+	item := Item{Line: e.Line, Kind: s.kind.Name, Record: e.id, Title: e.title, Steps: 1, IsNew: e.existing == nil}
+	s.warnings = e.warnings
+	problem := e.Problem
+	if e.existing != nil {
+		item.Skip = s.skipReason(e.existing)
+	}
+	if problem.IsZero() && item.Skip.IsZero() {
+		if problem, err = s.buildEntry(&item, e); err != nil {
+			return err
+		}
+	}
+	if !problem.IsZero() {
+		s.discardRow(&item)
+		s.reject(e.Line, problem)
+		return nil
+	}
+	s.warnOfUnusedCells(e.Cells)
+	item.Warnings = s.warnings
+	s.queue = append(s.queue, item)
+	return nil
+}
+
+// buildEntry adds an entry's mutations to item.
+func (s *snipeImport) buildEntry(item *Item, e *snipeEntry) (problem i18n.Text, err error) {
+	if problem, err = s.buildMutations(item, s.withStock(e.Cells), nil); !problem.IsZero() || err != nil {
+		return problem, err
+	}
+	b := &rowBuilder{table: s.Table, item: item, cells: e.Cells}
+	switch s.kind.Name {
+	case identity.Person:
+		b.setDefault(identity.FieldSite, record.Text(s.space.Site()), e.existing)
+	case identity.Location:
+		b.setDefault(identity.FieldAddress, textOrNil(s.postalAddress(e.Cells)), nil)
+		err = s.addParentLocation(b, e)
+	case licence.Licence:
+		problem, err = s.completeLicence(b, e)
+	}
+	if !problem.IsZero() || err != nil {
+		return problem, err
+	}
+	for i := range item.Mutations {
+		item.Mutations[i].On = stampOrZero(s.options.Now) // only imported values have a time of their own
+	}
+	if e.existing != nil {
+		s.reduceToChanges(item, e.existing)
+	}
+	if s.kind.Name == assetmodel.Model {
+		err = s.modelDefaults().noteImported(item, e.existing)
+	}
+	return i18n.Text{}, err
+}
+
+// withStock returns the row with the total reduced by the pieces that are checked out, if it does not state the remaining ones. That is
+// so in the default columns of the list of accessories.
+func (s *snipeImport) withStock(cells []string) []string {
+	total, _ := parseInteger(s.file.Cell(cells, "total"))
+	out, counted := parseInteger(s.file.Cell(cells, "checked out"))
+	if s.kind.Name != supply.Supply || total == 0 || !counted || s.file.Cell(cells, "remaining") != "" {
+		return cells
+	}
+	cells = slices.Clone(cells)
+	cells[s.file.Column("total")] = strconv.FormatInt(total-out, 10)
+	return cells
+}
+
+// postalAddress joins the columns of a location's address, in the same order for every file.
+func (s *snipeImport) postalAddress(cells []string) string {
+	order := []string{"address", "address2", "city", "ort", "state", "zip", "country"}
+	columns := slices.DeleteFunc(slices.Clone(s.order), func(i int) bool { return s.targets[i] != identity.FieldAddress || cells[i] == "" })
+	slices.SortStableFunc(columns, func(a, b int) int {
+		return slices.Index(order, s.file.Headings[a]) - slices.Index(order, s.file.Headings[b])
+	})
+	var parts []string
+	for _, i := range columns {
+		parts = append(parts, joinLines(cells[i]))
+	}
+	return markdown.Escape(strings.Join(parts, ", "))
+}
+
+// reduceToChanges leaves in item only the mutations that change an existing record. It reports the values that it keeps: those edited in
+// Holdfast, the stock, and a person's identity.
+func (s *snipeImport) reduceToChanges(item *Item, existing *record.State) {
+	all := item.Mutations
+	item.Mutations, item.Space = nil, existing.Space
+	update := &recordUpdate{Table: s.Table, existing: existing, on: stampOrZero(s.options.Now)}
+	for _, m := range all {
+		if m.Op == record.OpCount {
+			s.completeStock(item, existing, m)
+			continue
+		}
+		if m.Field == trait.FieldOtherDetails {
+			m.Value = record.Text(mergeDetails(existing.Text(m.Field), m.Value.AsText()))
+		}
+		isIdentity := existing.Kind == identity.Person && slices.Contains(nameFields[identity.Person], m.Field)
+		if isIdentity && IsSameName(existing.Text(m.Field), m.Value.AsText()) {
+			continue
+		}
+		update.importTimes = nil
+		for _, held := range existing.Fields[m.Field].Values {
+			if held.On != 0 && !isIdentity || m.Field == identity.FieldTitle && lacksName(existing) {
+				update.importTimes = append(update.importTimes, held.When())
+			}
+		}
+		if changes, kept := update.prepareMutation(&m); changes {
+			item.Mutations = append(item.Mutations, m)
+		} else if kept {
+			update.keepLocalValue(item, m.Field, m.Value)
+		}
+	}
+	if len(item.Mutations) == 0 {
+		item.Skip = recordExists()
+	}
+	item.describeUpdates(s.kind, existing)
+}
+
+// lacksName reports whether a person is known only by login or address.
+func lacksName(person *record.State) bool {
+	title := person.Text(identity.FieldTitle)
+	return IsSameName(title, person.Text(identity.FieldLogin)) || IsSameName(title, person.Text(identity.FieldEmail))
+}
+
+// combines reports whether a field's columns are read together, and not one by one as in other tables. s may be nil.
+func (s *snipeImport) combines(field string) bool {
+	switch field {
+	case asset.FieldUser, licence.FieldUsers, licence.FieldDevices, identity.FieldSuperior, identity.FieldManager,
+		identity.FieldParentLocation, identity.FieldAddress, trait.FieldOtherDetails:
+		return s != nil
+	}
+	return false
+}

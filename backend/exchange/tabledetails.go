@@ -1,0 +1,91 @@
+package exchange
+
+import (
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/snipeit"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/asset/supply"
+)
+
+// addDetails lists the cells that are mapped to the additional details under their headings. An asset has no such field and gets a note.
+// In other tables than Snipe-IT's, such as Holdfast's own, the field is an ordinary text.
+func (b *rowBuilder) addDetails() (problem i18n.Text, err error) {
+	t := b.table
+	if t.snipe == nil && t.kind.Name != asset.Asset {
+		return i18n.Text{}, nil
+	}
+	var lines []string
+	for i, cell := range b.cells {
+		if !isBlank(cell) && (t.targets[i] == trait.FieldOtherDetails || t.snipe != nil && b.isDisplaced(i)) {
+			lines = append(lines, formatDetail(t.Headings[i], cell))
+		}
+	}
+	slices.SortFunc(lines, func(a, b string) int { return strings.Compare(strings.ToLower(a), strings.ToLower(b)) })
+	if text := strings.Join(slices.Compact(lines), "\n"); t.hasField(trait.FieldOtherDetails) {
+		b.setDefault(trait.FieldOtherDetails, textOrNil(text), nil)
+	} else {
+		b.addNote(text)
+	}
+	return i18n.Text{}, nil
+}
+
+// isDisplaced reports whether a cell does not reach its field, because another column takes precedence or no class has its name.
+func (b *rowBuilder) isDisplaced(column int) bool {
+	switch target := b.table.targets[column]; target {
+	case asset.FieldClass:
+		_, known := b.table.choiceKey(target, b.cells[column])
+		return !known
+	case asset.FieldLocation, asset.FieldOrderNumber, supply.FieldQuantity:
+		return b.cells[column] != b.table.cellOf(b.cells, target)
+	}
+	return false
+}
+
+// addNote adds a note, unless its text is empty.
+func (b *rowBuilder) addNote(text string) {
+	if text != "" {
+		b.add(record.Mutation{
+			Op: record.OpAppend, Field: trait.FieldNotes, Item: b.table.deriveID("details", b.item.Record.String()+text),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+		})
+	}
+}
+
+// formatDetail returns a heading and its value as one item of a Markdown list.
+func formatDetail(heading, value string) string {
+	return "- " + markdown.Escape(heading+": "+strings.Join(strings.Fields(value), " "))
+}
+
+// parseDetail returns the canonical heading and the value of a line that formatDetail wrote.
+func parseDetail(line string) (heading, value string) {
+	heading, value, _ = strings.Cut(markdown.Unescape(strings.TrimPrefix(line, "- ")), ": ")
+	return snipeit.Canonical(heading), value
+}
+
+// mergeDetails returns the stored details with the imported ones, which replace those of the same heading. Files have different columns, so
+// the other lines stay.
+func mergeDetails(stored, imported string) string {
+	lines, incoming := strings.Split(stored, "\n"), strings.Split(imported, "\n")
+	for _, line := range incoming {
+		if slices.Contains(lines, line) {
+			continue
+		}
+		heading, value := parseDetail(line)
+		at := slices.IndexFunc(lines, func(other string) bool {
+			otherHeading, _ := parseDetail(other)
+			return otherHeading == heading && !slices.Contains(incoming, other)
+		})
+		if at < 0 {
+			lines = append(lines, line)
+		} else if _, previous := parseDetail(lines[at]); previous != value {
+			lines[at] = line
+		}
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n"))
+}

@@ -1,0 +1,12 @@
+package vocabulary
+
+import "regexp"
+
+var secretHeading = regexp.MustCompile(
+	`passwor[dt]|passphrase|passcode|kennwort|\b(pw|pwd|passwd|pin|puk|secret|token)\b|` +
+		`\b(product|licen[cs]e|activation|recovery|bitlocker|filevault|encryption|private|api) ?keys?\b|` +
+		`(produkt|lizenz|aktivierungs|wiederherstellungs|bitlocker) ?schlussel`,
+)
+
+// IsSecret reports whether a heading announces passwords, licence keys or similar values that not every agent may read.
+func IsSecret(heading string) bool { return secretHeading.MatchString(Normalise(heading)) }
