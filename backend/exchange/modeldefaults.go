@@ -101,7 +101,7 @@ func (m modelDefaults) queueAssetUpdates() error {
 // addModelDefaults gives a row's asset the values of its model that neither the row nor the asset has.
 func (b *rowBuilder) addModelDefaults() (problem i18n.Text, err error) {
 	t := b.table
-	if t.kind.Name != asset.Asset || t.options.FromAgent || t.cellOf(b.cells, asset.FieldModel) == "" {
+	if t.kind.Name != asset.Asset || t.cellOf(b.cells, asset.FieldModel) == "" {
 		return i18n.Text{}, nil
 	}
 	models, err := t.modelDefaults().named(t.cellOf(b.cells, asset.FieldModel))

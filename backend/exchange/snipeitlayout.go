@@ -30,9 +30,6 @@ type snipeImport struct {
 // counterpart in Holdfast.
 func (d kindDetector) detectSnipeIT() error {
 	file := snipeit.Detect(d.Headings)
-	if d.options.FromAgent {
-		file = nil
-	}
 	d.secret = make([]bool, len(d.Headings))
 	for i, heading := range d.Headings {
 		d.secret[i] = vocabulary.IsSecret(heading) || file != nil && file.IsSecret(i)

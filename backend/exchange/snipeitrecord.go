@@ -86,7 +86,9 @@ func (s *snipeImport) withStock(cells []string) []string {
 // postalAddress joins the columns of a location's address, in the same order for every file.
 func (s *snipeImport) postalAddress(cells []string) string {
 	order := []string{"address", "address2", "city", "ort", "state", "zip", "country"}
-	columns := slices.DeleteFunc(slices.Clone(s.order), func(i int) bool { return s.targets[i] != identity.FieldAddress || cells[i] == "" })
+	columns := slices.DeleteFunc(slices.Clone(s.order), func(i int) bool {
+		return s.targets[i] != identity.FieldAddress || cells[i] == ""
+	})
 	slices.SortStableFunc(columns, func(a, b int) int {
 		return slices.Index(order, s.file.Headings[a]) - slices.Index(order, s.file.Headings[b])
 	})

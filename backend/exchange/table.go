@@ -36,7 +36,6 @@ type TableOptions struct {
 	Outdated     bool           // that mapping was saved by a release that did not ask for the kind
 	Now          time.Time
 	FileName     string
-	FromAgent    bool // the rows come from an inventory agent
 	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
 	Corrected map[string]string
 	// Survey is the result of an earlier read of the same file with the same mapping. If it is nil, ReadTable scans all rows first.
@@ -285,7 +284,7 @@ func (t *Table) columnPrecedence(headings []string, column int) int {
 	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
-	if vocabulary.IsFallback(headings[column]) {
+	if vocabulary.IsFallback(headings[column]) || t.snipe != nil && headings[column] == "purchase order" {
 		return -1
 	}
 	return 0
@@ -316,9 +315,6 @@ func (t *Table) queueRow(row tabular.Row) error {
 			),
 		)
 		return nil
-	}
-	if err := t.dropSharedTag(row.Cells); err != nil {
-		return err
 	}
 	title, implied := t.titleOf(row.Cells)
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, IsNew: true}

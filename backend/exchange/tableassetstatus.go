@@ -8,10 +8,10 @@ import (
 )
 
 // impliesCheckout reports whether an asset in stock goes into use because its row names a user and no status. status is the asset's current
-// status, or the default for a new one. An inventory only reports who signed in last, which is not a checkout.
+// status, or the default for a new one.
 func (b *rowBuilder) impliesCheckout(status string) bool {
 	t := b.table
-	if t.kind.Name != asset.Asset || t.options.FromAgent || status != asset.InStock || b.status != "" {
+	if t.kind.Name != asset.Asset || status != asset.InStock || b.status != "" {
 		return false
 	}
 	if key, known := t.choiceKey(asset.FieldStatus, asset.InUse); !known || key != asset.InUse {
@@ -29,10 +29,7 @@ func (b *rowBuilder) alignStatusAndUser() {
 		return
 	}
 	from := r.existing.Text(asset.FieldStatus)
-	indexOf := func(field string) int {
-		return slices.IndexFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == field })
-	}
-	step, user := indexOf(asset.FieldStatus), indexOf(asset.FieldUser)
+	step, user := b.indexOf(asset.FieldStatus), b.indexOf(asset.FieldUser)
 	switch {
 	case step >= 0:
 		emptied := asset.FieldsToClear(from, item.Mutations[step].Value.AsText())
@@ -43,7 +40,7 @@ func (b *rowBuilder) alignStatusAndUser() {
 			return
 		}
 		for _, field := range emptied {
-			if indexOf(field) < 0 && len(r.existing.Shown(field)) > 0 {
+			if b.indexOf(field) < 0 && len(r.existing.Shown(field)) > 0 {
 				b.add(record.Mutation{Op: record.OpSet, Field: field, Seen: r.existing.SeenIn(field), On: r.on})
 			}
 		}

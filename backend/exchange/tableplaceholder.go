@@ -37,23 +37,3 @@ func (r *recordUpdate) clearPlaceholders(cells []string) []record.Mutation {
 	}
 	return cleared
 }
-
-// dropSharedTag removes the tag from an inventory if a device with another name and serial number has it. No list of placeholders is
-// complete, and nobody can correct an inventory as they can a table, so the device is imported without the tag.
-func (t *Table) dropSharedTag(cells []string) error {
-	column := slices.Index(t.targets, asset.FieldTag)
-	if !t.options.FromAgent || column < 0 || cells[column] == "" {
-		return nil
-	}
-	id, err := t.recordMatcher().ownerOf(asset.FieldTag, cells[column])
-	if err != nil || id == (record.ID{}) {
-		return err
-	}
-	owner, err := t.views.View(id)
-	if err == nil && owner != nil && t.recordMatcher().hasOtherIdentifier(owner, cells) &&
-		!IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
-		t.warn(WarnSharedTag, column, cells[column])
-		cells[column] = ""
-	}
-	return err
-}

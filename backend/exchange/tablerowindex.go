@@ -37,9 +37,6 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 		if !row.Problem.IsZero() || t.isAnnotationRow(row.Cells) || t.snipe != nil && t.snipe.file.IsDeleted(row.Cells) {
 			continue
 		}
-		if err := t.dropSharedTag(row.Cells); err != nil {
-			return err
-		}
 		var item Item
 		item.Title, _ = t.titleOf(row.Cells)
 		if err := t.indexRow(&item, row.Cells); err != nil {

@@ -10,20 +10,15 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/engine/workflow"
-	"holdfast/backend/itsm/asset"
 )
 
 // hasSeveralSources reports whether several tools may describe the same record. Each has its own words for a model or a room, so the
 // record remembers what each last reported and takes only values that have changed since.
 func (t *Table) hasSeveralSources() bool { return len(t.identifying) > 0 && t.kind.Has(trait.Imported) }
 
-// checksumFactName returns the key, within a record's source field, for the checksums of the values last imported from this table's tool
-// or from the inventory agent. Tables from unknown tools are distinguished by their headings.
+// checksumFactName returns the key, within a record's source field, for the checksums of the values last imported from this table's tool.
+// Tables from unknown tools are distinguished by their headings.
 func (t *Table) checksumFactName() string {
-	if t.options.FromAgent {
-		return "said:agent"
-	}
 	return "said:" + cmp.Or(t.Tool, checksum([]byte(normaliseRow(t.Headings))))
 }
 
@@ -87,19 +82,4 @@ func (b *rowBuilder) addSourceChecksums() {
 	}
 	facts[t.checksumFactName()] = record.Text(strings.Join(pairs, " "))
 	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(facts)})
-}
-
-// markReportedAfterRetirement returns a mutation that records the first inventory report of a device after its retirement, or nil.
-func (r *recordUpdate) markReportedAfterRetirement() []record.Mutation {
-	status := r.existing.Fields[asset.FieldStatus].Values
-	if !r.options.FromAgent || len(status) == 0 || r.options.Phase(r.kind.Name, status[0].Value.AsText()) != string(workflow.Closed) {
-		return nil
-	}
-	if r.existing.Shown(asset.FieldReportedAt).AsInstant() > status[0].When() {
-		return nil
-	}
-	at := record.Instant(max(r.on, status[0].When()+1))
-	return []record.Mutation{{
-		Op: record.OpSet, Record: r.existing.ID, Field: asset.FieldReportedAt, Value: at, Seen: r.existing.SeenIn(asset.FieldReportedAt),
-	}}
 }

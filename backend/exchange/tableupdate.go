@@ -70,7 +70,6 @@ func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 		}
 	}
 	complete()
-	item.Mutations = append(item.Mutations, r.markReportedAfterRetirement()...)
 	switch {
 	case len(item.Mutations) > 0 && len(facts.Value) > 0:
 		item.Mutations = append(item.Mutations, r.withUpdateTime(facts))

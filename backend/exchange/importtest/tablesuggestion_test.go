@@ -51,6 +51,7 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 		s.around.Initial = nil
 		items, _ := s.read(t, sharedTable(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
 		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Referenced })
+		slices.SortStableFunc(items, func(a, b exchange.Item) int { return a.Line - b.Line })
 		if len(items) == 0 || items[0].Title != want[1] {
 			t.Fatalf("%s gives\n%s", name, formatItems(items))
 		}

@@ -30,6 +30,9 @@ func Detect(headings []string) *File {
 	if f.hasAny(ownHeadings) {
 		return nil
 	}
+	if at := f.Column("order number"); at >= 0 && at+1 < len(headings) && f.Headings[at+1] == "order number" {
+		f.Headings[at] = "purchase order" // the German list of licences has one word for both
+	}
 	isUnknown := func(heading string) bool {
 		_, known := f.target(heading)
 		return !known && heading != ""

@@ -42,7 +42,8 @@ var formats = []Format{
 	{Content: Unsupported, required: []string{"name", "use default eula, support url", "qty, assets"}},
 	{Content: Unsupported, required: []string{"company name", "accessories", "consumables"}},
 	{
-		Content: Activity, Kind: "supply", required: []string{"date", "action", "type", "item", "to", "product key, model name, action source"},
+		Content: Activity, Kind: "supply",
+		required: []string{"date", "action", "type", "item", "to", "product key, model name, action source"},
 		fields: invert(map[string]string{
 			"title": "item", "users": "to", "notes": "date, notes", productKey: "product key", derived: "created by",
 		}),

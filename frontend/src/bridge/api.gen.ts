@@ -8373,7 +8373,7 @@ export interface components {
         };
         ImportQuestion: {
             /** @enum {string} */
-            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited";
+            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item";
             /** @description the assumed answer; if absent, the question must be answered before the import */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];
@@ -8418,7 +8418,7 @@ export interface components {
         };
         ImportWarning: {
             /** @enum {string} */
-            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name";
+            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name" | "unused_column" | "secret" | "unresolved" | "circular";
             column: string;
             /**
              * Format: int64

@@ -130,14 +130,16 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 	}
 }
 
-// assetNotes returns the concatenated notes of each named asset.
+// assetNotes returns the concatenated notes of each named asset, without the one that lists its additional details.
 func assetNotes(t *testing.T, p *apptest.App, names ...string) []string {
 	t.Helper()
 	texts := make([]string, len(names))
 	err := p.Store().EachView(t.Context(), func(state *record.State) error {
 		if at := slices.Index(names, state.Shown("name").AsText()); at >= 0 {
 			for _, item := range state.Fields["notes"].Items {
-				texts[at] += item.Value.AsNamed()["text"].AsText()
+				if text := item.Value.AsNamed()["text"].AsText(); !strings.Contains(text, "- Company: Northlake Water") {
+					texts[at] += text
+				}
 			}
 		}
 		return nil
