@@ -23,12 +23,12 @@ export function StockScreen() {
       title={t.stock.title}
       narrow
       actions={
-<>
-<ListButton kind="asset_model" />
-        <Button component={Link} to="/stocktakes/new">
-          {t.stock.startStocktake}
-        </Button>
-</>
+        <>
+          <ListButton kind="asset_model" />
+          <Button component={Link} to="/stocktakes/new">
+            {t.stock.startStocktake}
+          </Button>
+        </>
       }
     >
       <Supplies />

@@ -2411,6 +2411,9 @@ export interface Messages {
       inactive: string;
       kind: string;
       edited: string;
+      cost: string;
+      keys: string;
+      item: string;
     };
     likelyKinds: string;
     otherKinds: string;
@@ -2421,6 +2424,10 @@ export interface Messages {
       placeholder: (values: { column: string; rows: string }) => string;
       shared_tag: (values: { column: string; rows: string }) => string;
       duplicate_name: (values: { column: string; rows: string }) => string;
+      unused_column: (values: { column: string; rows: string }) => string;
+      secret: (values: { column: string; rows: string }) => string;
+      unresolved: (values: { column: string; rows: string }) => string;
+      circular: (values: { column: string; rows: string }) => string;
     };
     warningExample: (values: { line: number; sample: string }) => string;
     answers: {
@@ -2433,6 +2440,9 @@ export interface Messages {
       keep: string;
       replace: string;
       '	': string;
+      total: string;
+      seat: string;
+      omit: string;
     };
     sending: string;
     planning: string;
@@ -3102,6 +3112,13 @@ export interface Messages {
       menuHint: string;
     };
     supply: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
+    asset_model: {
       singular: string;
       plural: string;
       create: string;
