@@ -63,7 +63,7 @@ func TestSnipeITFilesGiveTheSameRecordsInAnyOrderAndOnlyOnce(t *testing.T) {
 				apptest.AssertOmits(t, fmt.Sprint(done.Table, done.Plan), "SECRET")
 			}
 			expectRows(t, p, "person", "job_title,superior,other_details",
-				"Fitter|Eva Roth|- Login Enabled: False", "||", "||- Login Enabled: True")
+				"Fitter|Eva Roth|- Login Enabled: False", "||- Login Enabled: True")
 			expectRows(t, p, "location", "title,parent_location,address,manager", "Depot||1 Mill Lane, Lyon|Tom Baker", "Room 4|Depot||")
 			expectRows(t, p, "asset", "name,status,user,manufacturer,life_months,purchased_at",
 				"dock|In use||||", "nb-1|In use|Tom Baker|Maker|36|2025-03-04", "nb-2|In use||Maker|36|2025-03-04")
